@@ -18,6 +18,7 @@ const TABLES: { readonly [name: string]: () => string } = {
   safety: safetyTable,
   broken: brokenTable,
   switches: switchesTable,
+  presets: presetsTable,
   events: eventsTable,
   layers: layersTable,
   setup: () => scriptTable(Object.values(SETUP_LINES)),
@@ -103,22 +104,27 @@ function rulesTable(): string {
       ...parseMembers('src/raft/rules/catalog.ts', 'BASIC_RULES'),
       ...parseMembers('src/raft/rules/catalog-extensions.ts', 'EXTENSION_RULES'),
     ],
-    ['Rule', 'Code', 'What it requires', 'Source'],
+    ['Rule', 'What it requires', 'Paper', 'Dissertation and others'],
     ({ name, comment }) => {
       const rule = name as RuleName;
-      return [`\`${name}\``, getRuleCode(rule), comment, getRuleSources(rule)];
+      return [`\`${name}\` (${getRuleCode(rule)})`, comment, ...splitSources(getRuleSources(rule))];
     },
   );
+}
+
+/** Splits `§5.2; dissertation §3.4, etcd` into the paper's sections and the rest: `§5.2` and `§3.4, etcd`. */
+function splitSources(sources: string): [paper: string, others: string] {
+  const [, paper = '', others = sources] = /^(?:(§[^;]+); )?(?:dissertation )?(.+)$/.exec(sources) ?? [];
+  return [paper, others];
 }
 
 function safetyTable(): string {
   const rows = Object.values(INVARIANTS).map(({ title, code, name, statement }) => [
     title,
-    `\`${name}\``,
-    code,
+    `\`${name}\` (${code})`,
     statement,
   ]);
-  return table(['Safety rule', 'Name', 'Code', 'What it says'], rows);
+  return table(['Safety rule', 'Name', 'What it says'], rows);
 }
 
 function invariantTitle(invariant: string): string {
@@ -150,21 +156,29 @@ function brokenTable(): string {
     .join('\n\n');
 }
 
+function formatSwitchValue(value: boolean | number | string): string {
+  if (typeof value === 'boolean') return value ? 'on' : 'off';
+  return String(value);
+}
+
 function switchesTable(): string {
   const members = parseMembers('src/raft/switches.ts', 'SWITCHES');
-  const formatValue = (value: boolean | number | string) =>
-    typeof value === 'boolean' ? (value ? 'on' : 'off') : String(value);
-  const [, ...presets] = PRESETS;
   const rows = SWITCH_NAMES.map((name) => {
     const comment = members.find((member) => member.name === name)?.comment ?? '';
-    return [
-      `\`${name}\``,
-      comment,
-      formatValue(SWITCHES[name].absent),
-      ...presets.map(({ raft }) => formatValue(raft[name])),
-    ];
+    return [`\`${name}\``, comment, formatSwitchValue(SWITCHES[name].absent)];
   });
-  return table(['Switch', 'What it does', 'Default', ...presets.map(({ title }) => title)], rows);
+  return table(['Switch', 'What it does', 'Default'], rows);
+}
+
+/** Lists each preset's changes in the syntax of a script's `with:` line. The first preset changes nothing. */
+function presetsTable(): string {
+  const [, ...presets] = PRESETS;
+  const rows = presets.map(({ id, raft }) => {
+    const changed = SWITCH_NAMES.filter((name) => raft[name] !== SWITCHES[name].absent);
+    const settings = changed.map((name) => (raft[name] === true ? name : `${name}=${formatSwitchValue(raft[name])}`));
+    return [`\`${id}\``, settings.map((setting) => `\`${setting}\``).join(', ')];
+  });
+  return table(['Preset', 'Switches that it turns on or changes'], rows);
 }
 
 function eventsTable(): string {
