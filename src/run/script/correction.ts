@@ -1,4 +1,5 @@
 import { editDistance } from '../../base/closest-name.ts';
+import { listAddedServers } from './added-servers.ts';
 import { type PartialMatch, readClauses } from './clauses.ts';
 import { castExample, castServers } from './example-cast.ts';
 import { LINES } from './lines.ts';
@@ -90,8 +91,11 @@ function showSimilarLine(
 ): ScriptError {
   const example = findSimilarExample(tokens, bestMatches);
   const expects = isQuestion(tokens) ? 'question' : 'step';
+  // The example replaces the line, so it cannot rely on a server that only this line introduces.
+  const added = listAddedServers(source.text);
+  const known = names.filter((name) => !added.includes(name));
   const hint =
-    example === null ? ({ expects } as const) : { similar: castExample(example, castServers(source.text, names)) };
+    example === null ? ({ expects } as const) : { similar: castExample(example, castServers(source.text, known)) };
 
   // In "A appends x and naps", "naps" passes for the entry that a clause is about.
   const last = tokens.at(-1);

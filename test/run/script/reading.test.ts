@@ -69,6 +69,11 @@ test('every suggested line parses in its script', () => {
   expect(suggested).toBeGreaterThan(10);
 });
 
+test('a suggested line does not use a server that only the unread line adds', () => {
+  const compiled = compileScript('servers: A B C\nD is added tox cluster');
+  expect(compiled).toMatchObject({ ok: false, error: [{ similar: 'A adds D' }] });
+});
+
 test.each(CLUSTERS)('the lines in the advice parse in a cluster with %s', (...names) => {
   const cast = castServers('', names);
   const templates = [english, chinese].flatMap(({ problems, expects }) => Object.values({ ...problems, ...expects }));

@@ -1,5 +1,6 @@
 import { formatAddress } from '../../../engine/cluster/names.ts';
 import { LIMITS } from '../../scenario/schema.ts';
+import { listAddedServers } from '../added-servers.ts';
 import { readEachLine } from '../parse.ts';
 import { ScriptError, type ScriptProblem } from '../problems.ts';
 import type { SourceLine } from '../source-lines.ts';
@@ -20,9 +21,6 @@ const DEFAULT_NAMES = ['S1', 'S2', 'S3'];
 const NAME = /^\p{L}[\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u;
 const MAX_NAME_LENGTH = 16;
 const NUMBERED = /^s[1-9]$/i;
-const ADDED_SERVER =
-  /\badd(?:s|ed|ing)? +(?:the +)?(?:(?:server|node) +)?["“'‘`]?([\p{L}\p{N}_-]+)["”'’`]?(?= *(?:$|[,.;]|and\b|then\b|as +(?:a +)?learner|to +(?:the +)?c))/giu;
-const JOINING_SERVER = /(?<![\p{L}\p{N}_-])([\p{L}\p{N}_-]+) +(?:join(?:s|ed)?|(?:is|was|be|gets) +added)\b/giu;
 
 function addName(names: string[], found: string, line: SourceLine): void {
   const word = found.toLowerCase();
@@ -117,8 +115,7 @@ export function readServers(
 
   const memberCount = names.length;
   readEachLine(steps, problems, (line) => {
-    for (const [, written = ''] of [...line.text.matchAll(ADDED_SERVER), ...line.text.matchAll(JOINING_SERVER)]) {
-      const name = expandNumber(written);
+    for (const name of listAddedServers(line.text)) {
       if (findServer(names, name) !== null) continue;
       if (name.toLowerCase() === 'leader') throw new ScriptError({ key: 'keywordName', found: name });
       const looksLikeEntry = /^[xyz]$/.test(name) && !names.some((other) => /^[u-z]$/i.test(other));
