@@ -260,7 +260,10 @@ function formatReport(
   }
   for (const violation of violations) lines.push(`VIOLATION ${formatViolation(violation, name)}`);
 
-  const summary = `seed ${seed}, step ${world.step}, ${formatFixedMs(world.nowUs)} ms, stateHash ${stateHash(world)}`;
+  // Within a script, the time only results from the order of its lines.
+  const isScripted = spec.script !== undefined && world.step <= findLastScriptedStep(spec);
+  const time = isScripted ? [] : [`${formatFixedMs(world.nowUs)} ms`];
+  const summary = [`seed ${seed}`, `step ${world.step}`, ...time, `stateHash ${stateHash(world)}`].join(', ');
   return [...lines, ...formatStaleReads(staleReads, name), summary];
 }
 
