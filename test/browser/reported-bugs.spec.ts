@@ -148,7 +148,7 @@ test('nats-server 7955: a new leader commits an entry of an older term by counti
   await user.onLane('S1', SEND);
   await user.onLane('S1', menus.crash);
   await user.listEveryEvent();
-  await user.click(locateRow(page, patternOf(en.story.logs.withholds.oldTerm)));
+  await user.click(locateRow(page, patternOf(en.story.logs.withholds.cannotKnow)));
   await user.click(page.locator('.handler li[data-rule=commitRule]').getByRole('button', { name: workbench.flip }));
   await expectBug(user, patternOf(en.story.deviations.oldTerm, { entries: 'x=1' }), 9);
 });

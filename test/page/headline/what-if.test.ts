@@ -53,6 +53,12 @@ function isMajorityFor(id: number, group = [id, ...near(id)]): boolean {
   return [voters, old ?? voters].every((set) => 2 * set.filter((voter) => group.includes(voter)).length > set.length);
 }
 
+function isFailingHalf(named: number[], half: 'old' | 'voters'): boolean {
+  const configurations = all().map((id) => getRaftState(id).configuration);
+  const isHalf = configurations.some((joint) => joint.old !== null && joint[half]?.join() === named.join());
+  return isHalf && 2 * named.filter(works).length <= named.length;
+}
+
 function hasNewerLog(id: number, than: number): boolean {
   const a = getRaftState(id).log;
   const b = getRaftState(than).log;
@@ -99,8 +105,10 @@ const CLAIMS: readonly (readonly [messages: readonly string[], Check])[] = [
     [leaderStates.replaced],
     (id, _, term) => leads(id, term) && near(id).some((peer) => getRaftState(peer).currentTerm > term),
   ],
+  [[causes.tooFewOld], (id, others) => isFailingHalf([id, ...others], 'old')],
+  [[causes.tooFewNew], (id, others) => isFailingHalf([id, ...others], 'voters')],
   [
-    [causes.joint, causes.tooFewNew, causes.tooFewOld],
+    [causes.joint],
     (id, others) =>
       all().some((server) => {
         const { voters, old } = getRaftState(server).configuration;
