@@ -344,6 +344,11 @@ test('an exercise hides the answer until asked, and an ending becomes lines of t
   await expect(page.locator('.cm-line[data-mark="✓"]')).toHaveCount(2);
 });
 
+test('a script of logs alone shows its line and no time', async ({ page }) => {
+  await openPage(page, toHash('A: 1 1 2\nB: 1 1'));
+  await expect(page.locator('.transport-position')).toHaveText(en.actionBar.lineOf(2, 2), { useInnerText: true });
+});
+
 test('a stale read is debugged in the language of its script', async ({ page, browser }) => {
   const setup = ['servers: A B C', 'with: reads=local'];
   const start = ['A wins', 'A commits x=1'];

@@ -8,7 +8,7 @@ import {
 } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, insertNewline, isolateHistory } from '@codemirror/commands';
 import { type Annotation, EditorState, type Extension, Transaction } from '@codemirror/state';
-import { EditorView, keymap, lineNumbers, placeholder, type ViewUpdate } from '@codemirror/view';
+import { BlockType, EditorView, keymap, lineNumbers, placeholder, type ViewUpdate } from '@codemirror/view';
 import { useLayoutEffect, useRef } from 'react';
 import { clamp } from '../../base/clamp.ts';
 import { listCompletions } from '../../run/script/writing/completion.ts';
@@ -107,10 +107,11 @@ function finishTyping({ state }: EditorView): void {
 /** On macOS, CodeMirror binds Control-K to deleting the rest of the line. The page opens the palette with it. */
 export const EDITING_KEYS = defaultKeymap.filter(({ mac }) => mac !== 'Ctrl-k');
 
-/** Scrolling to the caret also reveals the note below its line, as far as both fit into the editor. */
+/** Scrolling to the caret also reveals the notes below its line, as far as they fit into the editor. */
 function getNoteMargin(view: EditorView): { readonly bottom: number } {
   const { type } = view.lineBlockAt(view.state.selection.main.head);
-  const noteHeight = typeof type === 'number' ? 0 : (type.at(-1)?.height ?? 0);
+  const notes = typeof type === 'number' ? [] : type.filter((block) => block.type === BlockType.WidgetAfter);
+  const noteHeight = notes.reduce((sum, { height }) => sum + height, 0);
   return { bottom: clamp(view.scrollDOM.clientHeight - 1.5 * view.defaultLineHeight, 0, noteHeight) };
 }
 

@@ -125,12 +125,15 @@ function useOverrides(text: string): readonly Override[] {
   return found?.text === text ? found.overrides : [];
 }
 
-/** Tells of the first violation in each line. */
+/** Tells of the first violation in each line, or of a stale read that the settings allow. */
 function useViolationNotes(): LineNote[] {
   const texts = useText();
   const name = useHostNamer();
   const { spec } = useCurrentTimeline();
-  const violations = useAppStateShallow((state) => [...currentTimeline(state).violations]);
+  const violations = useAppStateShallow((state) => {
+    const timeline = currentTimeline(state);
+    return [...timeline.violations, ...timeline.staleReads];
+  });
 
   const byLine = describeLineViolations({ spec, violations }, name, texts);
   return [...byLine].map(([line, message]) => ({ line, kind: 'violation', message }));

@@ -106,6 +106,8 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
   const { name, parent } = useAppState(currentBranch);
   const { script } = useHostNamer();
   const line = script?.findLine(step) ?? null;
+  // A script that only sets up logs has lines, but no steps for the namer to locate.
+  const isScripted = script !== undefined || linePosition !== null;
   const time = useRef<HTMLSpanElement>(null);
 
   useEffect(() => {
@@ -125,10 +127,10 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
   return (
     <div className="transport-position">
       <b>{title ?? transport.eventOf(step, lastStep)}</b>
-      {script !== undefined && (
+      {isScripted && (
         <div className="transport-time">{title === null && line !== null ? transport.line(line) : '\u00a0'}</div>
       )}
-      <div className="transport-time" hidden={script !== undefined}>
+      <div className="transport-time" hidden={isScripted}>
         {title !== null && <span className="transport-event">{transport.event(step)}</span>}
         <span ref={time}>0 ms</span>
       </div>

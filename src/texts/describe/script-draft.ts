@@ -53,7 +53,11 @@ export function describeLineViolations(
   const byLine = new Map<number, string>();
   for (const violation of violations) {
     const line = findScriptLine(spec, violation.step);
-    if (line !== null && !byLine.has(line)) byLine.set(line, describeViolationDetails(violation, name, texts));
+    if (line === null || byLine.has(line)) continue;
+
+    const sentences = [describeViolationDetails(violation, name, texts)];
+    if (violation.allowedBy !== undefined) sentences.push(texts.allowances[violation.allowedBy]);
+    byLine.set(line, sentences.join(texts.betweenSentences));
   }
   return byLine;
 }

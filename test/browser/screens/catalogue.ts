@@ -59,6 +59,9 @@ const SHRUNK_FIGURE_TEXT = /^text.* is only 1[01]\.\d px high$/;
 const FREE_PLAY = '#/run?do=crash-S1@500ms&at=900ms';
 const TYPED_LOGS = '# Homework 3\nS1: 1 1 2\nS2: 1 1 2 2\nS3: 1 1\nS4: 1 1 3\nS5: 1\nis entry 2 committed?';
 const UNKNOWN_LOG = '001501 VOTE S1 is candidate, term 1\n001513 LEAD S1 now leads term 1 (2/3)';
+const STALE_READ =
+  'servers: A B C\nwith: reads=local\nA wins\nA commits x=1\nA is isolated\nB wins\nB commits x=2\nA reads x';
+
 const FIGURE_7 = `L: 1 1 1 4 4 5 5 6 6 6
 a: 1 1 1 4 4 5 5 6 6
 b: 1 1 1 4
@@ -318,6 +321,11 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     open: visit(toScriptHash(TYPED_LOGS)),
     shows: '.script-note',
     sizes: ['phone', ...COMMON],
+  },
+  'script-stale-read': {
+    open: visit(toScriptHash(STALE_READ)),
+    shows: '.script-violation',
+    sizes: ['phone', 'laptop'],
   },
   'typed-logs': { open: visit(toScriptHash(FIGURE_7)), shows: '.log-answer svg', sizes: COMMON },
   endings: {
