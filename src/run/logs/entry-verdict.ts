@@ -6,6 +6,7 @@ import type { ClusterSpec } from '../../engine/cluster/types.ts';
 import { isQuorum, type ServerId, votersOf } from '../../raft/configuration.ts';
 import type { Log } from '../../raft/log.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
+import { hasOverruledRaft } from '../timeline/source-map.ts';
 import { type EntryId, findEntryCopies, findTermAt, isCommitted, isStoredIn, type LogMoment } from './entry-copies.ts';
 import { type FutureLeaders, findFutureLeaders } from './future-leaders.ts';
 import { countSharedEntries, type LogPrefix } from './log-prefix.ts';
@@ -40,7 +41,8 @@ export function* surveyLogs(moment: LogMoment, isViolated = false): Work<LogSurv
   const { spec, world } = moment;
   const view = new ClusterView(spec, world);
   const isForced = world.hosts.some(({ state }) => state.kind === 'server' && (state.forced?.length ?? 0) > 0);
-  const followsRaft = isCommitSafe(spec) && spec.recorded === undefined && !isViolated && !isForced;
+  const hasLeftRaft = isViolated || isForced || hasOverruledRaft(spec, world.step);
+  const followsRaft = isCommitSafe(spec) && spec.recorded === undefined && !hasLeftRaft;
 
   const leaders = yield* findFutureLeaders(view);
   // A winner that appends a no-op at once cannot vote afterwards as the search assumes.

@@ -54,6 +54,12 @@ export function isScaffoldingStep(spec: ClusterSpec, step: number): boolean {
   return SCAFFOLDING.includes(action.do) && spec.script?.losses.includes(step) === false;
 }
 
+/** Whether an `anyway` has overruled Raft by this step. */
+export function hasOverruledRaft(spec: ClusterSpec, step: number): boolean {
+  const scripted = spec.actions.slice(0, Math.min(step, findLastScriptedStep(spec)));
+  return scripted.some(({ action }) => action.do === 'tell' && isDecideOrder(action.order));
+}
+
 /** The actions by which a script delivers the messages, and fires the timers, that its lines need. */
 const DELIVERIES: readonly ClusterAction['do'][] = ['takeMessage', 'takeTimer', 'takeWrite', 'fireTimer', 'deliver'];
 

@@ -1,6 +1,8 @@
 import { assert, expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import type { PlannedStep } from '../../../src/run/driver/steps.ts';
+import { surveyLogs } from '../../../src/run/logs/entry-verdict.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { compileScript } from '../../../src/run/script/compile.ts';
 import { LINES } from '../../../src/run/script/lines.ts';
 import { parseLine } from '../../../src/run/script/parse.ts';
@@ -32,6 +34,16 @@ test.each([
 ])('a run is marked if a rule was overruled %#', async (script, isMarked) => {
   const { output } = await runCliInMemory('run a.raft', { 'a.raft': script });
   expect(output.includes('NOT RAFT')).toBe(isMarked);
+});
+
+test('after a forced vote, the table of logs does not rely on Raft either', () => {
+  const forced = 'A: 1 1\nB: 1 1\nC: 1\nC times out\nB votes for C anyway';
+  const compiled = compileScript(forced);
+  assert(compiled.ok);
+  const { scenario, world } = compiled.value;
+
+  const survey = runToCompletion(surveyLogs({ spec: scenarioToSpec(scenario), world, committed: null }));
+  expect(survey.followsRaft).toBe(false);
 });
 
 test('a pause is part of the story', async () => {
