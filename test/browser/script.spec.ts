@@ -349,6 +349,25 @@ test('a script of logs alone shows its line and no time', async ({ page }) => {
   await expect(page.locator('.transport-position')).toHaveText(en.actionBar.lineOf(2, 2), { useInnerText: true });
 });
 
+test('new rules from the settings go into the script, and other settings start a what-if', async ({ page }) => {
+  const { settings } = en.dialogs;
+  const dialog = page.getByRole('dialog');
+  await openPage(page, toHash('servers: A B C\nA wins\nA commits x=1'));
+
+  await runPaletteCommand(page, en.menus.settings);
+  await dialog.getByLabel(settings.switches.preVote).check();
+  await click(page, settings.apply);
+  const edited = ['servers: A B C', 'with: preVote', 'A wins', 'A commits x=1'];
+  await expect(getLines(page)).toHaveText(edited);
+  await expect(page.locator('.transport-position')).toContainText(en.actionBar.lineOf(4, 4));
+
+  await runPaletteCommand(page, en.menus.settings);
+  await dialog.getByLabel(settings.seed).fill('7');
+  await click(page, settings.apply);
+  await expect(page.locator('.transport-position')).toContainText(settings.seed);
+  await expect(getLines(page)).toHaveText(edited);
+});
+
 test('a stale read is debugged in the language of its script', async ({ page, browser }) => {
   const setup = ['servers: A B C', 'with: reads=local'];
   const start = ['A wins', 'A commits x=1'];

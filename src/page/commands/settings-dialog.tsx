@@ -17,8 +17,10 @@ import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/moda
 import { ToolSlot } from '../controls/tool-slot.tsx';
 import { closeDialog } from '../store/open-dialog.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';
+import { findEditableLine } from '../store/script.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useSceneTextLocalizer, useText } from '../store/text.ts';
+import { getTools } from '../store/tool.ts';
 import { openVariant } from '../store/variants.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from './settings-form.ts';
 
@@ -39,7 +41,7 @@ function useLabels() {
   return { ...settings, ...settings.switches };
 }
 
-/** Dialog for the cluster's size, timing, network and rules. Applying it opens a what-if with the same actions. */
+/** Dialog for the cluster's size, timing, network and rules. Applying it edits a script, or opens a what-if. */
 export default function ClusterSettingsDialog() {
   const text = useText();
   const labels = useLabels();
@@ -49,6 +51,7 @@ export default function ClusterSettingsDialog() {
   const [form, setForm] = useState(() => toRawFormInput(CLUSTER_SETTINGS_FIELDS, getScenarioSettings(scenario)));
   const [broken, setBroken] = useState(scenario.broken ?? []);
   const [rules, setRules] = useState(scenario.rules ?? {});
+  const [isScript] = useState(() => findEditableLine(appStore.getState()) !== null);
   const [problems, setProblems] = useState<readonly string[]>([]);
 
   const apply = (event: SubmitEvent): void => {
@@ -56,8 +59,14 @@ export default function ClusterSettingsDialog() {
     const read = parseFormInput(CLUSTER_SETTINGS_FIELDS, form, labels, text);
     if ('problems' in read) return setProblems(read.problems);
     const change = (current: Scenario): Scenario => withCustomRules(withSettings(current, read.values, broken), rules);
-    const changes = describeChanges(scenario, change(scenario), labels, text);
-    const refused = changes.length === 0 ? [] : openVariant(change, text.branches.variant.name(changes));
+    const changed = change(scenario);
+    const changes = describeChanges(scenario, changed, labels, text);
+    if (changes.length === 0) return closeDialog();
+
+    const hasOnlyNewRules = listChangedSettings(scenario, changed).every((name) => name in SWITCHES);
+    if (hasOnlyNewRules && getTools().some(({ onRulesChanged }) => onRulesChanged?.(changed))) return closeDialog();
+
+    const refused = openVariant(change, text.branches.variant.name(changes));
     if (refused.length > 0) setProblems(refused.map(formatScenarioProblem));
     else closeDialog();
   };
@@ -66,7 +75,7 @@ export default function ClusterSettingsDialog() {
   return (
     <ModalDialog title={labels.title} wide>
       <form onSubmit={apply}>
-        <p className="window-note">{labels.about}</p>
+        <p className="window-note">{isScript ? labels.aboutScript : labels.about}</p>
         <div className="window-columns">
           <div>
             <Group name="cluster" {...formProps} />
@@ -86,6 +95,13 @@ export default function ClusterSettingsDialog() {
   );
 }
 
+function listChangedSettings(before: Scenario, after: Scenario): (keyof typeof CLUSTER_SETTINGS_FIELDS)[] {
+  const old = getScenarioSettings(before);
+  const settings = getScenarioSettings(after);
+  const names = Object.values(GROUPS).flat();
+  return names.filter((name) => String(old[name]) !== String(settings[name]));
+}
+
 /** Names what differs between two scenarios, for the name of the what-if. */
 function describeChanges(
   before: Scenario,
@@ -94,18 +110,14 @@ function describeChanges(
   text: Messages,
 ): string[] {
   const { variant } = text.branches;
-  const old = getScenarioSettings(before);
   const settings = getScenarioSettings(after);
 
-  const changed = Object.values(GROUPS)
-    .flat()
-    .filter((name) => String(old[name]) !== String(settings[name]))
-    .map((name) => {
-      const value = settings[name];
-      // A label may go on to explain the setting.
-      const label = labels[name].replace(/\s*[:(：（].*/, '');
-      return typeof value === 'boolean' ? variant.flag(label, value) : variant.value(label, [value].flat().join('–'));
-    });
+  const changed = listChangedSettings(before, after).map((name) => {
+    const value = settings[name];
+    // A label may go on to explain the setting.
+    const label = labels[name].replace(/\s*[:(：（].*/, '');
+    return typeof value === 'boolean' ? variant.flag(label, value) : variant.value(label, [value].flat().join('–'));
+  });
 
   const isBroken = ({ broken = [] }: Scenario, name: BrokenRuleName): boolean => broken.includes(name);
   const rules = BROKEN_RULE_NAMES.filter((name) => isBroken(before, name) !== isBroken(after, name)).map((name) =>

@@ -2,6 +2,7 @@ import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { type LineEdit, moveLine, removeLine } from '../../run/script/writing/edit-lines.ts';
 import { writeActions } from '../../run/script/writing/from-run.ts';
 import { writeMessageFate } from '../../run/script/writing/message-fate.ts';
+import { type ClusterRules, rewriteRuleLines } from '../../run/script/writing/rule-lines.ts';
 import { getMessages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { findMessageInFlight } from '../commands/message-commands.ts';
@@ -10,7 +11,7 @@ import { findEditableLine } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
 import { appStore, currentBranch } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
-import { editLines, getScriptText } from './editing.ts';
+import { editLines, editScript, getScriptText } from './editing.ts';
 import { findInsertion, getMoment, insertLines } from './inserting.ts';
 import { finishPendingEdit } from './typing.ts';
 
@@ -52,6 +53,20 @@ function writeFate(state: AppState, [action, ...others]: readonly ClusterAction[
   return fate === undefined || envelope === null || script === undefined
     ? null
     : writeMessageFate(script, envelope, fate);
+}
+
+/** Returns false if the run is no script. The cursor stays at its line, wherever that moves. */
+export function writeRulesAsLines(changed: ClusterRules): boolean {
+  finishPendingEdit();
+  const state = appStore.getState();
+  const current = findEditableLine(state);
+  if (current === null) return false;
+
+  const before = getScriptText(state);
+  const text = rewriteRuleLines(before, state.scenario, changed);
+  const addedLines = text.split('\n').length - before.split('\n').length;
+  editScript({ text, line: Math.max(1, current + addedLines) });
+  return true;
 }
 
 /** Moves a script line to line `to`, or deletes it if `to` is null. */

@@ -30,6 +30,7 @@ export const scriptPlugin: ToolPlugin = {
   },
   replaceServerCommands: (server) => scriptRuntime.peek()?.listLineCommands(server) ?? null,
   onActions: (actions) => scriptRuntime.peek()?.writeActionsAsLines(actions) ?? false,
+  onRulesChanged: (changed) => scriptRuntime.peek()?.writeRulesAsLines(changed) ?? false,
   onLineMoved: (line, to) => scriptRuntime.peek()?.rearrangeLine(line, to),
   onArrowKey: (direction) => scriptRuntime.peek()?.stepByLine(direction) ?? false,
   replacesPicture: (state) => scriptRuntime.peek()?.showsLogAnswer(state) ?? false,

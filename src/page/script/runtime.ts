@@ -10,7 +10,7 @@ import { announceWhatIf } from './acting.ts';
 import { followScenarioText } from './editing.ts';
 import { followPlayback } from './stepping.ts';
 
-export { rearrangeLine, writeActionsAsLines } from './acting.ts';
+export { rearrangeLine, writeActionsAsLines, writeRulesAsLines } from './acting.ts';
 export { openEditor, prepareOpening } from './opening.ts';
 export { stepByLine } from './stepping.ts';
 

@@ -9,6 +9,7 @@ import type { CourseStepKind } from '../../run/scenario/course.ts';
 import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import type { Playlist } from '../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import type { Scenario } from '../../run/scenario/types.ts';
 import type { StepDecision } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { setActionInterceptor } from './action-interceptor.ts';
@@ -33,6 +34,8 @@ export interface ToolPlugin {
   readonly replaceServerCommands?: (server: number) => readonly UiCommand[] | null;
   /** Called with the actions of a command. Returns true if the tool handled them, in which case they are not applied. */
   readonly onActions?: (actions: readonly ClusterAction[]) => boolean;
+  /** Called with the scenario after a change to its rules alone. Returns true if the tool has applied the change. */
+  readonly onRulesChanged?: (changed: Scenario) => boolean;
   /** Called when the user moves a script line to line `to`, or deletes it (`to` is null). */
   readonly onLineMoved?: (line: number, to: number | null) => void;
   /** Opens files that are not scenarios. Resolves to false if the tool does not recognize them. */

@@ -2,13 +2,13 @@ import { at } from '../../base/assert.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
-import { DEFAULT_SWITCHES, SWITCH_NAMES, type Switches, type SwitchName } from '../../raft/switches.ts';
+import type { Switches, SwitchName } from '../../raft/switches.ts';
 import type { PlannedStep } from '../driver/steps.ts';
-import { formatOnOneLine } from '../query/tokens.ts';
 import { scenarioToSpec } from '../scenario/spec.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { formatLine } from '../script/writing/format-steps.ts';
 import { writeStartingLogs } from '../script/writing/from-run.ts';
+import { formatRuleLines, listChangedSwitches } from '../script/writing/rule-lines.ts';
 
 /** A script that is being written: its beginning, and typed steps with a line each. */
 export interface Draft {
@@ -41,12 +41,11 @@ export function deriveSetup(scenario: Scenario, start: World, names: readonly st
   const switches = { ...raft, reads: lastRead ?? raft.reads };
   const initial = listRaftStates(start).flatMap((server) => membersOf(server.configuration));
   const memberCount = Math.max(...configuration, ...initial);
-  const isChanged = (name: SwitchName): boolean => switches[name] !== DEFAULT_SWITCHES[name];
 
   return {
     memberCount,
     switches,
-    switchNames: SWITCH_NAMES.filter((name) => isChanged(name) && !SESSION_SWITCHES.includes(name)),
+    switchNames: listChangedSwitches(switches).filter((name) => !SESSION_SWITCHES.includes(name)),
     broken,
     rules: scenario.rules ?? {},
     state: formatStartingState(start, names.slice(0, memberCount)),
@@ -72,13 +71,9 @@ export function formatOpening({ opening, names }: Omit<Draft, 'steps'>): string[
   const { memberCount, switches, switchNames, broken, rules, state } = opening;
   const members = names.slice(0, memberCount);
   const hasStandardNames = members.every((name, position) => name === `S${position + 1}`);
-  const lines = [`servers: ${hasStandardNames ? memberCount : members.join(' ')}`];
-
-  const settings = switchNames.map((name) => (switches[name] === true ? name : `${name}=${switches[name]}`));
-  if (settings.length > 0) lines.push(`with: ${settings.join(', ')}`);
-  if (broken.length > 0) lines.push(`break: ${broken.join(', ')}`);
-  for (const [name, source] of Object.entries(rules)) lines.push(`rule ${name}: ${formatOnOneLine(source)}`);
-  return [...lines, ...state];
+  const servers = `servers: ${hasStandardNames ? memberCount : members.join(' ')}`;
+  const ruleLines = Object.values(formatRuleLines(switches, switchNames, broken, rules)).flat();
+  return [servers, ...ruleLines, ...state];
 }
 
 export function formatDraft(draft: Draft): string {

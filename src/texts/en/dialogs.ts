@@ -66,6 +66,7 @@ export const dialogs = {
   settings: {
     title: 'Cluster settings',
     about: 'Your actions are replayed with these settings, as a what-if. The current run is kept.',
+    aboutScript: 'If you change only rules, they go into the script. Any other change starts a what-if.',
     cluster: 'Cluster',
     servers: 'Servers',
     clients: 'Clients',
