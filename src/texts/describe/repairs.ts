@@ -146,6 +146,8 @@ function getActionLabel(action: ClusterAction, { name, texts }: FormatContext): 
       const which = 'preVote' in action.switches ? 'PreVote' : 'CheckQuorum';
       return fillTemplate(texts.actions.setSwitches.repair, { server: name(action.server), name: which });
     }
+    // As a repair of its own, `setLink` ends the loss of every message.
+    case 'setLink':
     case 'heal':
       return fillTemplate(texts.actions.heal.repair, { from: name(action.from), to: name(action.to) });
     case 'tell': {

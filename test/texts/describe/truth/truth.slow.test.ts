@@ -44,8 +44,11 @@ import { checkFinding, checkViolationLine } from './violation-facts.ts';
  */
 
 const SEEDS = sampleSeeds([3], 360);
-/** The pinned runs have a second round of pre-votes, and custom rules for voting and stepping down. */
-const ANSWER_SEEDS = sampleSeeds([3, 50019, 50104, 50303], 360);
+/**
+ * The pinned runs have a server that believes in an old leader, a connection that loses everything, a second round of
+ * pre-votes, and custom rules for voting and stepping down.
+ */
+const ANSWER_SEEDS = sampleSeeds([3, 174, 194, 50019, 50104, 50303], 360);
 /**
  * Few runs violate a safety rule, so verdicts need a larger sample. In the last pinned run, a snapshot ends in another
  * entry than the committed one.

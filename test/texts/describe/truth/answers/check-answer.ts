@@ -44,6 +44,12 @@ function findCandidate(question: WhyNotQuestion, lines: readonly string[]): numb
   return first?.values['server'] ?? first?.values['names'] ?? 0;
 }
 
+/** "S2 still thinks that S5 is the leader" ends like a message that says who leads, but does not claim that. */
+function checkStatement(text: string, at: Answer): FactCheck {
+  const isBelief = readMessage(conditions.otherLeaderKnown, text).length > 0;
+  return checkFacts(text, at, isBelief ? CLIENT_FACTS : ANSWER_FACTS);
+}
+
 function completeWrites(at: Answer, server: Server): Server {
   const { currentTerm: term, votedFor, log, snapshot } = server;
   const written = { term, votedFor, lastIndex: log.lastIndex, lastTerm: log.lastTerm };
@@ -87,7 +93,7 @@ function checkOnceElected(at: Answer, statements: readonly string[]): FactCheck[
     .flatMap((term) => elect(at, server, term))
     .map((then) =>
       mergeChecks(
-        statements.map((text) => checkFacts(text, then, ANSWER_FACTS)),
+        statements.map((text) => checkStatement(text, then)),
         'once elected: ',
       ),
     )
@@ -102,7 +108,7 @@ export function checkAnswer(lines: readonly string[], moment: RunMoment, questio
   const later = statements.map((text) => ONCE_ELECTED.exec(text)).filter((match) => match !== null);
   const wrong = later.filter(({ groups }) => Number(groups?.['id']) !== at.candidate).map(([text]) => text);
   return mergeChecks([
-    ...statements.filter((text) => !ONCE_ELECTED.test(text)).map((text) => checkFacts(text, at, ANSWER_FACTS)),
+    ...statements.filter((text) => !ONCE_ELECTED.test(text)).map((text) => checkStatement(text, at)),
     ...checkOnceElected(
       at,
       later.map(({ groups }) => groups?.['statement'] ?? ''),
