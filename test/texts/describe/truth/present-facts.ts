@@ -30,8 +30,9 @@ const isTimerStopped = ({ world }: Moment, id: number): boolean => world.timerDu
 
 /** Returns the ends of the connections that a phrase names. */
 export function listPairs(connections: string): { readonly one: number; readonly other: number }[] {
-  const messages = [outages.causes.oneConnection, outages.causes.pair];
-  return messages.flatMap((message) => readMessage(message, connections)).map(({ values }) => values);
+  // Each pair is read alone, because "S2, S1" in "S1–S2, S1–S3" would pass for a list of servers.
+  const pairs = connections.split(' ').flatMap((word) => readMessage(outages.causes.pair, word));
+  return [...readMessage(outages.causes.oneConnection, connections), ...pairs].map(({ values }) => values);
 }
 
 /** Returns the number of connections in a phrase that counts them instead of naming them. */
