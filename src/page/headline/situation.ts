@@ -68,7 +68,9 @@ function describeElection(
     const unknown = situation.nobodyKnows(nameEntry(committed.log, committed.index, situation));
     return { sentence: text.leadership.none + text.betweenSentences + unknown, isRemarkable: true };
   }
-  const timers = status.candidates.length === 0 ? text.betweenSentences + situation.timers : '';
+  // In a script, only a line makes a server time out.
+  const areTimersRunning = status.candidates.length === 0 && name.script === undefined;
+  const timers = areTimersRunning ? text.betweenSentences + situation.timers : '';
   return { sentence: describeLeadership(status, { name, texts: text }) + timers, isRemarkable: false };
 }
 

@@ -2,6 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import { assert, beforeEach, expect, it } from 'vitest';
 import { runToBreakpointHit } from '../../../src/page/commands/stepping.ts';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
+import { describeSituation } from '../../../src/page/headline/situation.ts';
 import { createBreakpoint } from '../../../src/page/store/breakpoints.ts';
 import { getQueryServers } from '../../../src/page/store/query-servers.ts';
 import { getCurrentNamer } from '../../../src/page/store/text.ts';
@@ -34,6 +35,15 @@ function listStepsBack(): number[] {
   }
   return visited;
 }
+
+it('does not say that servers wait for their timers', () => {
+  seekStep(1);
+  const { sentence } = describeSituation(
+    { timeline: timeline(), step: 1 },
+    { text: en, name: getCurrentNamer(app()), localize: String },
+  );
+  expect(sentence).toBe(en.leadership.none);
+});
 
 it('steps over scaffolding, unless every event is on', () => {
   const isScaffolding = (step: number) => isScaffoldingStep(timeline().spec, step);
