@@ -341,7 +341,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
   },
   resume: {
     examples: ['A resumes'],
-    meaning: 'A goes on where it paused.',
+    meaning: 'A goes on where it paused. Its election timeout counts as over until it is reset.',
     forms: [{ spellings: ['{subjects} ~resume'], toSteps: forEachSubject((server) => ({ kind: 'resume', server })) }],
   },
   loseDisk: {

@@ -1,8 +1,8 @@
 /**
- * The notation for the spellings of a line: `word` matches any inflection of the word, `(a|b)` is a choice, `[a|b]` is
- * an optional choice, `{slot}` captures a value (see `matcher.ts`), and `<marker>` matches nothing and captures a
- * fixed value (see `captures.ts`). A `~word` is not reserved, so it can still name a server or an entry. Every new word
- * must be written so, or it would break the scripts that use it as a name.
+ * The notation for the spellings of a line: `word` matches the word in the inflections that `tokens.ts` knows, `(a|b)`
+ * is a choice, `[a|b]` is an optional choice, `{slot}` captures a value (see `matcher.ts`), and `<marker>` matches
+ * nothing and captures a fixed value (see `captures.ts`). A `~word` is not reserved, so it can still name a server or
+ * an entry. Every new word must be written so, or it would break the scripts that use it as a name.
  */
 export type Spelling = readonly SpellingPart[];
 
