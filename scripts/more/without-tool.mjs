@@ -2,8 +2,8 @@
 // and checks that the rest still passes the type checker, the linter and the build; with --tests, also the quick tests.
 // The name `plugins` removes all plugins at once.
 //
-// A plugin is its folder and its entries in the two lists. A feature also takes along the tests and scripts that import
-// it, directly or through a helper, and the tests of the manual, which describes it.
+// A tool is its folder, its entries in the two lists, and the tests and scripts that import it, directly or through
+// helpers. A feature also takes along the tests of the manual, which describes it.
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,
@@ -55,25 +55,33 @@ function withoutTool(list, tool) {
   return line === '' ? list : list.replace(line, '').replace(new RegExp(`\\b${name}\\b,?`, 'g'), '');
 }
 
-function belongsTo(file, tool) {
-  if (tool === 'plugins') return file.startsWith('plugins/');
-  if (plugins.includes(tool)) return file.startsWith(`plugins/${tool}/`);
+/** The tests and scripts, with the files that each of them imports. */
+const importsOfTests = files
+  .filter((file) => /^(test|scripts\/more|plugins\/\w+\/test)\/.*\.tsx?$/.test(file))
+  .map((file) => {
+    const paths = [...readFileSync(file, 'utf8').matchAll(/(?:from |import[ (])'(\.[^']+)'/g)];
+    return { file, imports: paths.map(([, path]) => join(dirname(file), path)) };
+  });
 
-  const folder = `features/${tool}/`;
-  if (file.includes(folder) || file.startsWith('test/docs/')) return true;
-  if (!/^(test|scripts\/more|plugins\/\w+\/test)\/.*\.tsx?$/.test(file)) return false;
+function listFilesOf(tool) {
+  const pluginFolder = tool === 'plugins' ? 'plugins/' : `plugins/${tool}/`;
+  const isPlugin = tool === 'plugins' || plugins.includes(tool);
+  const isOwn = (file) =>
+    isPlugin ? file.startsWith(pluginFolder) : file.includes(`features/${tool}/`) || file.startsWith('test/docs/');
+  const found = new Set(files.filter(isOwn));
 
-  const source = readFileSync(file, 'utf8');
-  const helpers = [...source.matchAll(/from '(\.\/[^']+\.tsx?)';$/gm)].map(([, path]) => join(dirname(file), path));
-  const helperSources = helpers.filter(existsSync).map((helper) => readFileSync(helper, 'utf8'));
-  return [source, ...helperSources].some((text) => text.includes(folder));
+  // The loop also visits the files that it adds.
+  for (const imported of found)
+    for (const { file, imports } of importsOfTests) if (imports.includes(imported)) found.add(file);
+  return found;
 }
 
 let failed = 0;
 for (const tool of positionals.length > 0 ? positionals : all) {
   const copy = mkdtempSync(join(tmpdir(), `without-${tool}-`));
   const removed = tool === 'plugins' ? plugins : [tool];
-  for (const file of files) if (!belongsTo(file, tool)) cpSync(file, join(copy, file));
+  const ownFiles = listFilesOf(tool);
+  for (const file of files) if (!ownFiles.has(file)) cpSync(file, join(copy, file));
   symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
   for (const list of LISTS) writeFileSync(join(copy, list), removed.reduce(withoutTool, readFileSync(list, 'utf8')));
   for (const [program, ...args] of checks) {

@@ -25,7 +25,6 @@ declare module '../../page/api/state.ts' {
     random: { readonly order: RandomQuestionParams; readonly inTurn: boolean };
     /** A lab exercise. `end` is null until the broken rule has been revealed. */
     lab: { readonly end: LabOutcome | null };
-    task: { readonly name: string };
   }
 }
 

@@ -46,6 +46,8 @@ export interface ScenarioOriginParams {
   /** An own scene of the active playlist. */
   own: { readonly id: string };
   link: object;
+  /** A tool opens tasks, but playback has to recognise them. */
+  task: { readonly name: string };
   file: { readonly name: string };
   /** `editOf` is the scene that the user is editing. It keeps its place in the playlist. */
   custom: {
