@@ -40,7 +40,7 @@ test('the transcripts of "time passes" are the same for every seed', () => {
 });
 
 test('what is left of a timeout after a pause does not decide whether a voter sticks to its leader', () => {
-  const heartbeats = new Array(15).fill('A replicates to C');
+  const heartbeats = new Array<string>(15).fill('A replicates to C');
   const lines = ['servers: A B C', 'with: stickiness', 'A wins', 'B pauses', ...heartbeats];
   expectSameForAllSeeds([...lines, 'B resumes', 'A crashes', 'time passes'].join('\n'));
 });
