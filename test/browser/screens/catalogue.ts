@@ -216,7 +216,7 @@ async function showClassBars(page: Page): Promise<void> {
   await countHands(page);
   await click(page, classTexts.theClass.more('B'));
   await page.keyboard.press('PageDown');
-  await page.getByText(classTexts.theClass.talk).waitFor();
+  await page.getByText(classTexts.theClass.talk, { exact: true }).waitFor();
   await click(page, classTexts.theClass.more('A'));
   await page.keyboard.press('PageDown');
 }
