@@ -164,7 +164,7 @@ async function findProblemsInScene(page: Page, id: string): Promise<string[]> {
   return problems;
 }
 
-/** The story's row at this stop is too high for the screen. It is shrunk by about 5% rather than cut off. */
+/** The story's row at this stop is too high for the screen. It is shrunk by about 7% rather than cut off. */
 const ACCEPTED = /^two-proposers, stop 2: .* is only 2[01]\.\d px high$/;
 
 /** Small enough to keep both cores busy until the end. */
