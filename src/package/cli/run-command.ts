@@ -260,11 +260,13 @@ function formatReport(
   }
   for (const violation of violations) lines.push(`VIOLATION ${formatViolation(violation, name)}`);
 
-  // Within a script, the time only results from the order of its lines.
+  // A script specifies no times, so the virtual time would mean nothing to its author.
   const isScripted = spec.script !== undefined && world.step <= findLastScriptedStep(spec);
-  const time = isScripted ? [] : [`${formatFixedMs(world.nowUs)} ms`];
-  const summary = [`seed ${seed}`, `step ${world.step}`, ...time, `stateHash ${stateHash(world)}`].join(', ');
-  return [...lines, ...formatStaleReads(staleReads, name), summary];
+  const summary = [`seed ${seed}`, `step ${world.step}`];
+  if (!isScripted) summary.push(`${formatFixedMs(world.nowUs)} ms`);
+  summary.push(`stateHash ${stateHash(world)}`);
+
+  return [...lines, ...formatStaleReads(staleReads, name), summary.join(', ')];
 }
 
 function formatIntervention({ event, message }: Intervention, name: HostNamer): string {

@@ -114,7 +114,7 @@ function describeChanges(
 
   const changed = listChangedSettings(before, after).map((name) => {
     const value = settings[name];
-    // A label may go on to explain the setting.
+    // Drop the explanation that follows a colon or a parenthesis in some labels.
     const label = labels[name].replace(/\s*[:(：（].*/, '');
     return typeof value === 'boolean' ? variant.flag(label, value) : variant.value(label, [value].flat().join('–'));
   });

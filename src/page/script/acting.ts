@@ -55,7 +55,7 @@ function writeFate(state: AppState, [action, ...others]: readonly ClusterAction[
     : writeMessageFate(script, envelope, fate);
 }
 
-/** Returns false if the run is no script. The cursor stays at its line, wherever that moves. */
+/** Writes changed rules into the script and keeps the cursor on the same step. Returns false if there is no script. */
 export function writeRulesAsLines(changed: ClusterRules): boolean {
   finishPendingEdit();
   const state = appStore.getState();

@@ -341,7 +341,8 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
   },
   resume: {
     examples: ['A resumes'],
-    meaning: 'A goes on where it paused. Its election timeout counts as over until it is reset.',
+    meaning:
+      'A continues from where it paused. Unless a message resets its election timer, its next election starts without a wait.',
     forms: [{ spellings: ['{subjects} ~resume'], toSteps: forEachSubject((server) => ({ kind: 'resume', server })) }],
   },
   loseDisk: {

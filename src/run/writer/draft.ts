@@ -8,7 +8,7 @@ import { scenarioToSpec } from '../scenario/spec.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { formatLine } from '../script/writing/format-steps.ts';
 import { writeStartingLogs } from '../script/writing/from-run.ts';
-import { formatRuleLines, listChangedSwitches } from '../script/writing/rule-lines.ts';
+import { formatRuleLines, listNonDefaultSwitches } from '../script/writing/rule-lines.ts';
 
 /** A script that is being written: its beginning, and typed steps with a line each. */
 export interface Draft {
@@ -45,7 +45,7 @@ export function deriveSetup(scenario: Scenario, start: World, names: readonly st
   return {
     memberCount,
     switches,
-    switchNames: listChangedSwitches(switches).filter((name) => !SESSION_SWITCHES.includes(name)),
+    switchNames: listNonDefaultSwitches(switches).filter((name) => !SESSION_SWITCHES.includes(name)),
     broken,
     rules: scenario.rules ?? {},
     state: formatStartingState(start, names.slice(0, memberCount)),

@@ -66,7 +66,8 @@ export const dialogs = {
   settings: {
     title: 'Cluster settings',
     about: 'Your actions are replayed with these settings, as a what-if. The current run is kept.',
-    aboutScript: 'If you change only rules, they go into the script. Any other change starts a what-if.',
+    aboutScript:
+      'Changes to the rules are written into your script. If you change any other setting, a what-if starts instead.',
     cluster: 'Cluster',
     servers: 'Servers',
     clients: 'Clients',

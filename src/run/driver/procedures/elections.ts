@@ -83,7 +83,7 @@ function explainMissingVote(driver: ScriptDriver, server: ServerId, candidate: S
 function timeOut(driver: ScriptDriver, server: ServerId, waits: boolean): void {
   const choice = { do: 'takeTimer', server, timer: ELECTION_TIMER } as const;
   const before = driver.state(server);
-  // How much is left of a timeout that has run during a pause depends on the seed, so it counts as over.
+  // After a pause, the timer's remaining time depends on the seed. Fire such a timer at once instead of waiting for it.
   const hasWholeTimeout = driver.isFrozen(server) && getChoiceTime(driver.run, choice, driver.run.nowUs) !== null;
   if (waits && hasWholeTimeout) driver.perform(choice);
   else driver.fireTimer(server, ELECTION_TIMER);

@@ -18,7 +18,7 @@ export type ClusterRules = Pick<Scenario, 'raft' | 'broken' | 'rules'>;
 const RULE_LINE_KINDS = ['with', 'break', 'rule'] as const;
 type RuleLines = Record<(typeof RULE_LINE_KINDS)[number], string[]>;
 
-export function listChangedSwitches(switches: Switches): SwitchName[] {
+export function listNonDefaultSwitches(switches: Switches): SwitchName[] {
   return SWITCH_NAMES.filter((name) => switches[name] !== DEFAULT_SWITCHES[name]);
 }
 
@@ -38,10 +38,10 @@ export function formatRuleLines(
 
 function toRuleLines({ raft = {}, broken = [], rules = {} }: ClusterRules): RuleLines {
   const switches = pickSwitches(raft);
-  return formatRuleLines(switches, listChangedSwitches(switches), broken, rules);
+  return formatRuleLines(switches, listNonDefaultSwitches(switches), broken, rules);
 }
 
-/** Changes the rules of a script from `before` to `after`. The kinds of line that do not change stay as written. */
+/** Updates the `with:`, `break:` and `rule` lines to match `after`. A kind is rewritten only if its rules changed. */
 export function rewriteRuleLines(text: string, before: ClusterRules, after: ClusterRules): string {
   const oldLines = toRuleLines(before);
   const newLines = toRuleLines(after);
@@ -53,7 +53,7 @@ export function rewriteRuleLines(text: string, before: ClusterRules, after: Clus
   return rewritten;
 }
 
-/** The replacement takes the place of the first line of its kind, or else ends the setup. */
+/** Replaces all lines of one kind. If there are none, the new lines are inserted at the end of the setup. */
 function replaceLinesOfKind(text: string, kind: keyof RuleLines, replacement: readonly string[]): string {
   const sources = splitLines(text).lines;
   const setup = sources.flatMap((source) => parseSetupLine(source) ?? []);
