@@ -1,5 +1,6 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
+import { vi } from 'vitest';
 import type { ClusterAction, FactType } from '../../src/engine/cluster/types.ts';
 import { DialogHost } from '../../src/page/shell/dialog-host.tsx';
 import PlacePage from '../../src/page/shell/route-page.tsx';
@@ -87,10 +88,20 @@ export function select(selection: Selection | null): void {
   act(() => app().select(selection));
 }
 
+/**
+ * Waits for pending imports inside `act`. A lazy component that mounts outside it appears before its effects have run,
+ * so a test could use it before it has taken the focus or subscribed to the store. `act` lasts as long as
+ * updates keep coming, so do not use this for a page that starts a long computation.
+ */
+export async function mountLazyComponents(): Promise<void> {
+  await act(() => vi.dynamicImportSettled());
+}
+
 /** Opens a dialog and returns it once it has rendered. */
 export async function renderDialog(request: DialogRequest, name: string | RegExp): Promise<HTMLElement> {
   render(<DialogHost />);
   act(() => openDialog(request));
+  await mountLazyComponents();
   return screen.findByRole('dialog', { name });
 }
 

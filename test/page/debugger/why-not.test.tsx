@@ -1,6 +1,6 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { listCommands } from '../../../src/page/commands/commands.ts';
@@ -17,6 +17,7 @@ import {
   app,
   applyActions,
   currentLeaderId,
+  mountLazyComponents,
   openDefaultRun,
   openSceneAt,
   seekStep,
@@ -27,16 +28,16 @@ import {
 
 const CLIENT = CLIENT_ADDRESS_BASE + 1;
 
-// Preload the lazy panel, so that a slow import on a busy machine cannot time out the tests.
-beforeAll(() => import('../../../src/page/debugger/why-not-panel.tsx'));
-
 beforeEach(() => {
   act(closeWhyNotPanel);
   openDefaultRun({}, 300);
   render(<Inspector />);
 });
 
-const answer = () => screen.findByRole('region', { name: en.whyNot.region, busy: false });
+async function answer() {
+  await mountLazyComponents();
+  return screen.findByRole('region', { name: en.whyNot.region, busy: false });
+}
 
 function askAbout(item: MenuTarget, question: string): void {
   const asking = listCommands(item, createCommandContext(world(), app())).filter(({ label }) => label === question);
