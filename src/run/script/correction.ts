@@ -62,9 +62,12 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
   const { tokens } = tokenize(source);
   const token = tokens[progress.furthest];
 
-  // An unknown word can pass for the name of an entry, so that only the word after it fails.
+  // An unknown word can pass for the name of an entry, so that only the word after it fails. A possessive fails
+  // because of the word after it.
+  const lastSuspect = progress.furthest + Number(isPossessive(token, names));
   const suspects = tokens
-    .slice(Math.max(0, progress.furthest - 2), progress.furthest + 1)
+    .slice(Math.max(0, progress.furthest - 2), lastSuspect + 1)
+    .filter((suspect) => !isPossessive(suspect, names))
     .filter(({ word }) => !isKeyword(word) && findServer(names, word) === null);
   const misnamed = findUnknownServer(source, suspects, progress.furthest, names);
   if (misnamed !== null && /^[A-Z]\d?$/.test(misnamed.text)) return blameServer(source, misnamed, names);
@@ -105,7 +108,16 @@ function showSimilarLine(
 
   if (token === undefined || (token === last && token.word === '?'))
     return new ScriptError({ key: 'incomplete', ...hint }, source.column + source.text.length);
-  return new ScriptError({ key: 'unknownWord', found: token.text, ...hint }, token.column);
+
+  const next = tokens[furthest + 1];
+  const hasNoun = isPossessive(token, names) && next !== undefined && /^\p{L}/u.test(next.text);
+  const found = hasNoun ? `${token.text} ${next.text}` : token.text;
+  return new ScriptError({ key: 'unknownWord', found, ...hint }, token.column);
+}
+
+/** Returns whether a token is a server's name with `'s`, which the tokenizer keeps unless it knows the next word. */
+function isPossessive(token: Token | undefined, names: readonly string[]): boolean {
+  return token?.word.endsWith("'s") === true && findServer(names, token.word.slice(0, -2)) !== null;
 }
 
 function isQuestion(tokens: readonly Token[]): boolean {
