@@ -1,8 +1,10 @@
 // npm start: builds the page, serves the build, prints its address, and opens it if there is a display.
 import { pathToFileURL } from 'node:url';
 import { preview } from 'vite';
-import './build.mjs';
 import { bundleForNode } from './lib/bundle.mjs';
+
+console.log('Building the page…');
+await import('./build.mjs');
 
 const { launchPage } = await import(pathToFileURL(await bundleForNode('src/package/cli/launch-page.ts')));
 const launcher = {
