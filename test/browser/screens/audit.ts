@@ -47,8 +47,10 @@ function findClippedText({ lines }: Measurements): string[] {
     if (clip.hasEllipsis)
       return widthOf(clip.box) < MIN_ELLIPSIS_EM * line.fontSize ? [`${line.name} is shortened to nothing`] : [];
 
-    // A box of one line may drop what wraps onto a second one.
-    const isDropped = heightOf(clip.box) < 2 * line.fontSize && line.box.top >= clip.box.bottom;
+    // A box of one line may drop a text that wraps onto a second one, but only as a whole.
+    const wholeText = lines.filter(({ name }) => name === line.name);
+    const isDropped =
+      heightOf(clip.box) < 2 * line.fontSize && wholeText.every(({ box }) => box.top >= clip.box.bottom);
     return isDropped ? [] : [`${line.name} is cut off by ${clip.name}`];
   });
 }
