@@ -211,6 +211,18 @@ test('logs with a mistake get no table, and no suggestion covers the verdict on 
   await expect(page.locator('.log-answer tr')).toHaveCount(4);
 });
 
+test('a question about logs has the same heading on a tablet as on a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPage(page, toHash('S1: 1 1\nS2: 1 1\nS3: 1\nis entry 2 committed?'));
+  const heading = page.locator('.log-answer h2');
+  await expect(heading).toContainText('S1 and S2');
+  const answer = await heading.innerText();
+
+  await page.setViewportSize({ width: 768, height: 1024 });
+  await expect(page.locator('.live-tablet .log-answer h2')).toHaveText(answer);
+  await expect(page.locator('.headline-main')).toBeHidden();
+});
+
 test('the single file has the editor, offline', async ({ browser }) => {
   const page = await browser.newPage({ offline: true });
   await page.goto(pathToFileURL('dist/raftlight.html').href + toHash(REFUSED));

@@ -14,8 +14,12 @@ type ScriptHeadline = Pick<HeadlineContent, 'above' | 'below'> & {
 };
 
 /** In the room and in a frame, the current line is the headline. */
+export function showsLineAsHeadline(state: AppState): boolean {
+  return isPresentationMode(state) || isEmbedded(state);
+}
+
 export function getScriptHeadline(state: AppState): ScriptHeadline | null {
-  const current = isPresentationMode(state) || isEmbedded(state) ? getScriptLine(state) : null;
+  const current = showsLineAsHeadline(state) ? getScriptLine(state) : null;
   const { script, title } = state.scenario;
   if (current === null || script === undefined || !isRunOf(script.text, state)) return null;
 

@@ -23,6 +23,7 @@ import { getScriptLine, isScriptLineAsked } from '../store/script.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
+import { showsLineAsHeadline } from './headline.ts';
 import { insertAtCurrentLine } from './inserting.ts';
 import { getRunScript, hasUnreadLogs, isLogAnswerHidden, revealAnswers } from './log-answer-state.ts';
 import { stepByLine } from './stepping.ts';
@@ -75,6 +76,7 @@ function Table() {
   const step = useAppState(({ cursor }) => cursor.step);
   const isHidden = useAppState(isLogAnswerHidden);
   const hasOnlyLogs = useAppState((state) => getRunScript(state)?.lines.length === 0);
+  const isQuestionTheHeadline = useAppState(showsLineAsHeadline) && hasHeadline && !hasOnlyLogs;
   const asked = useAppState(findAskedEntry);
   const [clicked, setClicked] = useState<{ readonly id: string; readonly instead: string | null } | null>(null);
   const [box, room] = useElementSize<HTMLDivElement>();
@@ -99,7 +101,7 @@ function Table() {
 
   return (
     <section className="log-answer" aria-label={texts.scriptTexts.logs.title} aria-busy={table === null}>
-      {(hasOnlyLogs || !hasHeadline) && <Summary table={isHidden ? null : table} />}
+      {!isQuestionTheHeadline && <Summary table={isHidden ? null : table} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll long logs */}
       <div ref={box} className="log-answer-table" tabIndex={0}>
         {figure !== null && (
