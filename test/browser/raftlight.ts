@@ -113,6 +113,9 @@ export async function setTheme(page: Page, theme: 'light' | 'dark'): Promise<voi
 export async function advanceToQuestion(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
+  // The headline sets `data-asking`. While the presentation is still loading, keys would pass the question unnoticed.
+  await page.locator('.headline').waitFor();
+
   const asking = page.locator('html[data-asking]');
   for (let press = 0; press < 20 && (await asking.count()) === 0; press++) await page.keyboard.press('PageDown');
   await expect(asking).toBeAttached();
