@@ -46,7 +46,7 @@ export interface ScenarioOriginParams {
   /** An own scene of the active playlist. */
   own: { readonly id: string };
   link: object;
-  /** A tool opens tasks, but playback has to recognise them. */
+  /** A practice task. It is declared here, not in the tool that opens it, because playback checks for it. */
   task: { readonly name: string };
   file: { readonly name: string };
   /** `editOf` is the scene that the user is editing. It keeps its place in the playlist. */

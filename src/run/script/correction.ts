@@ -62,8 +62,8 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
   const { tokens } = tokenize(source);
   const token = tokens[progress.furthest];
 
-  // An unknown word can pass for the name of an entry, so that only the word after it fails. A possessive fails
-  // because of the word after it.
+  // The mistake can precede the token at which parsing failed, because an unknown word can parse as an entry's name.
+  // It can also follow it: in "what is A's trem?", parsing fails at "A's".
   const lastSuspect = progress.furthest + Number(isPossessive(token, names));
   const suspects = tokens
     .slice(Math.max(0, progress.furthest - 2), lastSuspect + 1)
@@ -115,7 +115,7 @@ function showSimilarLine(
   return new ScriptError({ key: 'unknownWord', found, ...hint }, token.column);
 }
 
-/** Returns whether a token is a server's name with `'s`, which the tokenizer keeps unless it knows the next word. */
+/** Returns whether a token is the possessive of a server's name. The tokenizer strips `'s` only before a known noun. */
 function isPossessive(token: Token | undefined, names: readonly string[]): boolean {
   return token?.word.endsWith("'s") === true && findServer(names, token.word.slice(0, -2)) !== null;
 }

@@ -341,8 +341,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
   },
   resume: {
     examples: ['A resumes'],
-    meaning:
-      'A continues from where it paused. Unless a message resets its election timer, its next election starts without a wait.',
+    meaning: 'A continues where it paused. Its election timer counts as expired until a message resets it.',
     forms: [{ spellings: ['{subjects} ~resume'], toSteps: forEachSubject((server) => ({ kind: 'resume', server })) }],
   },
   loseDisk: {

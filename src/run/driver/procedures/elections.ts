@@ -83,7 +83,8 @@ function explainMissingVote(driver: ScriptDriver, server: ServerId, candidate: S
 function timeOut(driver: ScriptDriver, server: ServerId, waits: boolean): void {
   const choice = { do: 'takeTimer', server, timer: ELECTION_TIMER } as const;
   const before = driver.state(server);
-  // After a pause, the timer's remaining time depends on the seed. Fire such a timer at once instead of waiting for it.
+  // The time left on a resumed server's election timer depends on the seed. That timer is fired immediately, so that
+  // the script has the same result for every seed.
   const hasWholeTimeout = driver.isFrozen(server) && getChoiceTime(driver.run, choice, driver.run.nowUs) !== null;
   if (waits && hasWholeTimeout) driver.perform(choice);
   else driver.fireTimer(server, ELECTION_TIMER);

@@ -41,7 +41,10 @@ function toRuleLines({ raft = {}, broken = [], rules = {} }: ClusterRules): Rule
   return formatRuleLines(switches, listNonDefaultSwitches(switches), broken, rules);
 }
 
-/** Updates the `with:`, `break:` and `rule` lines to match `after`. A kind is rewritten only if its rules changed. */
+/**
+ * Updates the `with:`, `break:` and `rule` lines to match `after`. Each of these three groups is rewritten only if its
+ * rules have changed, so that the others keep the author's wording.
+ */
 export function rewriteRuleLines(text: string, before: ClusterRules, after: ClusterRules): string {
   const oldLines = toRuleLines(before);
   const newLines = toRuleLines(after);
