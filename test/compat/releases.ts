@@ -5,16 +5,23 @@ import { join, resolve } from 'node:path';
 import { atLevel } from '../level.ts';
 
 /** The commits that count as released, oldest first. Add each new release here. */
-const ALL_RELEASES = ['5a562a50', '939acb1f', 'dfa322c2', 'b14aa8cb', '0e6a481b'];
+const ALL_RELEASES = ['5a562a50', '939acb1f', 'dfa322c2', 'b14aa8cb', '0e6a481b', '781c9155'];
 
 /** The releases whose whole manual is tried. That takes minutes for each, so CI takes only the last. */
 export const RELEASES = atLevel('release') ? ALL_RELEASES : ALL_RELEASES.slice(-1);
 
-/** The releases whose results are compared by value. */
-export const COMPARED_RELEASES = ALL_RELEASES.slice(ALL_RELEASES.indexOf('dfa322c2'));
+const listReleasesSince = (first: string): string[] => ALL_RELEASES.slice(ALL_RELEASES.indexOf(first));
+
+/** The releases whose results are compared by value. Each has to be built, so CI takes the oldest and the last two. */
+export const COMPARED_RELEASES = atLevel('release')
+  ? listReleasesSince('dfa322c2')
+  : ['dfa322c2', ...ALL_RELEASES.slice(-2)];
 
 /** The releases that have scripts. */
-export const SCRIPT_RELEASES = ALL_RELEASES.slice(ALL_RELEASES.indexOf('0e6a481b'));
+export const SCRIPT_RELEASES = listReleasesSince('0e6a481b').filter((release) => COMPARED_RELEASES.includes(release));
+
+/** The releases whose marks (✓, →, (✗), ✗) are compared too. The package does not export them, so their source is read. */
+export const MARK_RELEASES = listReleasesSince('781c9155').filter((release) => COMPARED_RELEASES.includes(release));
 
 /** The folder of the current build: after `npm run test:build` it has `lib` and `dist`, like a release. */
 export const CURRENT = resolve('.');

@@ -11,6 +11,10 @@ const STORED = {
   'raftlight.playlist': 'split-vote,lease',
   'raftlight.scripts': '["# My draft\\nS1 wins"]',
   'raftlight.preferences': '{"theme":"dark","language":null,"singleKeys":true}',
+  'raftlight.panels': '{"open":["logs"]}',
+  'raftlight.workbench': '{"story":40}',
+  'raftlight.rules': '{"win":"votes * 2 > servers"}',
+  'raftlight.tasks': '{"three-are-enough":4}',
 };
 
 const entryScript = (page: Page) => page.locator('script[type="module"]').getAttribute('src');

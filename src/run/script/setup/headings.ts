@@ -3,7 +3,7 @@ import { SWITCH_NAMES } from '../../../raft/switches.ts';
 import { ScriptError } from '../problems.ts';
 import type { SourceLine } from '../source-lines.ts';
 import { listStems } from '../tokens.ts';
-import { type SetupLine, SYMBOLIC_NAME, splitItems } from './lines.ts';
+import { EMPTY_CELL, type SetupLine, SYMBOLIC_NAME, splitItems } from './lines.ts';
 
 /** Without `servers:`, the starting logs name the servers. This tells them from headings and misspelt settings. */
 
@@ -11,6 +11,12 @@ const SETTINGS = ['servers', 'nodes', 'cluster', 'members', 'leader', 'committed
 /** What people put above a script, or expect to set in it. */
 const HEADINGS =
   'scenario script setup step log state title name note question answer solution example exercise task part case given initial action event result seed size timeout latency client time idx slot pos position currentterm'.split(
+    ' ',
+  );
+
+/** What people count or number above their logs. Unlike a heading, such a word can name a server among its like. */
+const QUANTITIES =
+  'replica follower voter learner peer machine count total quorum majority failure fault crash term epoch round commit index entry length heartbeat delay version week'.split(
     ' ',
   );
 
@@ -42,6 +48,17 @@ function isParameter({ name, value, line }: SetupLine, siblings: readonly SetupL
   return /^[fknqt]$/i.test(name) && splitItems(value).length <= 1 && siblings.length > 1 && isApart;
 }
 
+/** "backup: 1" beside "n1: 1 1" is a log, because it is empty or begins like another. "replicas: 5" is none. */
+function isShortLog(line: SetupLine, logs: readonly SetupLine[]): boolean {
+  const isQuantity = listStems(line.name.toLowerCase()).some((stem) => QUANTITIES.includes(stem));
+  if (isQuantity || line.value === '') return false;
+
+  const [term] = splitItems(line.value);
+  const isEmpty = term === undefined || EMPTY_CELL.test(term);
+  const firstTerms = logs.filter((other) => other !== line).map(({ value }) => splitItems(value)[0]);
+  return isEmpty ? firstTerms.length > 0 : firstTerms.includes(term);
+}
+
 function rejectMisspeltSetting(found: string): void {
   const word = found.toLowerCase();
   const setting = SETTINGS.find((name) => editDistance(word, name.toLowerCase()) <= (name.length > 5 ? 2 : 1));
@@ -69,5 +86,7 @@ export function requireServerLine(line: SetupLine, logs: readonly SetupLine[], o
 
   if (isParameter(line, siblings) || (!hasSibling && isIndexRow(line, logs)))
     throw new ScriptError({ key: 'notAServer', found });
-  if (isHeading || !(terms.length > 1 || hasSibling || isSymbol)) throw new ScriptError({ key: 'notAServer', found });
+
+  const isLog = terms.length > 1 || hasSibling || isSymbol || (isWord && isShortLog(line, logs));
+  if (isHeading || !isLog) throw new ScriptError({ key: 'notAServer', found });
 }

@@ -62,6 +62,8 @@ const LOG_PATTERNS = [
   String.raw`[|(]? *${OWNER}[).]?(?:[ ,;|]+|(?=\[))(?<value>${TERMS})[ ,;|]*`,
 ].map((pattern) => new RegExp(String.raw`^(?!(?:partition|split|expect|assert|check)\b)${pattern}$`, 'iu'));
 
+export const EMPTY_CELL = /^(?:[-–—−∅_]+|empty|none|null|nil)$/i;
+
 /** A letter, or a name with a number. Such a name is no English word. */
 export const SYMBOLIC_NAME = /^\p{L}$|\d$/u;
 

@@ -9,7 +9,7 @@ import { readEachLine } from '../parse.ts';
 import { ScriptError, type ScriptProblem } from '../problems.ts';
 import { findServer } from '../vocabulary.ts';
 import { inferEarlierEntries } from './index-row.ts';
-import { findColumn, type SetupLine, splitItems } from './lines.ts';
+import { EMPTY_CELL, findColumn, type SetupLine, splitItems } from './lines.ts';
 
 type Logs = readonly LogEntryTerms[];
 
@@ -81,8 +81,6 @@ function requireServer(members: readonly string[], found: string, line: SetupLin
     throw new ScriptError({ key: 'unknownServer', found, expected: members.join(' ') }, findColumn(line, found));
   return server;
 }
-
-const EMPTY_CELL = /^(?:[-–—−∅_]+|empty|none|null|nil)$/i;
 
 function parseLog(line: SetupLine): LogEntryTerms {
   const items = splitItems(line.value);
