@@ -24,6 +24,8 @@ jobs:
         with:
           node-version: 22
           cache: npm
+      # The page ships its text fonts. Symbols such as ✓ come from these.
+      - run: sudo apt-get update -qq && sudo apt-get install -y --no-install-recommends fonts-dejavu-core fonts-noto-color-emoji
       - run: npm ci
       - run: npm run test:all
         env:

@@ -5,6 +5,7 @@
 // Ubuntu as root), a download by Playwright. Firefox is optional: it is used if it is there.
 // Most tests need no window, and use Chromium's headless shell where Debian's package is there. With --headless-shell,
 // apt installs it. Without the shell, or with CHROMIUM_PATH, Chromium does everything.
+// apt also installs the fonts for symbols such as ✓, which the page does not ship.
 // EXTRA_ENGINES=1 also installs what the comparison of JavaScript engines can use, where apt can.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -21,7 +22,10 @@ const chromiumPaths = [
 ];
 const headlessShell = '/usr/bin/chromium-headless-shell';
 const firefoxPaths = ['/usr/bin/firefox-esr', '/usr/bin/firefox'];
-const aptChromium = ['chromium', 'fonts-dejavu-core', 'fonts-noto-color-emoji'];
+const symbolFonts = {
+  'fonts-dejavu-core': '/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf',
+  'fonts-noto-color-emoji': '/usr/share/fonts/truetype/noto/NotoColorEmoji.ttf',
+};
 const aptEngines = ['firefox-esr', 'gjs', 'libjavascriptcoregtk-4.0-bin'];
 
 const firstExisting = (paths) => paths.find((path) => path && existsSync(path));
@@ -74,7 +78,8 @@ function aptInstall(groups) {
 const canApt = process.platform === 'linux' && existsSync('/usr/bin/apt-get') && process.getuid?.() === 0;
 const enginesMissing = !findFirefox() || !existsSync('/usr/bin/gjs') || !existsSync('/usr/bin/jsc');
 const missing = [
-  findChromium() ? [] : aptChromium,
+  findChromium() ? [] : ['chromium'],
+  Object.keys(symbolFonts).filter((name) => !existsSync(symbolFonts[name])),
   process.argv.includes('--headless-shell') && !existsSync(headlessShell) ? ['chromium-headless-shell'] : [],
   process.env.EXTRA_ENGINES && enginesMissing ? aptEngines : [],
 ].filter((packages) => packages.length > 0);

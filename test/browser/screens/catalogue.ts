@@ -40,7 +40,7 @@ export interface Screen {
   readonly hasTabs?: boolean;
   /** Whether it comes from a local server that `open` starts. */
   readonly hasOwnServer?: boolean;
-  /** Whether what it shows depends on the machine's speed, so that it has no reference and no paint check. */
+  /** Whether what it shows depends on the machine's speed, so that it has no paint check. */
   readonly isUnsteady?: boolean;
   /** Findings of the audit that are intended here. Give the reason in a comment. */
   readonly accepts?: RegExp;
@@ -244,7 +244,7 @@ function withFixedSeed(address: string, button: string): Screen['open'] {
   };
 }
 
-/** Every screen that is audited. The key names its test, its screenshots and its references. */
+/** Every screen that is audited. The key names its test and its screenshots. */
 export const SCREENS: { readonly [name: string]: Screen } = {
   // The run
   'first-visit': { open: openStillFirstVisit, shows: '.first-steps', sizes: ALL },

@@ -48,6 +48,7 @@ export interface Shape {
   /** In view, this is only the part inside the viewport. */
   readonly box: Box;
   readonly isInView: boolean;
+  readonly isInTopBar: boolean;
   readonly style: string;
 }
 
@@ -275,7 +276,9 @@ export function measurePage(): Measurements {
     const box = boxOf(element);
     const isInView = clip(box, element.parentElement).inView !== null;
     // The full height of a long page would change with every word in it.
-    return [{ name: nameShape(element), box: (isInView ? intersect(box, viewport) : null) ?? box, isInView, style }];
+    const shownBox = (isInView ? intersect(box, viewport) : null) ?? box;
+    const isInTopBar = element.closest('.topbar') !== null;
+    return [{ name: nameShape(element), box: shownBox, isInView, isInTopBar, style }];
   }
 
   function measureLabel(control: Element): Box {

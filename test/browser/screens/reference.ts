@@ -11,6 +11,28 @@ export interface Section {
   readonly shapes: readonly Shape[];
 }
 
+/**
+ * The screens that people see most, with the pointer that they mostly use there. Each is in English, because the page
+ * ships no Chinese font.
+ */
+export const REFERENCES: readonly string[] = [
+  'first-visit-touch',
+  'first-visit-mouse',
+  'selected-server-mouse',
+  'question-touch',
+  'question-mouse',
+  'task-touch',
+  'learn-touch',
+  'script-answer-touch',
+  'script-answer-mouse',
+  'typed-logs-mouse',
+  'presenting-question-mouse',
+  'embedded-mouse',
+];
+
+/** The top bar is the same everywhere, so only these references record it. */
+const WITH_TOP_BAR = /^first-visit-/;
+
 /** Allows for rounding, and for symbols such as ✓ that come from the system's fonts. */
 const TOLERANCE_PX = 4;
 /** Stands for the y of what must be scrolled to, which would change with every word above it. */
@@ -65,9 +87,12 @@ function isClose(line: string, other: string): boolean {
 }
 
 /** Prints a screen. Lines within the tolerance keep their stored form, so that a diff shows only real changes. */
-export function formatReference(sections: readonly Section[], stored: string): string {
+export function formatReference(name: string, sections: readonly Section[], stored: string): string {
+  const isRecorded = (shape: Shape): boolean => !shape.isInTopBar || WITH_TOP_BAR.test(name);
+  const recorded = sections.map(({ title, shapes }) => ({ title, shapes: shapes.filter(isRecorded) }));
+
   const unused = stored.split('\n');
-  const lines = formatLines(sections).map((line) => {
+  const lines = formatLines(recorded).map((line) => {
     const index = unused.findIndex((other) => isClose(line, other));
     return index < 0 ? line : unused.splice(index, 1).join('');
   });

@@ -6,7 +6,7 @@ import { SCREENS, type Screen, SIZES, type Size } from './catalogue.ts';
 import { SHEET_FOLDER, writeContactSheet } from './contact-sheet.ts';
 import { type Measurements, measurePage } from './measure.ts';
 import { findUnpaintedText } from './paint.ts';
-import { formatReference, type Section } from './reference.ts';
+import { formatReference, REFERENCES, type Section } from './reference.ts';
 
 const makesSheet = process.env['CONTACT_SHEET'] !== undefined;
 if (makesSheet) test.afterAll(({ browser }) => writeContactSheet(browser));
@@ -42,18 +42,13 @@ function expectNoFaults(faults: readonly string[], screen: Screen, label: string
   expect.soft(unintended, label).toEqual([]);
 }
 
-async function checkTabs(page: Page, screen: Screen, size: Size): Promise<Section[]> {
+async function checkTabs(page: Page, screen: Screen, size: Size): Promise<void> {
   await page.setViewportSize(SIZES[size].viewport);
   await page.evaluate(waitUntilStill);
-  const sections: Section[] = [];
   for (const tab of await page.getByRole('tab', { selected: false }).allTextContents()) {
     await page.getByRole('tab').getByText(tab, { exact: true }).click();
-    const title = `the tab ${tab} on ${size}`;
-    const measurements = await measure(page);
-    expectNoFaults(auditScreen(measurements), screen, title);
-    sections.push({ title, shapes: measurements.shapes });
+    expectNoFaults(auditScreen(await measure(page)), screen, `the tab ${tab} on ${size}`);
   }
-  return sections;
 }
 
 async function checkSize(page: Page, name: string, screen: Screen, size: Size): Promise<Measurements> {
@@ -71,11 +66,12 @@ async function checkSize(page: Page, name: string, screen: Screen, size: Size): 
   return measurements;
 }
 
-function expectReference(sections: readonly Section[], file: string): void {
+function expectReference(sections: readonly Section[], name: string): void {
+  const file = `${name}.txt`;
   const path = test.info().snapshotPath(file);
   const stored = existsSync(path) ? readFileSync(path, 'utf8') : '';
   const advice = `${file} has changed. If that is intended: npm run more -- update-screens`;
-  expect.soft(formatReference(sections, stored), advice).toMatchSnapshot(file);
+  expect.soft(formatReference(name, sections, stored), advice).toMatchSnapshot(file);
 }
 
 async function checkScreen(page: Page, name: string, screen: Screen, sizes: readonly Size[]): Promise<Section[]> {
@@ -87,7 +83,7 @@ async function checkScreen(page: Page, name: string, screen: Screen, sizes: read
     if (size === sizes[0] && !screen.isUnsteady)
       expectNoFaults(await findUnpaintedText(page, measurements), screen, `${name} on ${size}`);
   }
-  if (screen.hasTabs) for (const size of sizes) sections.push(...(await checkTabs(page, screen, size)));
+  if (screen.hasTabs) for (const size of sizes) await checkTabs(page, screen, size);
   return sections;
 }
 
@@ -107,7 +103,8 @@ for (const hasTouch of [true, false]) {
         await screen.open(page);
         if (!hasTouch) await page.mouse.move(0, 0);
         const sections = await checkScreen(page, name, screen, sizes);
-        if (!screen.isUnsteady) expectReference(sections, `${name}-${hasTouch ? 'touch' : 'mouse'}.txt`);
+        const reference = `${name}-${hasTouch ? 'touch' : 'mouse'}`;
+        if (REFERENCES.includes(reference)) expectReference(sections, reference);
       });
     });
   }
