@@ -10,7 +10,7 @@ export type TaggedUnion<Key extends string, Table> = {
 export type FieldKind = 'address' | 'timer' | 'number' | 'text' | 'flag';
 
 /** Describes a field of an event: its TypeScript type and, for a scalar, how it is written in files. */
-interface FieldSchema<T> {
+export interface FieldSchema<T> {
   readonly kind: FieldKind | null;
   /** The allowed values, if the field is a string enum. */
   readonly options?: readonly string[];

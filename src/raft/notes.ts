@@ -3,6 +3,7 @@ import {
   booleanField,
   dataField,
   type FactsFromSchema,
+  type FieldSchema,
   type FieldValue,
   nullableField,
   numberField,
@@ -13,7 +14,7 @@ import type { DirectRead, Order, RequestTag } from './command.ts';
 import type { ChangeStatus, Configuration, ServerId } from './configuration.ts';
 import type { FlowState } from './extensions/state.ts';
 import type { Entry } from './log.ts';
-import type { Decision } from './rules.ts';
+import type { Decision, RuleId } from './rules.ts';
 import type { Role } from './server.ts';
 
 /**
@@ -33,6 +34,8 @@ const edge = textField(
 export type RoleTransition = FieldValue<typeof edge>;
 
 const decision = dataField<Decision>();
+/** The field of an event that only the rules `R` can decide. */
+const decisionBy = <R extends RuleId>(): FieldSchema<Decision<R>> => dataField<Decision<R>>();
 const configuration = dataField<Configuration>();
 const tag = dataField<RequestTag>();
 const mode = textField<DirectRead>('readIndex', 'lease', 'local');
@@ -45,31 +48,47 @@ export const RAFT_NOTES = {
   /** `edge` identifies the transition in Figure 3.3 of the dissertation. */
   RoleChanged: { from: role, to: role, term: numberField, edge, decision: optionalField(decision) },
   /** A server answers a vote request. */
-  VoteDecided: { candidate: addressField, granted: booleanField, decision },
+  VoteDecided: { candidate: addressField, granted: booleanField, decision: decisionBy<'voteRule'>() },
   /** A candidate counts a reply. */
-  VoteCounted: { voter: addressField, granted: booleanField, votes: numberField, needed: numberField, decision },
+  VoteCounted: {
+    voter: addressField,
+    granted: booleanField,
+    votes: numberField,
+    needed: numberField,
+    decision: decisionBy<'electionRule'>(),
+  },
   /** A server answers a pre-vote request. */
-  PreVoteDecided: { candidate: addressField, granted: booleanField, decision },
+  PreVoteDecided: { candidate: addressField, granted: booleanField, decision: decisionBy<'preVoteRule'>() },
   /** A pre-candidate counts a reply. */
-  PreVoteCounted: { voter: addressField, granted: booleanField, votes: numberField, needed: numberField, decision },
+  PreVoteCounted: {
+    voter: addressField,
+    granted: booleanField,
+    votes: numberField,
+    needed: numberField,
+    decision: decisionBy<'preVoteMajorityRule'>(),
+  },
   /** A server in contact with its leader drops a vote request. */
-  CandidateIgnored: { candidate: addressField, decision },
+  CandidateIgnored: { candidate: addressField, decision: decisionBy<'stickinessRule'>() },
   /** A server whose disk was wiped refuses to vote. */
   VoteWithheld: { candidate: addressField, decision },
   /** A server whose disk was wiped has recovered all of the leader's committed entries. */
   LogRegained: { leader: addressField, lastIndex: numberField },
   /** A leader learns that a follower's disk was wiped. `matchIndex` is the value it had recorded for that follower. */
   FollowerLostLog: { follower: addressField, matchIndex: numberField },
-  StaleRequestRefused: { from: addressField, decision },
+  StaleRequestRefused: { from: addressField, decision: decisionBy<'staleRequestRule'>() },
   StaleResponseIgnored: { from: addressField, decision },
 
   // A server's log
   /** A follower checks prevLogIndex and prevLogTerm against its log. */
-  ConsistencyChecked: { leader: addressField, matched: booleanField, decision },
+  ConsistencyChecked: { leader: addressField, matched: booleanField, decision: decisionBy<'logMatchingCheck'>() },
   /** A server learns who the current leader is. */
   LeaderHeard: { leader: addressField, term: numberField },
   /** A follower deletes the entries listed in `removed`. */
-  LogTruncated: { fromIndex: numberField, removed: dataField<readonly Entry[]>(), decision },
+  LogTruncated: {
+    fromIndex: numberField,
+    removed: dataField<readonly Entry[]>(),
+    decision: decisionBy<'conflictRule'>(),
+  },
   /** A disk write has finished, but its entries have since been replaced. */
   WriteSuperseded: { lastIndex: numberField, decision },
   /** The log is on disk up to this index. */
@@ -83,7 +102,7 @@ export const RAFT_NOTES = {
   ConfigurationRestored: { index: numberField, configuration },
   /** New voters (`servers`) receive the log before they vote. */
   CatchUpStarted: { servers: dataField<readonly ServerId[]>(), endIndex: numberField },
-  CatchUpRoundEnded: { round: numberField, tookUs: numberField, decision },
+  CatchUpRoundEnded: { round: numberField, tookUs: numberField, decision: decisionBy<'catchUpRule'>() },
   /** The `status` is OK, NOT_LEADER, TIMEOUT, RETRY, REFUSED or UNKNOWN. */
   ChangeAnswered: {
     status: textField<ChangeStatus>('OK', 'NOT_LEADER', 'TIMEOUT', 'RETRY', 'REFUSED', 'UNKNOWN'),
@@ -92,7 +111,7 @@ export const RAFT_NOTES = {
   },
 
   // Replication and commits
-  CommitDecided: { from: numberField, to: numberField, decision },
+  CommitDecided: { from: numberField, to: numberField, decision: decisionBy<'commitRule' | 'followerCommitRule'>() },
   /** A leader learns that more of a follower's log matches. */
   MatchAdvanced: { follower: addressField, from: numberField, to: numberField, decision },
   /** An acknowledgement leaves matchIndex unchanged. */

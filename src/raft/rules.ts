@@ -44,22 +44,34 @@ export const rules = {
 export type RuleId = keyof typeof rules;
 export type RuleValue = number | string | boolean | null;
 
-/** A decision as recorded in the trace: the rule, the values that it compared, and the outcome. */
-export interface Decision {
-  readonly rule: RuleId;
-  readonly values: { readonly [name: string]: RuleValue };
+/** The values that a rule compares. */
+export type RuleValues<R extends RuleId> = Parameters<(typeof rules)[R]>[0];
+
+interface DecisionByRule<R extends RuleId> {
+  readonly rule: R;
+  readonly values: RuleValues<R>;
   readonly outcome: boolean;
   /** The broken rule that replaced the decision: the outcome is then not what the rule says, and the run is not Raft. */
   readonly brokenBy?: string;
 }
 
+/**
+ * A decision as recorded in the trace: the rule, the values that it compared, and the outcome. It is a union over the
+ * rules `R`, so checking `rule` narrows `values`.
+ */
+export type Decision<R extends RuleId = RuleId> = { [Rule in R]: DecisionByRule<Rule> }[R];
+
+/** A decision's values for code that treats all rules alike, such as serialization. */
+export function getValuesByName({ values }: Pick<Decision, 'values'>): Readonly<Record<string, RuleValue>> {
+  return values as Readonly<Record<string, RuleValue>>;
+}
+
 /** Applies a rule to values and returns the decision, including the compared values. */
-export function decide<R extends RuleId>(rule: R, values: Parameters<(typeof rules)[R]>[0]): Decision {
-  const compared = values as unknown as Decision['values'];
-  return { rule, values: compared, outcome: evaluate(rule, compared) };
+export function decide<R extends RuleId>(rule: R, values: RuleValues<R>): Decision<R> {
+  return { rule, values, outcome: evaluate(rule, values) };
 }
 
 /** Evaluates a rule by name, for callers that have a decision from a trace. */
-export function evaluate(rule: RuleId, values: Decision['values']): boolean {
-  return (rules[rule] as (values: Decision['values']) => boolean)(values);
+export function evaluate<R extends RuleId>(rule: R, values: RuleValues<R>): boolean {
+  return (rules[rule] as (values: RuleValues<R>) => boolean)(values);
 }

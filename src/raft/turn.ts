@@ -5,7 +5,7 @@ import type { Entry, IndexedConfiguration, Log } from './log.ts';
 import type { AppendEntriesRequest, AppendEntriesResponse, Message } from './messages.ts';
 import type { Note, RoleTransition } from './notes.ts';
 import type { FollowerCommitValues } from './rules/basic.ts';
-import { type Decision, decide, type RuleId, type rules } from './rules.ts';
+import { type Decision, decide, type RuleId, type RuleValues } from './rules.ts';
 import { cloneServer, type Draft, type Leader, type MutableCandidate, type Server } from './server.ts';
 import type { RaftConfig } from './switches.ts';
 
@@ -116,15 +116,13 @@ export interface Conflict {
 }
 
 /** Decides by a rule, and keeps the values that it compared. `index` names the entry in question, if they do not. */
-export function decideBy<R extends RuleId>(
-  turn: Turn,
-  rule: R,
-  values: Parameters<(typeof rules)[R]>[0],
-  index?: number,
-): Decision {
+export function decideBy<R extends RuleId>(turn: Turn, rule: R, values: RuleValues<R>, index?: number): Decision<R> {
   const decision = decide(rule, values);
   const { overrule } = turn.protocol;
-  return overrule === null ? decision : overrule(turn, decision, index);
+  if (overrule === null) return decision;
+
+  // Overruling changes the outcome or the values, but never the rule.
+  return overrule(turn, decision as Decision, index) as Decision<R>;
 }
 
 /** Whether this step's decisions must be recorded. If not, the most frequent ones take a fast path without a record. */

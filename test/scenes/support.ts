@@ -66,7 +66,7 @@ export class SimulatedScene {
   /** Lists the responses to the candidates of a term, in order: `S3 yes S1`. */
   votes(term: number): string[] {
     return this.facts('VoteDecided')
-      .filter(({ fact }) => fact.decision.values['requestTerm'] === term)
+      .filter(({ fact }) => fact.decision.values.requestTerm === term)
       .map(({ server, fact }) => `S${server} ${fact.granted ? 'yes' : 'no'} S${fact.candidate}`);
   }
 

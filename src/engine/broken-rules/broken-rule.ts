@@ -2,7 +2,7 @@ import type { Configuration, ServerId } from '../../raft/configuration.ts';
 import type { Effect, Input } from '../../raft/inputs-and-effects.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
-import type { Decision, RuleId, rules } from '../../raft/rules.ts';
+import type { Decision, RuleId, RuleValues } from '../../raft/rules.ts';
 import type { restoreFromDisk, Server } from '../../raft/server.ts';
 import { needsPersist, type RaftStepOutcome } from '../../raft/step.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
@@ -43,7 +43,7 @@ export interface BrokenRule {
 }
 
 type DecisionOverride<R extends RuleId> = (
-  values: Parameters<(typeof rules)[R]>[0],
+  values: RuleValues<R>,
   turn: Turn,
   outcome: boolean,
   index?: number,

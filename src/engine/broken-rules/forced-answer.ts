@@ -40,7 +40,7 @@ export interface DecideOrder {
 /** Returns the hooks that force one rule's outcome throughout a step. `onFlip` is called if that changes a decision. */
 export function forceDecision({ rule, answer }: DecideOrder, onFlip?: () => void): Omit<BrokenRule, 'breaks'> {
   const decideAsForced = (values: Decision['values'], _: Turn, outcome: boolean): boolean => {
-    if (outcome === answer || !canBeFlipped({ rule, values, outcome })) return outcome;
+    if (outcome === answer || !canBeFlipped({ rule, values, outcome } as Decision)) return outcome;
     onFlip?.();
     return answer;
   };
@@ -107,10 +107,18 @@ function getHooksForYes(rule: RuleId, raft: Protocol): Partial<Protocol> {
 /** A server cannot do a leader's work in another role, or use a feature that is off: it lacks the state for that. */
 export function canBeFlipped({ rule, values, outcome }: Decision): boolean {
   if (findDecideRefusal({ rule, answer: !outcome }) !== null) return false;
-  // A log that ends before the snapshot has no entries to retain.
-  if (values['termAtLastIndex'] === null) return false;
-  const lacksRole = values['isLeader'] === false && 'enabled' in values;
-  return outcome ? values['roleExpected'] !== false : !lacksRole && values['enabled'] !== false;
+
+  switch (rule) {
+    case 'retainedEntriesRule':
+      // A log that ends before the snapshot has no entries to retain.
+      return values.termAtLastIndex !== null;
+    case 'staleResponseRule':
+      return !outcome || values.roleExpected;
+    case 'transferTargetRule':
+      return outcome || (values.isLeader && values.enabled);
+    default:
+      return true;
+  }
 }
 
 function acknowledgedIndex(input: Input): number | null {

@@ -412,8 +412,8 @@ class MemberTurn {
       const granted = was.role === 'pre-candidate' ? was.preVotesGranted : [];
       return granted.map((id) => this.before.voteSteps[id] ?? 0).filter((step) => step > 0);
     }
-    if (note.type !== 'CommitDecided' || raft.role !== 'leader') return NO_STEPS;
-    const index = Number(note.decision.values['index']);
+    if (note.type !== 'CommitDecided' || note.decision.rule !== 'commitRule' || raft.role !== 'leader') return NO_STEPS;
+    const { index } = note.decision.values;
     return membersOf(raft.configuration)
       .filter((id) => (raft.matchIndex[id] ?? 0) >= index)
       .map((id) => ackSteps[id] ?? 0)

@@ -39,7 +39,11 @@ export function toProtocolHooks({ stepDown, vote, win, accept, truncate, commit,
   return { decides, replaces };
 }
 
-function decideFollowerCommit(rule: CustomRule, values: FollowerCommitValues, turn: Turn): Decision {
+function decideFollowerCommit(
+  rule: CustomRule,
+  values: FollowerCommitValues,
+  turn: Turn,
+): Decision<'followerCommitRule'> {
   const index = getFollowerCommitIndex(rule, values, turn);
   const indexByRaft = clamp(values.leaderCommit, values.commitIndex, values.lastNewIndex);
   const decision = { rule: 'followerCommitRule', values: { ...values }, outcome: index > values.commitIndex } as const;

@@ -117,12 +117,7 @@ export function flipDecision(step: number, check: StepDecision, isLasting: boole
 
 /** Says what a rule's yes or no means. */
 export function describeOutcome(rule: StepDecision['decision']['rule'], outcome: boolean, text: Messages): string {
-  const { workbench, common } = text;
-  const title = text.ruleTitle(rule);
-  return (
-    workbench.outcomes[rule]?.[outcome ? 0 : 1] ??
-    workbench.outcome(title.charAt(0).toUpperCase() + title.slice(1), outcome ? common.yes : common.no)
-  );
+  return text.workbench.outcomes[rule][outcome ? 0 : 1];
 }
 
 /** An open menu is rebuilt on every change of the store, and each broken rule costs a replay. */

@@ -75,7 +75,9 @@ function formatCompositeFields(message: WireMessage, text: Messages, name: HostN
     case 'ClientRequest':
       return { operation: formatOperation(message.operation) };
     case 'ClientResponse':
-      return message.status === 'ok' ? { result: formatCommandResult(message.result, text) } : {};
+      if (message.status !== 'ok') return {};
+      // `term` is that of the command's entry, and a read that bypasses the log has none.
+      return { result: formatCommandResult(message.result, text), term: message.term || undefined };
     default:
       return {};
   }

@@ -1,6 +1,6 @@
 import './handler.css';
 import { type ReactNode, useMemo, useState } from 'react';
-import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent } from '../../engine/cluster/types.ts';
+import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent, type WireMessage } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { getMessageName } from '../../picture/figure/message-appearance.ts';
 import { isAgainstRaft, type StepDecision } from '../../run/timeline/decisions.ts';
@@ -17,13 +17,8 @@ import { isCommitmentHidden } from '../scene/focus.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useHostNamer, useText } from '../store/text.ts';
-import {
-  describeUnusualArrival,
-  formatComparedValues,
-  type HandlerLine,
-  listFaults,
-  listHandlerLines,
-} from './handler-steps.ts';
+import { formatComparedValues } from './compared-values.ts';
+import { describeUnusualArrival, type HandlerLine, listFaults, listHandlerLines } from './handler-steps.ts';
 
 interface Props extends TimelineStep {
   /** Describes the step. It is shown if it is wanted, or if there is no check that says the same. */
@@ -84,18 +79,39 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
   );
 }
 
-function MessageFields({ envelope }: { readonly envelope: ClusterEnvelope }) {
-  const fields = listMessageFields(envelope.message, useText(), useHostNamer(), useAppState(isCommitmentHidden));
+/** The fields that Raftlight adds to the RPCs of the paper, by the figure that defines the RPC. */
+const ADDED_FIELDS: { readonly [T in WireMessage['type']]?: { figure: number; fields: readonly string[] } } = {
+  RequestVoteRequest: { figure: 2, fields: ['byTransfer'] },
+  AppendEntriesRequest: { figure: 2, fields: ['round'] },
+  AppendEntriesResponse: {
+    figure: 2,
+    fields: ['matchIndex', 'prevLogIndex', 'round', 'conflict term', 'conflict index'],
+  },
+  InstallSnapshotRequest: { figure: 13, fields: ['lastConfig'] },
+  InstallSnapshotResponse: { figure: 13, fields: ['lastIndex', 'offset', 'received', 'matchIndex'] },
+};
+
+function MessageFields({ envelope: { message } }: { readonly envelope: ClusterEnvelope }) {
+  const text = useText();
+  const fields = listMessageFields(message, text, useHostNamer(), useAppState(isCommitmentHidden));
   if (fields.length === 0) return null;
+
+  const added = ADDED_FIELDS[message.type];
+  const isAdded = (field: string): boolean => added?.fields.includes(field) === true;
   return (
-    <dl className="handler-fields">
-      {fields.map(([field, value]) => (
-        <div key={field}>
-          <dt>{field}</dt>
-          <dd title={value}>{value.replaceAll('\n', ', ')}</dd>
-        </div>
-      ))}
-    </dl>
+    <div className="handler-fields">
+      <dl>
+        {fields.map(([field, value]) => (
+          <div key={field}>
+            <dt>{isAdded(field) ? `${field}*` : field}</dt>
+            <dd title={value}>{value.replaceAll('\n', ', ')}</dd>
+          </div>
+        ))}
+      </dl>
+      {added !== undefined && fields.some(([field]) => isAdded(field)) && (
+        <p>{text.workbench.notInFigure(added.figure)}</p>
+      )}
+    </div>
   );
 }
 
@@ -121,12 +137,16 @@ function Line({ timeline, step, line }: TimelineStep & { readonly line: HandlerL
   );
 }
 
-/** Rules whose "yes" turns a message away, so that the check passes when they say no. */
+/** Rules whose "yes" turns a request away, so that the check passes when they say no. */
 const REJECTING_RULES: ReadonlySet<StepDecision['decision']['rule']> = new Set([
   'staleRequestRule',
   'staleResponseRule',
   'staleTimeoutNowRule',
   'leaderOnlyRule',
+  'stickinessRule',
+  'oneChangeAtATimeRule',
+  'commitBeforeChangeRule',
+  'transferPauseRule',
 ]);
 
 function Check(props: TimelineStep & { readonly check: StepDecision; readonly changes: ReactNode }) {

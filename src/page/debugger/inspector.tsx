@@ -9,6 +9,7 @@ import type { Messages } from '../../texts/index.ts';
 import { Button } from '../controls/button.tsx';
 import { useDeferredIfRunIsLong, useDisplayedStep } from '../controls/displayed-step.ts';
 import { lazyComponent } from '../controls/lazy-component.ts';
+import { useLayout } from '../layout/use-layout.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore, findVisibleStep } from '../store/store.ts';
@@ -16,6 +17,7 @@ import { useHostNamer, useText } from '../store/text.ts';
 import type { Selection } from '../store/view-types.ts';
 import { ClientPanel } from './client-panel.tsx';
 import { EventPanel } from './event-panel.tsx';
+import { FollowBar } from './follow-bar.tsx';
 import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
 import { LinkPanel, MessagePanel } from './message-panel.tsx';
 import { ProcessPanel, ServerPanel } from './server-panel.tsx';
@@ -28,6 +30,7 @@ export default function Inspector() {
   const selection = useDeferredIfRunIsLong(useAppState((state) => state.selection));
   const question = useAppState((state) => state.whyNot);
   const box = useRef<HTMLElement>(null);
+  const { isDebugging } = useLayout();
 
   // Scroll to the top when the subject changes. Stepping keeps the scroll position, so a value can be followed.
   const subject = question ?? selection;
@@ -43,6 +46,7 @@ export default function Inspector() {
         <WhyNotPanel key={JSON.stringify(question)} question={question} />
       ) : (
         <>
+          {isDebugging && <FollowBar />}
           {selection !== null && selection.kind !== 'event' && (
             <p className="text-buttons insp-back">
               <Button onClick={() => appStore.getState().select(null)}>{inspector.back}</Button>

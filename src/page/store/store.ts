@@ -8,6 +8,7 @@ import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { setLessonTextsLoader } from '../../run/scenario/lessons.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
+import { isStepAmong } from '../../run/timeline/following.ts';
 import { findScriptEnd, skipScaffolding } from '../../run/timeline/source-map.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
@@ -123,6 +124,25 @@ export function findVisibleStep(state: AppState, step: number, direction: 1 | -1
   return showsEveryEvent(state) ? step : skipScaffolding(currentTimeline(state).spec, step, direction);
 }
 
+/** Stepping skips at most this many events of servers that are not followed. */
+const MAX_SKIPPED_STEPS = 2000;
+
+/** Returns the nearest step that stepping stops at, which may lie beyond the run's end. Null if none is near. */
+function findFollowedStep(state: AppState, from: number, direction: 1 | -1): number | null {
+  const { followedServers, panes, savedPanes } = state;
+  const timeline = currentTimeline(state);
+  let step = findVisibleStep(state, from, direction);
+  if (followedServers.length === 0 || !(panes ?? savedPanes).isDebuggerOpen) return step;
+
+  for (let skipped = 0; skipped < MAX_SKIPPED_STEPS; skipped++) {
+    if (step === 0 || (direction === 1 && step > findSteppingLimit(state))) return step;
+    timeline.extendTo({ steps: step });
+    if (step > timeline.steps || isStepAmong(timeline.index, step, followedServers)) return step;
+    step = findVisibleStep(state, step + direction, direction);
+  }
+  return null;
+}
+
 /** Returns the last step that stepping and breakpoints may reach. Playback alone leaves a script. */
 export function findSteppingLimit(state: AppState): number {
   const end = showsEveryEvent(state) ? null : findScriptEnd(currentTimeline(state).spec);
@@ -218,7 +238,8 @@ function navigationActions() {
     setSpeed: (speed) => appStore.setState({ speed: speed === null ? null : clamp(speed, 0.001, 1) }),
     stepForward: () => {
       const { step } = appStore.playhead.settle();
-      const next = findVisibleStep(appStore.getState(), step + 1, 1);
+      const next = findFollowedStep(appStore.getState(), step + 1, 1);
+      if (next === null) return notify(texts().noSuchEventAhead);
       if (next > findSteppingLimit(appStore.getState())) return notify(texts().scriptEnds);
 
       timeline().extendTo({ steps: next });
@@ -230,7 +251,9 @@ function navigationActions() {
     stepBack: () => {
       const { step } = appStore.playhead.settle();
       const shown = findVisibleStep(appStore.getState(), step, -1);
-      seekStep(findVisibleStep(appStore.getState(), Math.max(0, shown - 1), -1));
+      const previous = findFollowedStep(appStore.getState(), Math.max(0, shown - 1), -1);
+      if (previous === null) notify(texts().noSuchEventBefore);
+      else seekStep(previous);
     },
     jump: (kinds, direction) => {
       const onDone = (found: number | null): void => {

@@ -25,6 +25,10 @@ export function showEveryEvent(everyEvent: boolean): void {
   appStore.setState({ everyEvent });
 }
 
+export function followServers(followedServers: readonly number[]): void {
+  appStore.setState({ followedServers });
+}
+
 export function reorderTabs(tabs: readonly string[]): void {
   appStore.setState({ tabs });
 }

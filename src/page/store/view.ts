@@ -67,6 +67,8 @@ export interface ViewState {
   readonly isChoosing: boolean;
   /** Whether the story lists every event. That reveals a script's scaffolding in every view. Null follows the link. */
   readonly everyEvent: boolean | null;
+  /** In the debugger, stepping skips the events of other servers. Empty to step through all events. */
+  readonly followedServers: readonly number[];
   /** The event that the story is about, in the run that has it. Rows that did not lead to it fold. */
   readonly storySubject: { readonly timeline: Timeline; readonly step: number } | null;
   /** The cursor, for as long as it is where the user has pointed in the story. Actions there keep the later ones. */
@@ -120,6 +122,7 @@ const VIEW_FIELDS = {
   bet: { home: 'nowhere', initial: { after: 0, server: null } },
   isChoosing: { home: 'nowhere', initial: false },
   everyEvent: { home: 'nowhere', initial: null },
+  followedServers: { home: 'nowhere', initial: [], isPerScene: true },
   storySubject: { home: 'nowhere', initial: null },
   insertionPoint: { home: 'nowhere', initial: null },
   firstDifferenceUs: { home: 'nowhere', initial: null },

@@ -147,7 +147,7 @@ function findConflictComparison(
   const host = world.hosts.find((other) => other.address === server);
   const leader = isServerHost(host) ? host.state.raft.leaderId : null;
   if (leader === null || leader === server) return null;
-  const label = labels.replaced(Number(newTerm), Number(existingTerm));
+  const label = labels.replaced(newTerm, existingTerm);
   return {
     theirs: { address: leader, index: fact.fromIndex },
     own: { address: server, index: fact.fromIndex },
@@ -171,8 +171,8 @@ function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts):
   const own = Number(compared.own);
   const byTerm = compared.comparison === 'lastEntryIsOfNewerTerm';
   return {
-    theirs: { address: candidate, index: Number(decision.values['candidateLastLogIndex']) },
-    own: { address: server, index: Number(decision.values['lastLogIndex']) },
+    theirs: { address: candidate, index: decision.values.candidateLastLogIndex },
+    own: { address: server, index: decision.values.lastLogIndex },
     label: byTerm ? labels.newerTerm(theirs, own, verdict) : labels.sameTerm(theirs, own, verdict),
   };
 }
@@ -180,16 +180,13 @@ function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts):
 /** Compares the leader's prevLogTerm with the follower's entry at prevLogIndex. */
 function findConsistencyComparison({ server, fact }: TraceEvent, labels: VerdictTexts): LogComparison | null {
   if (fact.type !== 'ConsistencyChecked' || server === null) return null;
-  const { prevLogIndex, prevLogTerm, termAtPrevLogIndex } = fact.decision.values;
-  const index = Number(prevLogIndex);
+  const { prevLogIndex: index, prevLogTerm, termAtPrevLogIndex: own } = fact.decision.values;
   if (index === 0) return null;
   const verdict = fact.decision.brokenBy !== undefined ? labels.overruled : fact.matched ? labels.fits : labels.refuse;
-  const isThere = typeof termAtPrevLogIndex === 'number';
-  const own = isThere ? termAtPrevLogIndex : 0;
   return {
     theirs: { address: fact.leader, index },
     own: { address: server, index },
-    label: isThere ? labels.termThere(Number(prevLogTerm), own, verdict) : labels.nothingThere(index),
+    label: own === null ? labels.nothingThere(index) : labels.termThere(prevLogTerm, own, verdict),
   };
 }
 

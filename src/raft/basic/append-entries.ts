@@ -184,7 +184,7 @@ export function followerCommitIndex({ leaderCommit, lastNewIndex }: FollowerComm
   return Math.min(leaderCommit, lastNewIndex);
 }
 
-export function commitAsFollower(turn: Turn, index: number, decide: () => Decision): void {
+export function commitAsFollower(turn: Turn, index: number, decide: () => Decision<'followerCommitRule'>): void {
   const { commitIndex } = turn.server;
   note(turn, () => ({ type: 'CommitDecided', from: commitIndex, to: index, decision: decide() }));
   commitTo(turn, index);

@@ -102,7 +102,7 @@ function countVote(turn: Turn, candidate: Candidate, voter: ServerId, granted: b
 export function becomeLeaderWithMajority(
   turn: Turn,
   candidate: Candidate,
-  toNote?: (decision: Decision) => Note,
+  toNote?: (decision: Decision<'electionRule'>) => Note,
 ): void {
   const configuration = turn.protocol.configurationOf(candidate);
   const decision = decideBy(turn, 'electionRule', countVotes(configuration, candidate.votesGranted));

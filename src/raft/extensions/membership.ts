@@ -197,7 +197,7 @@ export function giveUpSlowNewcomers(turn: LeaderTurn): void {
   const decision = decideSlowness(turn, leader, catchUp);
   const { values, brokenBy, outcome } = decision;
   // A round that takes too long is judged only when it ends.
-  const isStalled = Number(values['sinceProgressUs']) >= Number(values['electionTimeoutUs']);
+  const isStalled = values.sinceProgressUs >= values.electionTimeoutUs;
   if (outcome && (isStalled || brokenBy !== undefined)) giveUp(turn, leader, decision);
 }
 
@@ -205,7 +205,7 @@ function hasCaughtUp(leader: Leader, { servers, endIndex }: CatchUp, position: n
   return (leader.matchIndex[servers[position] ?? 0] ?? 0) >= endIndex;
 }
 
-function decideSlowness(turn: Turn, leader: Leader, catchUp: CatchUp): Decision {
+function decideSlowness(turn: Turn, leader: Leader, catchUp: CatchUp): Decision<'catchUpRule'> {
   const behind = catchUp.progressUs.filter((_, position) => !hasCaughtUp(leader, catchUp, position));
   return decideBy(turn, 'catchUpRule', {
     round: catchUp.round,

@@ -111,7 +111,7 @@ function countPreVote(turn: Turn, asker: PreCandidate, voter: ServerId, granted:
 export function startElectionWithMajority(
   turn: Turn,
   asker: PreCandidate,
-  toNote?: (decision: Decision) => Note,
+  toNote?: (decision: Decision<'preVoteMajorityRule'>) => Note,
 ): void {
   const configuration = turn.protocol.configurationOf(asker);
   const decision = decideBy(turn, 'preVoteMajorityRule', countPreVotes(configuration, asker.preVotesGranted));

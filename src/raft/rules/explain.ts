@@ -1,5 +1,5 @@
 import { majorityOf } from '../configuration.ts';
-import { type Decision, type RuleId, type RuleValue, rules } from '../rules.ts';
+import { type Decision, type RuleId, type RuleValue, type RuleValues, rules } from '../rules.ts';
 import { type Comparison, type ComparisonNamesIn, type ComposedRule, isComposed } from './comparisons.ts';
 
 /**
@@ -74,7 +74,7 @@ type NamesOf<R extends RuleId> = Rules[R] extends ComposedRule<infer P> ? Compar
 export type ComparisonName = Exclude<{ [R in RuleId]: NamesOf<R> }[RuleId], 'lastEntryIsOfSameTerm'>;
 
 type Intersection<U> = (U extends unknown ? (values: U) => void : never) extends (values: infer V) => void ? V : never;
-type AnyValues = Intersection<{ [R in RuleId]: Parameters<Rules[R]>[0] }[RuleId]>;
+type AnyValues = Intersection<{ [R in RuleId]: RuleValues<R> }[RuleId]>;
 
 /**
  * The value from the message (or the required value) and the server's own value. Null if there is nothing to compare.

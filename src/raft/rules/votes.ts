@@ -1,4 +1,3 @@
-import type { Decision } from '../rules.ts';
 import { logIsUpToDate, type VoteValues } from './basic.ts';
 import { requestIsNotOlder, voteWouldBeFree } from './extensions.ts';
 
@@ -29,9 +28,4 @@ export function findVoteObjection(values: VoteValues): VoteObjection | null {
   if (!voteWouldBeFree(values)) return 'voted';
   if (logIsUpToDate(values)) return null;
   return values.candidateLastLogTerm === values.lastLogTerm ? 'shorterLog' : 'olderLog';
-}
-
-/** Returns what a decision by `voteRule` or `preVoteRule` has compared. */
-export function getVoteValues({ values }: Decision): VoteValues {
-  return values as unknown as VoteValues;
 }

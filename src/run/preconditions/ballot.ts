@@ -6,8 +6,8 @@ import { countPreVotes } from '../../raft/extensions/pre-vote.ts';
 import type { Message, PreVoteRequest, RequestVoteRequest } from '../../raft/messages.ts';
 import { logIsUpToDate, type VoteValues, voteIsFree } from '../../raft/rules/basic.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
-import { leaderIsSilent, type PreVoteValues } from '../../raft/rules/extensions.ts';
-import { findVoteObjection, getVoteValues } from '../../raft/rules/votes.ts';
+import { leaderIsSilent } from '../../raft/rules/extensions.ts';
+import { findVoteObjection } from '../../raft/rules/votes.ts';
 import type { Decision } from '../../raft/rules.ts';
 import { type Candidate, cloneServer, type PreCandidate, type Server } from '../../raft/server.ts';
 import {
@@ -162,9 +162,9 @@ function buildVoteRuleConditions(
   view: ClusterView,
   candidate: ServerId,
   voter: Server,
-  decision: Decision,
+  decision: Decision<'voteRule'>,
 ): WhyNotCondition[] {
-  const values = getVoteValues(decision);
+  const { values } = decision;
   const isFree = voteIsFree(values);
   const isUpToDate = logIsUpToDate(values);
   const refusesAnyway = !decision.outcome && !view.decide(voter, 'voteRule', { ...values, votedFor: null }).outcome;
@@ -179,10 +179,9 @@ function buildPreVoteRuleConditions(
   view: ClusterView,
   asker: Asker,
   voter: ServerId,
-  decision: Decision,
+  decision: Decision<'preVoteRule'>,
 ): WhyNotCondition[] {
-  const values = decision.values as unknown as PreVoteValues;
-  const { outcome } = decision;
+  const { values, outcome } = decision;
   const { id: candidate } = asker;
   const contact = noLeaderContactCondition(view, voter, candidate, decision, leaderIsSilent(values));
   const log = logUpToDateCondition(candidate, voter, values, logIsUpToDate(values), decision);
@@ -203,10 +202,10 @@ function noLeaderContactCondition(
   view: ClusterView,
   voter: ServerId,
   candidate: ServerId,
-  decision: Decision,
+  decision: Decision<'preVoteRule' | 'stickinessRule'>,
   holds = false,
 ): WhyNotCondition {
-  const { sinceContactUs, electionTimeoutUs } = decision.values as unknown as PreVoteValues;
+  const { sinceContactUs, electionTimeoutUs } = decision.values;
   const leftUs = electionTimeoutUs - (sinceContactUs ?? electionTimeoutUs);
   const clock = view.host(voter)?.clock ?? null;
   const untilUs = localToVirtualTime(clock, view.localUs(voter) + leftUs);

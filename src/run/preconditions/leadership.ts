@@ -1,6 +1,5 @@
 import { findCurrentLeader, highestTerm } from '../../engine/cluster/leader.ts';
 import { isQuorum, votersOf } from '../../raft/configuration.ts';
-import type { ContactValues } from '../../raft/rules/extensions.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import { type ClusterView, dryRunRaftStep, findDecisionByRule } from '../timeline/cluster-view.ts';
 import { createCondition, filterUnmetConditions, serverRunningCondition, type WhyNotCondition } from './condition.ts';
@@ -32,7 +31,7 @@ function quorumContactConditions(view: ClusterView, leader: Leader): WhyNotCondi
   if (!view.config(leader.id).checkQuorum) return [];
   const { notes } = dryRunRaftStep(view, leader, { type: 'HeartbeatTimerFired' });
   const decision = findDecisionByRule(notes, 'checkQuorumRule');
-  const values = decision?.values as unknown as ContactValues | undefined;
+  const values = decision?.values;
   const electionTimeoutUs = view.config(leader.id).electionTimeoutUs;
   const claim = {
     key: 'quorumContact',

@@ -126,7 +126,7 @@ function overruledFollowerConditions(
 ): WhyNotCondition[] {
   if (view.behaviourOf(server).protocol.overrule === null) return [];
   const decision = findDecisionByRule(simulateNextRequest(view, leader, server)?.notes ?? [], rule);
-  if (decision === null || decision.outcome || !evaluate(rule, decision.values)) return [];
+  if (decision === null || decision.outcome || !evaluate(decision.rule, decision.values)) return [];
   const decides = rule === 'logMatchingCheck' ? 'accept' : 'followerCommit';
   return [overruledCondition(view, { server, other: leader.id, decides }, decision)];
 }

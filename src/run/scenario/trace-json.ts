@@ -16,6 +16,7 @@ import {
 import type { NetworkLink } from '../../engine/simulation/types.ts';
 import { getRuleCode } from '../../raft/rules/catalog.ts';
 import type { Decision } from '../../raft/rules.ts';
+import { getValuesByName } from '../../raft/rules.ts';
 import { editToJson, orderToJson } from './action-json.ts';
 import { ppmToPercent, rangeToJson } from './units.ts';
 
@@ -112,8 +113,9 @@ function structuredToJson(name: string, fact: Fact, value: unknown): Json {
   }
 }
 
-function decisionToJson({ rule, values, outcome, brokenBy }: Decision): JsonRecord {
-  return { rule: getRuleCode(rule), values, outcome, brokenBy };
+function decisionToJson(decision: Decision): JsonRecord {
+  const { rule, outcome, brokenBy } = decision;
+  return { rule: getRuleCode(rule), values: getValuesByName(decision), outcome, brokenBy };
 }
 
 /** Converts an order as in the scenario action that gives it, without its recipient. */

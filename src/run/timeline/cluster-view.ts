@@ -22,7 +22,7 @@ import { rememberStart } from '../../raft/extensions/contact.ts';
 import type { Input } from '../../raft/inputs-and-effects.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Note } from '../../raft/notes.ts';
-import type { Decision, RuleId, rules } from '../../raft/rules.ts';
+import type { Decision, RuleId, RuleValues } from '../../raft/rules.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
 import { decideBy, Turn } from '../../raft/turn.ts';
@@ -74,7 +74,7 @@ export class ClusterView {
   }
 
   /** Asks a rule as this server would: custom, broken or forced. Only for rules that do not look at the input. */
-  decide<R extends RuleId>(server: Server, rule: R, values: Parameters<(typeof rules)[R]>[0]): Decision {
+  decide<R extends RuleId>(server: Server, rule: R, values: RuleValues<R>): Decision<R> {
     const input = { type: 'HeartbeatTimerFired', localUs: this.localUs(server.id) } as const;
     return decideBy(
       new Turn(server, input, this.config(server.id), this.behaviourOf(server.id).protocol),
@@ -204,8 +204,8 @@ export function getServerAsIfRunning(view: ClusterView, id: ServerId): Server | 
 }
 
 /** Returns the first decision by this rule among the notes, or null. */
-export function findDecisionByRule(notes: readonly Note[], rule: Decision['rule']): Decision | null {
-  for (const note of notes) if ('decision' in note && note.decision.rule === rule) return note.decision;
+export function findDecisionByRule<R extends RuleId>(notes: readonly Note[], rule: R): Decision<R> | null {
+  for (const note of notes) if ('decision' in note && note.decision.rule === rule) return note.decision as Decision<R>;
   return null;
 }
 

@@ -1,7 +1,7 @@
 import type { Fact } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { type ComparisonName, explainComparisons } from '../../raft/rules/explain.ts';
-import { type Decision, evaluate, type RuleId, type rules } from '../../raft/rules.ts';
+import { type Decision, evaluate, type RuleId, type RuleValues } from '../../raft/rules.ts';
 import type { RaftGuaranteeCaveats } from '../../run/why-not/deviations.ts';
 import { fillTemplateUnchecked, type PlaceholderNames } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
@@ -16,19 +16,18 @@ import {
 import type { EventTextContext } from './event-context.ts';
 import { toTemplateValues } from './template-values.ts';
 
-type RuleInputs<R extends RuleId> = Parameters<(typeof rules)[R]>[0];
 type Explanations = TextTemplates['decisions']['whys'];
 
 /** The keys of the explanations whose placeholders are all among the values that the rule compared. */
 type ExplanationKey<R extends RuleId> = {
-  [W in keyof Explanations]: Exclude<PlaceholderNames<Explanations[W]>, 'who'> extends keyof RuleInputs<R> ? W : never;
+  [W in keyof Explanations]: Exclude<PlaceholderNames<Explanations[W]>, 'who'> extends keyof RuleValues<R> ? W : never;
 }[keyof Explanations];
 
 interface EvaluatedRule<R extends RuleId> {
   readonly outcome: boolean;
   /** The comparison that determined the outcome. */
   readonly decisive: ComparisonName | undefined;
-  readonly values: RuleInputs<R>;
+  readonly values: RuleValues<R>;
   readonly self: Address | null;
 }
 

@@ -73,7 +73,7 @@ export function getOverruledValuesTemplate(
 ): string {
   const templates = texts.decisions.departures.values;
   if (brokenBy === 'refuseOutsiders') return templates.outsider;
-  if (rule === 'conflictRule') return values['newTerm'] === null ? templates.nothingSent : templates.noConflict;
+  if (rule === 'conflictRule') return values.newTerm === null ? templates.nothingSent : templates.noConflict;
   const overrides: { readonly [W in ExplanationKey]?: string } = templates;
   return overrides[why] ?? (VALUE_ONLY_EXPLANATIONS.has(why) ? getCautiousExplanation(why, texts) : '');
 }

@@ -23,7 +23,7 @@ export const raftEventDescribers = {
   },
 
   ConsistencyChecked: ({ leader, matched, decision }, { name }) => {
-    const values = { leader: name(leader), prevLogIndex: Number(decision.values['prevLogIndex']) };
+    const values = { leader: name(leader), prevLogIndex: decision.values.prevLogIndex };
     if (!matched) return chooseEventText('logsDiffer', values);
     return chooseEventText('logsMatch', values, values.prevLogIndex === 0 ? 'hearsFromLeader' : 'logsMatch');
   },
@@ -34,7 +34,10 @@ export const raftEventDescribers = {
   EntriesAppended: ({ firstIndex, count }, { texts }) =>
     chooseEventText('EntriesAppended', { indexes: formatIndexRange(firstIndex, firstIndex + count - 1, texts), count }),
   CommitDecided: ({ from, to, decision }, { texts }) => {
-    if (from === to) return chooseEventText('notCommitted', { index: Number(decision.values['index']) });
+    if (from === to) {
+      const index = decision.rule === 'commitRule' ? decision.values.index : decision.values.leaderCommit;
+      return chooseEventText('notCommitted', { index });
+    }
     if (to < from) return chooseEventText('commitTakenBack', { from, to });
     const values = { indexes: formatIndexRange(from + 1, to, texts), count: to - from, to };
     return chooseEventText(decision.rule === 'commitRule' ? 'committed' : 'commitLearnt', values);
@@ -75,7 +78,7 @@ export const raftEventDescribers = {
   CatchUpRoundEnded: ({ round, tookUs, decision }) =>
     chooseEventText('CatchUpRoundEnded', {
       round,
-      rounds: Number(decision.values['rounds']),
+      rounds: decision.values.rounds,
       duration: formatDurationMs(tookUs),
     }),
   ChangeAnswered: ({ status, leaderHint }, { name }) =>

@@ -1,6 +1,6 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
-import { findVoteObjection, getVoteValues } from '../../raft/rules/votes.ts';
+import { findVoteObjection } from '../../raft/rules/votes.ts';
 import type { Remark } from '../../run/driver/remarks.ts';
 import type { ScenarioWithWarnings } from '../../run/scenario/parse.ts';
 import type { ScenarioProblem } from '../../run/scenario/problem.ts';
@@ -121,11 +121,11 @@ function describeRefusal({ server, fact }: TraceEvent, { name, texts }: Context)
   if ((isVote && fact.granted) || isDecisionOverruled(fact.decision)) return null;
 
   const { refusals } = texts.scriptTexts;
-  const compared = getVoteValues(fact.decision);
-  const { currentTerm, votedFor } = compared;
+  const { currentTerm } = fact.decision.values;
+  const votedFor = isVote ? fact.decision.values.votedFor : null;
   const values = { server: name(server ?? 0), other: name(votedFor ?? 0), term: currentTerm };
 
-  switch (isVote ? findVoteObjection(compared) : 'olderTerm') {
+  switch (isVote ? findVoteObjection(fact.decision.values) : 'olderTerm') {
     case 'olderTerm':
       return fillTemplate(refusals.newerTerm, values);
     case 'voted':

@@ -1,8 +1,8 @@
 import type { RuleId } from '../../raft/rules.ts';
 import { fillTemplate } from '../text.ts';
 
-/** What a yes and a no mean. Other rules are shown by their title. */
-const outcomes: { readonly [R in RuleId]?: readonly [yes: string, no: string] } = {
+/** What a yes and a no of each rule mean. */
+const outcomes: { readonly [R in RuleId]: readonly [yes: string, no: string] } = {
   newerTermRule: ['Newer term: adopt it.', 'The term is not newer.'],
   staleRequestRule: ['Stale term: reject the request.', 'Request is current.'],
   staleResponseRule: ['Stale reply: ignore it.', 'Reply is current.'],
@@ -24,6 +24,68 @@ const outcomes: { readonly [R in RuleId]?: readonly [yes: string, no: string] } 
   oneChangeAtATimeRule: ['Another change is in progress: refuse.', 'No other change to wait for.'],
   commitBeforeChangeRule: ['No commit in this term yet: refuse.', 'Do not wait for a commit.'],
   transferReadyRule: ['Hand over: send TimeoutNow.', 'Wait until the target has caught up.'],
+  preVoteMajorityRule: ['Enough pre-votes: start an election.', 'Not enough pre-votes yet.'],
+  stickinessRule: [
+    'A leader may still be active: ignore the candidate.',
+    'No active leader stands in the way: handle the request.',
+  ],
+  checkQuorumRule: ['No majority has replied in time: step down.', 'A majority has replied in time: stay the leader.'],
+  emptiedServerRule: [
+    'The server caught up in an earlier term, so it may vote.',
+    'The server lost its disk, so it may not vote yet.',
+  ],
+  completedWriteRule: [
+    'The written entries are still in the log, so they are on disk.',
+    'Entries were replaced during the write, so it does not count.',
+  ],
+  pipelineRollbackRule: ['Rejected: resend everything after matchIndex.', 'Stale rejection: ignore it.'],
+  pipelineWindowRule: ['There is room for another request: send it.', 'Too many requests are in flight: wait.'],
+  snapshotRule: ['New entries have been applied: take a snapshot.', 'No new entry has been applied: take no snapshot.'],
+  snapshotSizeRule: ['The log is long enough: take a snapshot.', 'No snapshot is due.'],
+  snapshotNeededRule: [
+    'The follower’s next entry was discarded: send the snapshot.',
+    'The follower’s next entry was not discarded: send no snapshot.',
+  ],
+  snapshotChunkRule: [
+    'This part of the snapshot comes next: keep it.',
+    'This part of the snapshot is out of order: ignore it.',
+  ],
+  oldSnapshotRule: ['The snapshot goes beyond commitIndex: accept it.', 'The snapshot holds nothing new: ignore it.'],
+  retainedEntriesRule: [
+    'The log has the snapshot’s last entry: keep the entries after it.',
+    'The log lacks the snapshot’s last entry: replace the whole log.',
+  ],
+  catchUpRule: ['The new server is too slow: abort the change.', 'The new server is fast enough so far: continue.'],
+  removedLeaderRule: [
+    'The leader’s own removal is committed: step down.',
+    'No committed configuration removes the leader: stay the leader.',
+  ],
+  timeoutNowRule: [
+    'Told to take over: start an election at once.',
+    'Already the leader, or not a voter: start no election.',
+  ],
+  transferTargetRule: ['The target can take over: start the transfer.', 'This transfer is not possible: refuse it.'],
+  transferTimeoutRule: ['The transfer has taken too long: abort it.', 'The transfer still has time: continue.'],
+  transferPauseRule: ['A transfer is in progress: refuse the command.', 'No transfer is in progress.'],
+  sessionRule: [
+    'The session is open and can answer this request.',
+    'The session or its reply is forgotten: do not run the command.',
+  ],
+  duplicateCommandRule: [
+    'The command is already in the log: do not append it again.',
+    'The command is not in the log yet.',
+  ],
+  sessionExpiryRule: ['Too many sessions, or idle for too long: close the session.', 'Keep the session open.'],
+  readIndexRule: [
+    'Leadership is confirmed and readIndex is applied: answer the read.',
+    'The read cannot be answered yet: wait.',
+  ],
+  followerReadRule: ['Enough entries are applied: answer the read.', 'Too few entries are applied: the read waits.'],
+  leaseRule: ['The lease is valid: read without asking a majority.', 'There is no valid lease: ask a majority first.'],
+  monotonicReadRule: [
+    'The client has seen nothing newer: answer the read.',
+    'The client has seen a newer state: the read waits.',
+  ],
 };
 
 /** Texts for the debugger's workbench and its event pane. */
@@ -39,9 +101,16 @@ export const workbench = {
   message: (kind: string, sender: string) => `${kind} from ${sender}`,
   checks: 'Checks and changes',
   outcomes,
-  outcome: (rule: string, answer: string) => `${rule}: ${answer}.`,
+  notInFigure: (figure: number) => `* Not in Figure ${figure} of the Raft paper.`,
+  joint: (old: string, voters: string) => `old {${old}} and new {${voters}}`,
+  configuration: 'configuration',
+  follow: 'Follow',
+  followHelp: 'Step only through the events of these servers',
+  previousEvent: 'Previous event',
+  nextEvent: 'Next event',
+  apply: 'Update the state machine.',
   append: 'Append to the log.',
-  update: 'Update the state.',
+  update: 'Update the variables.',
   routine: (count: number) => fillTemplate('{count} routine {count:check|checks}', { count }),
   sends: (kind: string, receivers: string) => `Sends “${kind}” to ${receivers}.`,
   restartsTimer: 'Resets its election timer.',

@@ -1,10 +1,14 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished } from 'vitest';
+import { isClient } from '../../../src/engine/simulation/types.ts';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
+import { toggleDebugger } from '../../../src/page/layout/panes.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import { getTools, registerTools, type ToolPlugin } from '../../../src/page/store/tool.ts';
 import { withoutIdleMessages } from '../../../src/picture/figure/idle-messages.ts';
 import { listMessageTransits } from '../../../src/run/timeline/message-transits.ts';
+import { findReceivedAt } from '../../../src/run/timeline/move.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getOutcomeLabel } from '../../decision-outcome.ts';
 import { ANY, anyOf, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
@@ -40,7 +44,7 @@ it('walks through the handler: the fields, each check with its values and change
   expect(document.querySelector('.handler-fields')).toHaveTextContent(/term1candidateIdS\dlastLogIndex0/);
   expect(checks().map((line) => line.textContent)).toEqual([
     expect.stringMatching(
-      inOrder(getOutcomeLabel('newerTermRule', 'yes'), /§5\.1.*term 0 → 1.*term 1 > currentTerm 0/),
+      inOrder(getOutcomeLabel('newerTermRule', 'yes'), /§5\.1.*currentTerm 0 → 1.*term 1 > currentTerm 0/),
     ),
     expect.stringMatching(
       inOrder(getOutcomeLabel('voteRule', 'yes'), /votedFor .* → S\d.*lastLogTerm 0 = myLastLogTerm 0/),
@@ -48,7 +52,37 @@ it('walks through the handler: the fields, each check with its values and change
   ]);
   expect(screen.getByText(startingWith(en.workbench.sends(en.marks.names.voteGranted, ANY)))).toBeInTheDocument();
   await press(patternOf(en.workbench.routine(ANY)));
-  expect(checks()[1]).toHaveTextContent(/✓Request is current.*requestTerm 1 = currentTerm 1/);
+  expect(checks()[1]).toHaveTextContent(/✓Request is current.*term 1 ≥ currentTerm 1/);
+});
+
+it('marks the fields of a reply that Figure 2 does not have', () => {
+  openDefaultRun({ actions: [{ at: 300, do: 'submit', client: 'C1', command: 'set x 1' }] });
+  seekToFirstEvent('MatchAdvanced');
+  render(<Inspector />);
+  expect(document.querySelector('.handler-fields')).toHaveTextContent(/^term1successyesmatchIndex\*1prevLogIndex\*0/);
+  expect(screen.getByText(workbench.notInFigure(2))).toBeInTheDocument();
+  expect(checks()[0]).toHaveTextContent(/matchIndex\[S\d\] 0 → 1 nextIndex\[S\d\] 1 → 2/);
+});
+
+it('steps only through what the followed servers do and say to each other', async () => {
+  await openSceneAt('repairing-logs');
+  act(() => toggleDebugger());
+  render(<Inspector />);
+  await press('L');
+  await press('a');
+
+  const visited: number[] = [];
+  for (let presses = 0; presses < 8; presses++) {
+    await press(workbench.nextEvent);
+    visited.push(appStore.playhead.settle().step);
+  }
+  const senders = visited.flatMap((step) => findReceivedAt(timeline(), step)?.from ?? []);
+  expect(new Set(visited.map((step) => timeline().index.server(step)))).toEqual(new Set([1, 2]));
+  expect(new Set(senders.filter((sender) => !isClient(sender)))).toEqual(new Set([1, 2]));
+  expect(visited.at(-1)).toBeGreaterThan(visited.length);
+
+  await press(workbench.previousEvent);
+  expect(app().cursor.step).toBe(visited.at(-2));
 });
 
 it('lists the checks in a scene whose actions wait for events', async () => {

@@ -21,7 +21,8 @@ it('says each thing about the current event once', () => {
   const { container } = render(<Inspector />);
   seekToFirstEvent('VoteDecided');
   expect(screen.getByText(exactly(en.workbench.receives(ANY, 'RequestVote', 'S1')))).toBeInTheDocument();
-  for (const thing of [/→ S1/g, /§5\.4\.1/g, /term 0 → 1/g]) expect(container.textContent.match(thing)).toHaveLength(1);
+  for (const thing of [/→ S1/g, /§5\.4\.1/g, /currentTerm 0 → 1/g])
+    expect(container.textContent.match(thing)).toHaveLength(1);
 });
 
 it('makes the current event the subject of the story', async () => {

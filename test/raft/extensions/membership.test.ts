@@ -252,7 +252,7 @@ describe('learners and catching up', () => {
     const [last] = stage.of('CatchUpRoundEnded');
     expect(last?.fact.decision).toMatchObject({ rule: 'catchUpRule', outcome: true });
     expect(last?.fact.tookUs).toBeGreaterThanOrEqual(150_000);
-    expect(Number(last?.fact.decision.values['sinceProgressUs'])).toBeLessThan(50_000);
+    expect(last?.fact.decision.values.sinceProgressUs).toBeLessThan(50_000);
     expect(changeStatuses(stage)).toEqual(['TIMEOUT']);
     expect(votersSeenBy(stage, 1)).toEqual([1, 2, 3]);
   });

@@ -83,9 +83,7 @@ describe('mixedPreVote: flags of single servers', () => {
     const stage = new TestCluster({ flags: [on, off, off], timeouts: [[900, 300], [100], [900]] }).until(400);
     expect(stage.leaders).toEqual([2]);
     stage.timeOut(1).until(440);
-    expect(
-      stage.of('PreVoteDecided').map(({ fact }) => [fact.granted, fact.decision.values['sinceContactUs']]),
-    ).toEqual([
+    expect(stage.of('PreVoteDecided').map(({ fact }) => [fact.granted, fact.decision.values.sinceContactUs])).toEqual([
       [true, null],
       [true, null],
     ]);

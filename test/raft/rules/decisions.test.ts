@@ -2,7 +2,14 @@ import { describe, expect, test } from 'vitest';
 import type { VoteValues } from '../../../src/raft/rules/basic.ts';
 import { type Comparison, isComposed } from '../../../src/raft/rules/comparisons.ts';
 import { COMPARED_VALUES, type ComparisonName, explainComparisons } from '../../../src/raft/rules/explain.ts';
-import { type Decision, evaluate, type RuleId, type RuleValue, rules } from '../../../src/raft/rules.ts';
+import {
+  type Decision,
+  evaluate,
+  getValuesByName,
+  type RuleId,
+  type RuleValue,
+  rules,
+} from '../../../src/raft/rules.ts';
 import { COVERAGE_STEP_EVENTS } from '../../every-step.ts';
 import { manualCluster } from '../test-cluster.ts';
 
@@ -39,11 +46,12 @@ function alternatives(value: RuleValue, others: readonly RuleValue[]): RuleValue
 }
 
 /** Returns the decision's values with one value altered, for every alternative, with the name of that value. */
-function altered({ values }: Decision): { readonly name: string; readonly values: Decision['values'] }[] {
+function altered(decision: Decision): { readonly name: string; readonly values: Decision['values'] }[] {
+  const values = getValuesByName(decision);
   return Object.keys(values).flatMap((name) =>
     alternatives(values[name] ?? null, Object.values(values)).map((other) => ({
       name,
-      values: { ...values, [name]: other },
+      values: { ...values, [name]: other } as Decision['values'],
     })),
   );
 }
@@ -107,7 +115,7 @@ describe('every decision in a trace', () => {
 /** The names of the values that a function reads. */
 function readBy(test: (values: never) => unknown, values: Decision['values']): readonly string[] {
   const names = new Set<string>();
-  const recording = new Proxy(values, {
+  const recording = new Proxy(getValuesByName({ values }), {
     get: (target, name) => {
       names.add(String(name));
       return target[String(name)];

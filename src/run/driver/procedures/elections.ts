@@ -7,7 +7,7 @@ import {
 } from '../../../engine/cluster/types.ts';
 import { getChoiceTime } from '../../../engine/simulation/choice.ts';
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
-import { findVoteObjection, getVoteValues } from '../../../raft/rules/votes.ts';
+import { findVoteObjection } from '../../../raft/rules/votes.ts';
 import { peersOf } from '../../../raft/server.ts';
 import type { Ballot, ScriptDriver } from '../driver.ts';
 import { Refusal, type Remark } from '../remarks.ts';
@@ -137,7 +137,7 @@ function listRefusals(driver: ScriptDriver, server: ServerId, voters: readonly S
 
 function isAboutLog({ event: { fact } }: Ballot): boolean {
   if (fact.type !== 'VoteDecided' && fact.type !== 'PreVoteDecided') return false;
-  const objection = findVoteObjection(getVoteValues(fact.decision));
+  const objection = findVoteObjection(fact.decision.values);
   return objection === 'olderLog' || objection === 'shorterLog';
 }
 
@@ -150,7 +150,7 @@ export function explainRefusal(driver: ScriptDriver, event: TraceEvent): Remark 
 
   const isLoyal =
     fact.type === 'CandidateIgnored' ||
-    (fact.type === 'PreVoteDecided' && findVoteObjection(getVoteValues(fact.decision)) === null);
+    (fact.type === 'PreVoteDecided' && findVoteObjection(fact.decision.values) === null);
   if (isLoyal) return { key: leads(driver, server) ? 'refusesAsLeader' : 'refusesAsFollower', server };
   return { key: 'event', event };
 }

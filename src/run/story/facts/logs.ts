@@ -2,6 +2,7 @@ import { getRaftState, listRaftStates } from '../../../engine/cluster/hosts.ts';
 import type { Operation } from '../../../raft/command.ts';
 import { majority } from '../../../raft/configuration.ts';
 import { entriesOf } from '../../../raft/log.ts';
+import type { CommitValues } from '../../../raft/rules/basic.ts';
 import { isCoveredByCommitPoint } from '../../timeline/commitments.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
 import { getVerdict } from '../exchanges.ts';
@@ -126,21 +127,28 @@ function getIndexCommittedAtElection({ step, after }: StoryStep, timeline: Timel
   return timeline.commitments.getActualCommitPoint(timeline.spec, timeline.worldAt(win.step))?.index ?? 0;
 }
 
+/** Returns what a leader compared when it decided about a commit in this step. */
+function findCommitValues(step: StoryStep): CommitValues | null {
+  const decision = findFact(step, 'CommitDecided')?.decision;
+  return decision?.rule === 'commitRule' ? decision.values : null;
+}
+
 function readCopyCount(step: StoryStep, committedIndex: number): CopyCount | null {
-  const { stored, voters, oldVoters, index } = findFact(step, 'CommitDecided')?.decision.values ?? {};
-  if (typeof stored !== 'number' || typeof voters !== 'number') return null;
+  const values = findCommitValues(step);
+  if (values === null) return null;
+
+  const { stored, voters, oldVoters, index } = values;
   return oldVoters === undefined && index === committedIndex && voters > 1 ? { stored, voters } : null;
 }
 
 function readWithheldCommit(step: StoryStep, { commitments, spec }: Timeline): Statement[] {
   const leader = getRaftState(step.after);
-  if (leader === null || !isCommitRefused(step)) return [];
+  const values = findCommitValues(step);
+  if (leader === null || values === null || !isCommitRefused(step)) return [];
 
-  const values = findFact(step, 'CommitDecided')?.decision.values ?? {};
-  const index = Number(values['index']);
-  const term = Number(values['entryTerm']);
+  const { index, entryTerm: term, stored } = values;
   const entries = { log: leader.log, first: index, last: index };
-  const common = { kind: 'withholdsCommit', entries, stored: Number(values['stored']), term } as const;
+  const common = { kind: 'withholdsCommit', entries, stored, term } as const;
   if (term >= leader.currentTerm) return [{ ...common, cause: 'rule' }];
 
   const isCommitted = isCoveredByCommitPoint(commitments.getActualCommitPoint(spec, step), index, term);

@@ -113,7 +113,6 @@ function readDecisions(step: StoryStep, { spec }: Timeline): Remark[] {
 
 function readDecision(decision: Decision, step: StoryStep): Remark | null {
   const { rule, values, outcome } = decision;
-  const number = (field: string): number => Number(values[field]);
 
   switch (rule) {
     case 'voteRule':
@@ -122,19 +121,19 @@ function readDecision(decision: Decision, step: StoryStep): Remark | null {
       return evaluate(rule, values) === outcome ? null : readAnswer(decision, step);
     case 'electionRule':
       if (!outcome || evaluate(rule, values) || 'oldVoters' in values) return null;
-      return { kind: 'raftWaits', votes: number('votes'), voters: number('voters') };
+      return { kind: 'raftWaits', votes: values.votes, voters: values.voters };
     case 'conflictRule': {
       const { removed } = getLogChange(step);
       if (removed === null || evaluate(rule, values)) return null;
       // Raft would still remove a later entry that really conflicts.
-      const isKept = findFact(step, 'LogTruncated')?.fromIndex === removed.first && values['newTerm'] === null;
+      const isKept = findFact(step, 'LogTruncated')?.fromIndex === removed.first && values.newTerm === null;
       return isKept ? { kind: 'raftKeeps', entries: { ...removed, last: removed.first } } : null;
     }
     case 'commitRule':
       return readCommit(decision, step);
     case 'followerCommitRule': {
       const index = getRaftState(step.after)?.commitIndex ?? 0;
-      const allowed = Math.max(number('commitIndex'), Math.min(number('leaderCommit'), number('lastNewIndex')));
+      const allowed = Math.max(values.commitIndex, Math.min(values.leaderCommit, values.lastNewIndex));
       return index === allowed ? null : { kind: 'raftCommitIndex', index, allowed };
     }
     default:
@@ -148,17 +147,17 @@ function readAnswer({ rule, outcome }: Decision, step: StoryStep): Remark | null
   return { kind: 'raftRefuses', isVote: rule !== 'logMatchingCheck', sender, objection: findObjection(step) };
 }
 
-function readCommit({ rule, values, outcome }: Decision, step: StoryStep): Remark | null {
+function readCommit({ rule, values, outcome }: Decision<'commitRule'>, step: StoryStep): Remark | null {
   const leader = getRaftState(step.after);
   if (leader === null || evaluate(rule, values) === outcome || 'oldVoters' in values) return null;
 
-  const index = Number(values['index']);
+  const index = values.index;
   return {
     kind: 'raftCommit',
     commits: !outcome,
     entries: { log: leader.log, first: index, last: index },
-    entryTerm: Number(values['entryTerm']),
+    entryTerm: values.entryTerm,
     currentTerm: leader.currentTerm,
-    count: { stored: Number(values['stored']), voters: Number(values['voters']) },
+    count: { stored: values.stored, voters: values.voters },
   };
 }

@@ -2,6 +2,7 @@ import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
 import type { ClusterSpec, Fact, FactType } from '../../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
+import type { Decision } from '../../../../src/raft/rules.ts';
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import type { TriggerJson } from '../../../../src/run/scenario/types.ts';
 import { GOLDEN_LINK_SOURCES } from '../../../golden/links.ts';
@@ -163,8 +164,11 @@ describe('the check itself', () => {
         ...event,
         fact: {
           ...event.fact,
-          decision: { ...decision, values: { ...decision.values, entryTerm: 0, leaderCommit: 0 } },
-        },
+          decision: {
+            ...decision,
+            values: { ...decision.values, entryTerm: 0, leaderCommit: 0 } as Decision['values'],
+          },
+        } as Fact,
       };
     });
     expect(findUnexplainedChanges({ ...commit, events: flipped })).toHaveLength(1);

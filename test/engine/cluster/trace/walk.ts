@@ -11,6 +11,7 @@ import {
 } from '../../../../src/engine/cluster/types.ts';
 import { messagesInFlight } from '../../../../src/engine/simulation/world.ts';
 import type { Entry, Log } from '../../../../src/raft/log.ts';
+import { getValuesByName } from '../../../../src/raft/rules.ts';
 import {
   BOOKKEEPING_FIELDS,
   type ChangeExplanation,
@@ -300,7 +301,7 @@ function checkDecision(fact: Fact, broken: readonly string[]): string[] {
   if (brokenBy !== undefined) {
     return broken.includes(brokenBy) ? [] : [`${fact.type} blames ${brokenBy}, which is not broken`];
   }
-  return evaluateReferenceRule(rule, values) === outcome
+  return evaluateReferenceRule(rule, getValuesByName(decision)) === outcome
     ? []
     : [`${fact.type}: ${rule} on ${JSON.stringify(values)} is not ${outcome}`];
 }

@@ -11,6 +11,7 @@ import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.
 import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
 import { listFaults } from '../../../../src/page/debugger/handler-steps.ts';
 import type { Decision } from '../../../../src/raft/rules.ts';
+import { getValuesByName } from '../../../../src/raft/rules.ts';
 import type { Switches } from '../../../../src/raft/switches.ts';
 import { traceEventToJson } from '../../../../src/run/scenario/trace-json.ts';
 import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
@@ -116,11 +117,9 @@ function isTrue(text: string, decided: DecisionContext): boolean {
   return claims.every(({ holds }) => holds(decided)) && isTrue(text.slice(longest).trimStart(), decided);
 }
 
-function buildDecisionContext(
-  run: ClusterRun,
-  { fact }: TraceEvent,
-  { rule, values, outcome }: Decision,
-): DecisionContext | null {
+function buildDecisionContext(run: ClusterRun, { fact }: TraceEvent, decision: Decision): DecisionContext | null {
+  const { rule, outcome } = decision;
+  const values = getValuesByName(decision);
   const { before, after, envelope } = run.record;
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server') return null;
   return {

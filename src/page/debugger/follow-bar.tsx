@@ -1,0 +1,44 @@
+import { isClient } from '../../engine/simulation/types.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
+import { Button } from '../controls/button.tsx';
+import { getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
+import { appStore } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import { followServers } from '../store/view-actions.ts';
+
+/** Steps through single events, and chooses the servers whose events those are. */
+export function FollowBar() {
+  const { workbench } = useText();
+  const name = useHostNamer();
+  const followed = useAppState((state) => state.followedServers);
+  const servers = useAppStateShallow((state) =>
+    getWorldAtCursor(state)
+      .hosts.map(({ address }) => address)
+      // A server that joins later stays on offer while it is followed, so that it can be deselected.
+      .concat(state.followedServers)
+      .filter((address, nth, all) => !isClient(address) && all.indexOf(address) === nth),
+  );
+
+  const { stepBack, stepForward } = appStore.getState();
+  const toggle = (server: number): void =>
+    followServers(followed.includes(server) ? followed.filter((other) => other !== server) : [...followed, server]);
+
+  return (
+    <div className="follow-bar">
+      <Button aria-label={workbench.previousEvent} title={workbench.previousEvent} onClick={stepBack}>
+        <Icon name="previous" size={14} />
+      </Button>
+      <Button onClick={stepForward}>
+        {workbench.nextEvent} <Icon name="next" size={14} />
+      </Button>
+      <fieldset aria-label={workbench.followHelp} title={workbench.followHelp}>
+        <span>{workbench.follow}</span>
+        {servers.map((server) => (
+          <Button key={server} aria-pressed={followed.includes(server)} onClick={() => toggle(server)}>
+            {name(server)}
+          </Button>
+        ))}
+      </fieldset>
+    </div>
+  );
+}
