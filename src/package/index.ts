@@ -1,7 +1,7 @@
 import { formatScenario } from '../run/scenario/format.ts';
 import { decodeFileText } from '../run/scenario/json-text.ts';
 import { loadLesson } from '../run/scenario/lessons.ts';
-import { parseScenarioFile, parseScenarioText } from '../run/scenario/parse.ts';
+import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '../run/scenario/parse.ts';
 import { loadSceneScenario } from '../run/scenario/scene.ts';
 import { isScript } from '../run/script/detect.ts';
 import { readScript } from '../texts/describe/script.ts';
@@ -50,10 +50,11 @@ export function parseScenario(source: ScenarioSource): {
 }
 
 function parseScriptOrScenario(source: string | Uint8Array): ReturnType<typeof parseScenarioText> {
-  const text = typeof source === 'string' ? source : decodeFileText(source).text;
+  const file = typeof source === 'string' ? { text: source, guessed: null } : decodeFileText(source);
+  const { text } = file;
   if (!isScript(text)) return typeof source === 'string' ? parseScenarioText(source) : parseScenarioFile(source);
 
-  const read = readScript(text, en);
+  const read = reportGuessedEncoding(readScript(text, en), file, 'notes');
   if (!read.ok) return read;
   const refused = read.value.lines.filter(({ status }) => status === 'refused');
   const refusals = refused.map(({ line, verdict }) => ({ path: '', message: verdict, line, column: 1 }));

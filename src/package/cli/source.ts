@@ -2,7 +2,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { canonicalScenario } from '../../run/scenario/format.ts';
 import { decodeFileText } from '../../run/scenario/json-text.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
-import { parseScenarioFile } from '../../run/scenario/parse.ts';
+import { parseScenarioFile, reportGuessedEncoding } from '../../run/scenario/parse.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '../../run/scenario/problem.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
@@ -47,8 +47,11 @@ export async function loadScenarioArgument(
     return fail([`${file}: ${describeReadError(error)}`, 'expected the path of a scenario file, or scene:<id>']);
   }
 
-  const { text } = decodeFileText(bytes);
-  const read = isScript(text, file) ? readScriptOnce(text) : parseScenarioFile(bytes);
+  const decoded = decodeFileText(bytes);
+  const { text } = decoded;
+  const read = isScript(text, file)
+    ? reportGuessedEncoding(readScriptOnce(text), decoded, 'notes')
+    : parseScenarioFile(bytes);
   if (!read.ok && beginsWithLink(text))
     return fail([`${file}: this file contains a link; pass the link itself, in quotes`]);
   if (!read.ok) return fail(formatScenarioProblems(file, read.error));

@@ -91,7 +91,7 @@ export interface ActionArguments {
   refuse: Vote;
   stepDown: ByServer;
   /** With `mayMeanCopy`, the step is an error if it could also be about an entry that another server has. */
-  append: ByServer & AboutEntries & InTerm & { readonly mayMeanCopy?: boolean };
+  append: ByServer & AboutEntries & InTerm & { readonly mayMeanCopy?: 'always' | 'unlessLeader' };
   replicate: Transfer & UpToEntries;
   sendSnapshot: Transfer;
   /**

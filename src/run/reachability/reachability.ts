@@ -62,11 +62,33 @@ export function* checkStateReachability(
 ): Work<ReachabilityResult> {
   const tree = buildLogPrefixTree(drawn.logs);
   if ('because' in tree) return { possible: false, why: tree };
+  if (!canBeCommitted(tree, drawn)) {
+    const rest = yield* checkStateReachability({ ...drawn, committed: undefined }, maxAttempts);
+    return rest.possible === false ? rest : { possible: false, why: { because: 'committedIsLost' } };
+  }
+
   const planner = new TermPlanner(tree, drawn, maxAttempts);
   const terms = yield* planner.plan();
   if (terms !== null) return { possible: true, terms: compactTerms(terms, drawn) };
   if (!planner.hasTriedAll) return { possible: null };
   return { possible: false, why: yield* explainUnreachable(tree, drawn) };
+}
+
+/**
+ * A necessary condition, for which the search would have to try every plan. The entries were committed along with one
+ * that a majority still has, and the leader of every later term had that one too.
+ */
+function canBeCommitted({ nodes, ends }: LogPrefixTree, { committed }: DrawnClusterState): boolean {
+  if (committed === undefined) return true;
+  const last = nodes[ends[committed.server - 1] ?? 0];
+  const required = last?.path[Math.min(committed.index, last.index)] ?? 0;
+  if (required === 0) return true;
+
+  return nodes.some(({ term }, entry) => {
+    const isIn = (end: number): boolean => isLogPrefixOf(nodes, entry, end);
+    if (!isLogPrefixOf(nodes, required, entry) || ends.filter(isIn).length < majorityOf(ends.length)) return false;
+    return nodes.every((later, position) => later.term <= term || isIn(position));
+  });
 }
 
 /** Moves leaders that append nothing to the earliest possible term, so that no term is skipped needlessly. */

@@ -40,19 +40,37 @@ export function parseLenientJsonFile<Value>(
   return checked.ok ? checked : fail(read.value.locate(checked.error));
 }
 
-/** Decodes a file as UTF-16, UTF-8 or Windows-1252. `isGuess` is true for the Windows-1252 fallback. */
-export function decodeFileText(bytes: Uint8Array): { readonly text: string; readonly isGuess: boolean } {
+export interface DecodedFile {
+  readonly text: string;
+  /** The encoding, if the file is neither UTF-8 nor UTF-16 and it had to be guessed. */
+  readonly guessed: 'GBK' | 'Windows-1252' | null;
+}
+
+export function decodeFileText(bytes: Uint8Array): DecodedFile {
   const [first, second] = bytes;
   const isUtf16 = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
   const isUtf16BigEndian = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
   if (isUtf16 || isUtf16BigEndian) {
-    return { text: new TextDecoder(isUtf16 ? 'utf-16le' : 'utf-16be').decode(bytes), isGuess: false };
+    return { text: new TextDecoder(isUtf16 ? 'utf-16le' : 'utf-16be').decode(bytes), guessed: null };
   }
+
+  const utf8 = decodeStrictly(bytes, 'utf-8');
+  if (utf8 !== null) return { text: utf8, guessed: null };
+
+  // Older editors do not mark their encoding. Chinese ones use GBK, and nearly all Western ones Windows-1252.
+  const western = new TextDecoder('windows-1252').decode(bytes);
+  const chinese = GBK_AS_WESTERN.test(western) ? decodeStrictly(bytes, 'gbk') : null;
+  return chinese === null ? { text: western, guessed: 'Windows-1252' } : { text: chinese, guessed: 'GBK' };
+}
+
+/** Two common Chinese characters in a row, or a full-width sign. Western words have neither byte sequence. */
+const GBK_AS_WESTERN = /[\xa1-\xfe]{4}|[\xa1\xa3][\xa1-\xbf]/;
+
+function decodeStrictly(bytes: Uint8Array, encoding: string): string | null {
   try {
-    return { text: new TextDecoder('utf-8', { fatal: true }).decode(bytes), isGuess: false };
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    // Not valid UTF-8. Older editors do not mark their encoding, and nearly all Western ones use Windows-1252.
-    return { text: new TextDecoder('windows-1252').decode(bytes), isGuess: true };
+    return null;
   }
 }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { decodeFileText, parseLenientJson } from './json-text.ts';
+import { type DecodedFile, decodeFileText, parseLenientJson } from './json-text.ts';
 import { findScenarioNotes } from './notes.ts';
 import { type JsonPath, MAX_PROBLEMS, ProblemCollector, type ScenarioProblem } from './problem.ts';
 import { checkReferences } from './references.ts';
@@ -76,17 +76,27 @@ export function stripMarkdownFence(text: string): string {
 
 /** Parses a scenario file, detecting its encoding. */
 export function parseScenarioFile(bytes: Uint8Array): Result<ScenarioWithWarnings, readonly ScenarioProblem[]> {
-  const { text, isGuess } = decodeFileText(bytes);
-  const read = parseScenarioText(text);
-  if (!isGuess) return read;
-  if (!read.ok) return fail([encodingWarning(text), ...read.error]);
-  return ok({ ...read.value, warnings: [encodingWarning(text), ...read.value.warnings] });
+  const file = decodeFileText(bytes);
+  return reportGuessedEncoding(parseScenarioText(file.text), file, 'warnings');
 }
 
-function encodingWarning(text: string): ScenarioProblem {
+/** Adds to what was read from a file that its encoding is a guess, if it is. That may be the cause of its problems. */
+export function reportGuessedEncoding<Read extends ScenarioWithWarnings>(
+  read: Result<Read, readonly ScenarioProblem[]>,
+  file: DecodedFile,
+  severity: 'warnings' | 'notes',
+): Result<Read, readonly ScenarioProblem[]> {
+  if (file.guessed === null) return read;
+
+  const problem = describeGuessedEncoding(file);
+  if (!read.ok) return fail([problem, ...read.error]);
+  return ok({ ...read.value, [severity]: [problem, ...read.value[severity]] });
+}
+
+function describeGuessedEncoding({ text, guessed }: DecodedFile): ScenarioProblem {
   const offset = text.search(/[^\0-\x7f]/);
   const lines = text.slice(0, offset).split('\n');
-  const message = `this file is not in UTF-8 and was read as Windows-1252; if "${text[offset]}" is wrong here, save it as UTF-8`;
+  const message = `this file is not in UTF-8 and was read as ${guessed}; if "${text[offset]}" is wrong here, save it as UTF-8`;
   return { path: '', message, line: lines.length, column: (lines.at(-1) ?? '').length + 1 };
 }
 

@@ -92,7 +92,7 @@ function showSimilarLine(
   { furthest, bestMatches }: Progress,
   names: readonly string[],
 ): ScriptError {
-  const example = findSimilarExample(tokens, bestMatches);
+  const example = findOpenQuestion(tokens) ?? findSimilarExample(tokens, bestMatches);
   const expects = isQuestion(tokens) ? 'question' : 'step';
   // The example replaces the line, so it cannot rely on a server that only this line introduces.
   const added = listAddedServers(source.text);
@@ -223,4 +223,14 @@ function findSimilarExample(tokens: readonly Token[], matches: readonly PartialM
     }
   }
   return best?.example ?? null;
+}
+
+/** "What is safe?" begins like no line about safety, but it ends like "which entries are safe?". */
+function findOpenQuestion(tokens: readonly Token[]): string | null {
+  const line = tokens.map(({ word }) => word).join(' ');
+  const topic = /^wh\w+(?:'s| is| are) (\w+)(?: \?)?$/.exec(line)?.[1];
+  if (topic === undefined) return null;
+
+  const examples = Object.values(LINES).flatMap((definition) => definition.examples);
+  return examples.find((example) => /^wh(?:o|ich) /.test(example) && example.endsWith(` ${topic}?`)) ?? null;
 }

@@ -194,7 +194,8 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
       {
         spellings: [
           `{subject} append (${ENTRIES}|{newEntries}) ${LOCALLY} ${TERM}`,
-          `{subject} (write|accept|propose) {entries} [from ${CLIENT}] ${LOCALLY} ${TERM}`,
+          `{subject} (write|propose) {entries} [from ${CLIENT}] ${LOCALLY} ${TERM}`,
+          `{subject} accept {entries} from ${CLIENT} ${LOCALLY} ${TERM}`,
           `{subject} (receive|get) {entries} from ${CLIENT}`,
           '{subject} add {entries} to [its] log',
           `${CLIENT} (send|write|submit|propose) {entries} ((to|at|on|via) {server}|<byLeader>)`,
@@ -209,7 +210,18 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           server,
           entries,
           term: null,
-          mayMeanCopy: true,
+          mayMeanCopy: 'always',
+        })),
+        isRepeatable: true,
+      },
+      {
+        spellings: [`{subject} accept {entries} ${LOCALLY} ${TERM}`],
+        toSteps: forEachSubject((server, { entries, term }) => ({
+          kind: 'append',
+          server,
+          entries,
+          term,
+          mayMeanCopy: 'unlessLeader',
         })),
         isRepeatable: true,
       },

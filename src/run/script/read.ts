@@ -7,11 +7,12 @@ import type { Scenario } from '../scenario/types.ts';
 import { castServers } from './example-cast.ts';
 import { type ParsedLine, parseLine, readEachLine } from './parse.ts';
 import { ScriptError, type ScriptProblem } from './problems.ts';
-import { parseIndexRow, rejectNamelessLog } from './setup/index-row.ts';
+import { isNamelessLog, parseIndexRow, rejectNamelessLog } from './setup/index-row.ts';
 import { parseSetupLine, type SetupLine, SYMBOLIC_NAME } from './setup/lines.ts';
 import { readServers, type ScriptServers } from './setup/servers.ts';
 import { readBrokenRules, readCustomRules, readSwitches } from './setup/settings.ts';
 import { readStartingState } from './setup/starting-state.ts';
+import { parseWordHeader, rejectOwnTerm, rejectServersAsColumns } from './setup/table-shapes.ts';
 import type { SourceLine } from './source-lines.ts';
 
 /** A script that has been read, but not played. */
@@ -72,7 +73,13 @@ function separateSetup(
 
   readEachLine(sources, problems, (source) => {
     const [firstStep] = stepSources;
-    let line = parseIndexRow(source, allLines);
+    const next = allLines.find(({ line }) => line > source.line);
+    // The rows below such a header have no mistakes of their own.
+    if (isNamelessLog(source) && problems.some(({ key }) => key === 'serversAsColumns')) return;
+    if (firstStep === undefined) rejectServersAsColumns(source, next);
+    rejectOwnTerm(source);
+
+    let line = parseIndexRow(source, allLines) ?? parseWordHeader(source, next);
     if (line === null) rejectNamelessLog(source, allLines);
     line ??= parseSetupLine(source);
     if (firstStep === undefined) line ??= parseEmptyRow(source, setup);

@@ -1,4 +1,5 @@
 import { stripMarkdownFence } from '../scenario/parse.ts';
+import { convertLatexRow } from './latex-table.ts';
 
 /** Splits a script into lines, and undoes what editors, chats, word processors and our own output do to text. */
 
@@ -8,6 +9,8 @@ export interface SourceLine {
   /** Where `text` starts, counted from 1. */
   readonly column: number;
   readonly text: string;
+  /** The parts of `text` between tabs, if it has any. In `text` they are spaces. */
+  readonly cells?: readonly string[];
 }
 
 export interface SplitScript {
@@ -33,6 +36,9 @@ const LIST_MARKER = new RegExp(
   String.raw`^[\s>]*(?:[-+•◦‣·–—]\s*|\*\s+|(?:step\s*)?\(?\d{1,4}[.):、]\s*|${LETTER_MARKER})?`,
   'i',
 );
+/** Chinese puts the same sign after the number of a line, and between the servers in "1、2 crash". */
+const NUMBER_AND_COMMA = /^\s*\d+、/;
+const SERVER_LIST = /^\s*[1-9]、\s*[1-9]\b/;
 /** `entry #3` and `replicates #3` are no comments. */
 const COMMENT =
   /^#|(?<!entry |index )#(?!\d)|(?<!(?:entry|index|cmd|command|replicates|commits|appends|sends|has|have|is) )#|^\/\/|\s\/\/(?!\s*\d)/i;
@@ -53,17 +59,34 @@ export function stripVerdict(line: string): string {
   return line;
 }
 
+/** Whether several lines begin like "1、", and one of them cannot be a list of servers. */
+function isNumberedWithCommas(lines: readonly string[]): boolean {
+  const numbered = lines.filter((line) => NUMBER_AND_COMMA.test(line));
+  const hasSingularVerb = (line: string): boolean => /^\s*\d、\s*\d +\w+s\b/.test(line);
+  return numbered.length > 1 && numbered.some((line) => !SERVER_LIST.test(line) || hasSingularVerb(line));
+}
+
+/** Removes invisible characters, and replaces unusual spaces and full-width forms. Tabs stay. */
+function simplifyCharacters(line: string): string {
+  return line
+    .replace(/[\u00ad\u200b-\u200f\u2060\ufeff]/g, '')
+    .replace(/[^\S\t]/g, ' ')
+    .replace(/[\uff01-\uff5e]/g, (sign) => sign.normalize('NFKC'));
+}
+
 export function splitLines(text: string): SplitScript {
   const lines: SourceLine[] = [];
   let firstComment: SourceLine | null = null;
 
   const inBlock = stripMarkdownFence(text).split('\n');
+  const isNumbered = isNumberedWithCommas(inBlock.map(simplifyCharacters));
   for (const [index, raw] of inBlock.entries()) {
-    const visible = raw.replace(/[\u00ad\u200b-\u200f\u2060\ufeff]/g, '').replace(/\s/g, ' ');
-    const plain = visible.replace(/[\uff01-\uff5e]/g, (sign) => sign.normalize('NFKC'));
+    const withTabs = convertLatexRow(simplifyCharacters(raw));
+    const plain = withTabs.replaceAll('\t', ' ');
     if (REPORT_LINE.test(plain)) continue;
 
-    const start = LIST_MARKER.exec(plain)?.[0].length ?? 0;
+    const marker = !isNumbered && SERVER_LIST.test(plain) ? /^ */ : LIST_MARKER;
+    const start = marker.exec(plain)?.[0].length ?? 0;
     const position = { line: index + 1, column: start + 1 };
     if (firstComment === null && plain[start] === '#') {
       const comment = raw
@@ -74,7 +97,11 @@ export function splitLines(text: string): SplitScript {
     }
 
     const [content = ''] = stripVerdict(plain.slice(start)).split(COMMENT, 1);
-    if (/[\p{L}\p{N}]/u.test(content)) lines.push({ ...position, text: content.trimEnd() });
+    if (!/[\p{L}\p{N}]/u.test(content)) continue;
+
+    const line = { ...position, text: content.trimEnd() };
+    const cells = withTabs.slice(start, start + line.text.length).split('\t');
+    lines.push(cells.length > 1 ? { ...line, cells } : line);
   }
 
   const isSkipped = (raw: string, index: number): boolean =>

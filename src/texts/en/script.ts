@@ -240,6 +240,12 @@ export const scriptTexts = {
     gapInLog:
       'This log cannot occur: a Raft log has no holes, because a server accepts an entry only if it has the one before.',
     namelessLog: 'Begin each log with the name of its server, as in “{A}: {found}”.',
+    extraColumn:
+      'A table of logs has only the servers’ names and the terms of their entries. Remove the column “{found}”.',
+    serversAsColumns:
+      'This table has a column for each server. Write a row for each server instead, as in “{found}: 1 1 2”.',
+    ownTerm:
+      'All servers start in the highest term of the setup, so remove “{found}”. Only the leader can be given a term, as in “leader: {expected}”.',
     badFirstIndex:
       'The first index must be from 1 to {expected}, not {found}. Remove this row to count the entries from 1.',
     unknownEarlierEntries:

@@ -216,6 +216,10 @@ export const scriptTexts = {
       '“{found}”看起来是条目，但“adds”用于服务器。请写“{A} appends {found}”，或按其他服务器的方式给新服务器命名。',
     gapInLog: '这样的日志不可能出现：Raft 日志中没有空洞，因为服务器只有在拥有前一个条目时才接受新条目。',
     namelessLog: '请在每个日志前写上服务器的名字，例如“{A}: {found}”。',
+    extraColumn: '日志表格只包含服务器的名字和各条目的任期。请删除“{found}”这一列。',
+    serversAsColumns: '这个表格中每台服务器占一列。请改为每台服务器写一行，例如“{found}: 1 1 2”。',
+    ownTerm:
+      '所有服务器都从初始设置中最高的任期开始，请删除“{found}”。只有领导者可以指定任期，例如“leader: {expected}”。',
     badFirstIndex: '第一个索引必须在 1 到 {expected} 之间，不能是 {found}。删去这一行，条目就从 1 开始编号。',
     unknownEarlierEntries:
       '各日志在索引 {found} 处不同，所以从表中看不出之前的内容。如果所有服务器在索引 {expected} 处的条目相同，请加上这一列；否则请从索引 1 开始写日志。',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { buildFileHash } from '../../../src/package/cli/page.ts';
-import { openRun } from '../../../src/package/index.ts';
+import { openRun, parseScenario } from '../../../src/package/index.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { formatScriptLink } from '../../../src/run/scenario/handwritten-link.ts';
 import { LIMITS } from '../../../src/run/scenario/schema.ts';
@@ -51,6 +51,16 @@ test('pasted text gives the same run, and leaves no messages behind', async () =
   expect(run.scenario.actions).toEqual(actions);
   run.play({ step: actions.length });
   expect(run.state().messages).toEqual([]);
+});
+
+test.each([
+  // "# 选举" and "甲：1 1", "乙：1"
+  ['GBK', '# \xd1\xa1\xbe\xd9\n\xbc\xd7\xa3\xba1 1\n\xd2\xd2\xa3\xba1', '选举', ['甲', '乙']],
+  ['Windows-1252', '# Elei\xe7\xe3o\nJo\xe3o: 1 1\nRen\xe9: 1', 'Eleição', ['João', 'René']],
+])('a file in %s is read, with a note that names the encoding', (encoding, bytes, title, labels) => {
+  const { scenario, notes } = parseScenario(new Uint8Array(Buffer.from(bytes, 'latin1')));
+  expect(scenario).toMatchObject({ title, servers: labels.map((label) => ({ label })) });
+  expect(notes).toMatchObject([{ line: 1, message: expect.stringContaining(encoding) }]);
 });
 
 test('steps know their line, as long as the run follows the script', () => {

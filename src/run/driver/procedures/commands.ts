@@ -85,7 +85,9 @@ function rejectPossibleCopy(driver: ScriptDriver, server: ServerId, reference: E
 
 export function append(driver: ScriptDriver, { server, entries, term, mayMeanCopy }: StepArguments['append']): void {
   for (const reference of entries) {
-    if (mayMeanCopy === true) rejectPossibleCopy(driver, server, reference);
+    const isFollowerStep = mayMeanCopy === 'unlessLeader' && driver.state(server).role !== 'leader';
+    if (mayMeanCopy === 'always' || isFollowerStep) rejectPossibleCopy(driver, server, reference);
+
     const leader = driver.requireLeader(server);
     if (term !== null && term !== leader.currentTerm)
       throw new Refusal({ key: 'otherTerm', server, value: leader.currentTerm });

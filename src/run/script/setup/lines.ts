@@ -124,6 +124,11 @@ export function parseSetupLine(source: SourceLine): SetupLine | null {
     const match = SETUP_LINES[kind].pattern.exec(text);
     if (match !== null) return { ...source, kind, name: kind, value: match.slice(1).join('') };
   }
+
+  // No log is "on", so "pre-vote: on" is about a switch, whatever its spelling.
+  const [, setting, state] = /^([\w -]+): *(on|off|true|false|yes|no)$/i.exec(text) ?? [];
+  if (setting !== undefined)
+    return { ...source, kind: 'with', name: setting, value: `${setting.replaceAll(' ', '')}=${state}` };
   return parseLog(source, text);
 }
 
@@ -146,4 +151,9 @@ export function splitItems(value: string): string[] {
 
 export function findColumn({ text, column }: SourceLine, item: string): number {
   return column + Math.max(0, text.lastIndexOf(item));
+}
+
+/** Removes Markdown's bold and the quotation marks of CSV. */
+export function stripCellMarkup(text: string): string {
+  return text.replace(/\*\*|"/g, '');
 }

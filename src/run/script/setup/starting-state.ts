@@ -10,6 +10,7 @@ import { ScriptError, type ScriptProblem } from '../problems.ts';
 import { findServer } from '../vocabulary.ts';
 import { inferEarlierEntries } from './index-row.ts';
 import { EMPTY_CELL, findColumn, type SetupLine, splitItems } from './lines.ts';
+import { hasEmptyTabCell } from './table-shapes.ts';
 
 type Logs = readonly LogEntryTerms[];
 
@@ -36,6 +37,8 @@ export function readStartingState(
     const server = requireServer(members, line.name, line);
     if (given.has(server)) throw new ScriptError({ key: 'twice', found: line.name });
     given.add(server);
+
+    if (hasEmptyTabCell(line, linesOf('log'))) throw new ScriptError({ key: 'gapInLog' });
 
     const log = parseLog(line);
     // A mistake within one log is easier to see than a conflict between two, so it is reported first.
