@@ -2,6 +2,7 @@ import { clamp } from '../../base/clamp.ts';
 import type { Mutable } from '../../base/mutable.ts';
 import { commitValues } from '../../raft/basic/leader.ts';
 import { votersOf } from '../../raft/configuration.ts';
+import { RAFT } from '../../raft/protocol.ts';
 import { type CommitValues, type FollowerCommitValues, requestIsOfCurrentTerm } from '../../raft/rules/basic.ts';
 import type { Decision } from '../../raft/rules.ts';
 import type { Protocol, Turn } from '../../raft/turn.ts';
@@ -32,7 +33,13 @@ export function toProtocolHooks({ stepDown, vote, win, accept, truncate, commit,
   const replaces = (raft: Protocol): Partial<Protocol> => {
     const replaced: Mutable<Partial<Protocol>> = { asksEveryRule: true };
     if (commit) replaced.commitCandidate = findCommitCandidate(commit, raft);
-    if (followerCommit) replaced.followerCommitIndex = (v, turn) => getFollowerCommitIndex(followerCommit, v, turn);
+
+    // A broken rule may replace the code that asks these two rules, so Raft's own is put back.
+    if (truncate) replaced.firstConflict = RAFT.firstConflict;
+    if (followerCommit) {
+      replaced.followLeaderCommit = RAFT.followLeaderCommit;
+      replaced.followerCommitIndex = (v, turn) => getFollowerCommitIndex(followerCommit, v, turn);
+    }
     return replaced;
   };
 

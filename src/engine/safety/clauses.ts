@@ -11,6 +11,7 @@ export const CLAUSE_STATEMENTS = {
   votedTwice: 'A server votes only once per term.',
   voteForgotten: 'A server never forgets its vote within a term.',
   voteNotOnDisk: 'A leader counts only votes that are on disk.',
+  voteOfOlderTerm: 'A leader counts only votes from its own term.',
   commitPastLog: 'commitIndex never goes past the end of the log.',
   appliedPastCommit: 'A server applies only what it has committed.',
   snapshotPastApplied: 'A snapshot covers only what its server has applied.',
@@ -33,6 +34,7 @@ export function findFailedClause(invariant: string, values: Counterexample['valu
       if ('currentTermBefore' in values) return 'termDecreased';
       return typeof values['votedFor'] === 'number' ? 'votedTwice' : 'voteForgotten';
     case 'majorityElects':
+      if ('voteTerm' in values) return 'voteOfOlderTerm';
       return 'voter' in values ? 'voteNotOnDisk' : null;
     case 'commitIndexOrder':
       if (number('commitIndex') > number('lastLogIndex')) return 'commitPastLog';

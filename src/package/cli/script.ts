@@ -72,7 +72,7 @@ export function formatScript({ scenario, compiled }: DescribedScript, lines: rea
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: last?.lastStep ?? 0 });
   const moment = observeMoment(timeline, timeline.steps);
-  const table = runToCompletion(buildLogTableAt(moment, moment.violation !== null));
+  const table = runToCompletion(buildLogTableAt(moment, moment.violations.length > 0));
   return [...output, ...formatLogTable(table, createHostNamer(scenario))];
 }
 

@@ -22,7 +22,7 @@ import {
   getVisibleSubconditions,
   sortMissingFirst,
 } from '../../run/why-not/display.ts';
-import { createFinding, type ObservedMoment, type WhyNotFinding } from '../../run/why-not/finding.ts';
+import { createFinding, type ObservedMoment, rankViolations, type WhyNotFinding } from '../../run/why-not/finding.ts';
 import { WhyNotForecast } from '../../run/why-not/forecast.ts';
 import { answerWhyNotQuestion, createQuestionForLogIndex, type PanelQuestion } from '../../run/why-not/why-not.ts';
 import { describeEntryFate } from '../../texts/describe/entry-fate.ts';
@@ -30,7 +30,8 @@ import { formatHostList } from '../../texts/describe/event-context.ts';
 import { describeWhyNotDetails } from '../../texts/describe/outlook.ts';
 import { describeExperiment, type ExperimentReport } from '../../texts/describe/repairs.ts';
 import { describeRemark } from '../../texts/describe/script.ts';
-import { describeFirstViolation, describeWhyNotAnswer } from '../../texts/describe/why-answer.ts';
+import { describeFirstViolation } from '../../texts/describe/violations.ts';
+import { describeWhyNotAnswer } from '../../texts/describe/why-answer.ts';
 import { describeCondition } from '../../texts/describe/why-not.ts';
 import { whyNot as words } from '../../texts/en/questions.ts';
 import { texts } from '../../texts/en/texts.ts';
@@ -140,17 +141,18 @@ function playToMoment(
   const commitments = CommitHistory.of(run.world());
   const monitor = createInvariantMonitor(spec, run.world());
   const applied: AppliedRequest[] = [];
-  let violation = monitor.atStart[0] ?? null;
+  let violations = rankViolations(monitor.atStart);
 
   while (run.step < limit.steps && run.advance(limit.atUs)) {
     commitments.observe(run.record);
-    violation ??= monitor.observe(run)[0] ?? null;
+    const found = monitor.observe(run);
+    if (found.length > 0) violations = rankViolations([...violations, ...found]);
     applied.push(...listAppliedRequests(run.record));
     showRunProgress(io, run.step, run.nowUs, limit.atUs);
   }
 
   const world = run.world();
-  return { moment: { spec, world, violation, committed: commitments.getActualCommitPoint(spec, world) }, applied };
+  return { moment: { spec, world, violations, committed: commitments.getActualCommitPoint(spec, world) }, applied };
 }
 
 /** Only a link can ask these questions. */
@@ -163,9 +165,12 @@ function answerProspect(
   if (question.kind === 'winners')
     return explainWhoCanWin(startDriver(moment)).map((remark) => describeRemark(remark, context));
 
-  const { violation } = moment;
-  const sentences = describeEntryFate(runToCompletion(findEntryFateAt(moment, question, violation !== null)), context);
-  return violation === null ? sentences : [describeFirstViolation(violation, context), ...sentences];
+  const [violation] = moment.violations;
+  const sentences = describeEntryFate(
+    runToCompletion(findEntryFateAt(moment, question, violation !== undefined)),
+    context,
+  );
+  return violation === undefined ? sentences : [describeFirstViolation(violation, context), ...sentences];
 }
 
 function formatJson(finding: WhyNotFinding, { step, nowUs: atUs }: World, name: HostNamer): string {

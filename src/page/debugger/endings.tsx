@@ -5,7 +5,7 @@ import type { EntryId } from '../../run/logs/entry-copies.ts';
 import { createEndingTimeline } from '../../run/why-not/ending-timeline.ts';
 import { observeMoment } from '../../run/why-not/finding.ts';
 import { describeEntryFate } from '../../texts/describe/entry-fate.ts';
-import { describeFirstViolation } from '../../texts/describe/why-answer.ts';
+import { describeFirstViolation } from '../../texts/describe/violations.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { useWork } from '../controls/use-work.ts';
 import { appStore } from '../store/store.ts';

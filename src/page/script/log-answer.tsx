@@ -83,7 +83,7 @@ function Table() {
 
   const build = useCallback(() => {
     const moment = observeMoment(timeline, step);
-    return buildLogTableAt(moment, moment.violation !== null);
+    return buildLogTableAt(moment, moment.violations.length > 0);
   }, [timeline, step]);
   const table = useWork(build, WORK_OPTIONS);
 
@@ -225,7 +225,7 @@ function Endings({ index, term, scrolls }: EntryId & { readonly scrolls: boolean
 
   const find = useCallback(() => {
     const moment = observeMoment(timeline, step);
-    return findEntryFateAt(moment, { index, term }, moment.violation !== null);
+    return findEntryFateAt(moment, { index, term }, moment.violations.length > 0);
   }, [timeline, step, index, term]);
   const fate = useWork(find, WORK_OPTIONS);
   const element = useRef<HTMLDivElement>(null);

@@ -29,7 +29,7 @@ export function buildLogAnswerFigure({
   if (!compiled.ok || !isAnsweredByLogs(compiled.value, line)) return null;
 
   const moment = observeMoment(timeline, step);
-  const table = runToCompletion(buildLogTableAt(moment, moment.violation !== null));
+  const table = runToCompletion(buildLogTableAt(moment, moment.violations.length > 0));
   const isHidden = compiled.value.hidesAnswers || isCommitmentHidden === true;
   const figure = buildVerdictTable(table, {
     name,

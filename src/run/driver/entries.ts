@@ -3,7 +3,8 @@ import { getRaftState } from '../../engine/cluster/hosts.ts';
 import type { ClusterStep } from '../../engine/cluster/types.ts';
 import { type Command, NO_OP } from '../../raft/command.ts';
 import type { Log } from '../../raft/log.ts';
-import { hasEntry } from '../logs/entry-copies.ts';
+import type { Server } from '../../raft/server.ts';
+import { getLogCovering, hasEntry } from '../logs/entry-copies.ts';
 import { StepError } from './step-error.ts';
 import type { EntryReference } from './steps.ts';
 
@@ -88,6 +89,10 @@ export class KnownEntries {
     for (let later = log.baseIndex; later > index; later--)
       coveredTerm = this.byName.get(later)?.find((other) => other.term === coveredTerm)?.previousTerm;
     return hasEntry(log, { index, term }, coveredTerm);
+  }
+
+  isStoredOn(server: Server, entry: KnownEntry): boolean {
+    return this.isIn(getLogCovering(server, entry.index), entry);
   }
 
   findAt(log: Log, index: number): KnownEntry | null {

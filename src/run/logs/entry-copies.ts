@@ -2,7 +2,8 @@ import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import type { Entry, Log } from '../../raft/log.ts';
+import { type Entry, Log } from '../../raft/log.ts';
+import type { Server } from '../../raft/server.ts';
 import type { CommitPoint } from '../timeline/commitments.ts';
 
 /** Who has an entry. A snapshot holds the entries that it covers. */
@@ -34,6 +35,16 @@ export interface EntryCopies extends EntryId {
 export function hasEntry(log: Log, { index, term }: EntryId, coveredTerm?: number): boolean {
   if (index >= log.baseIndex) return log.termAt(index) === term;
   return coveredTerm === undefined ? term <= log.baseTerm : term === coveredTerm;
+}
+
+/**
+ * Returns the log that says what a server has at an index. That is its own, unless a broken rule has kept a log that
+ * conflicts with its snapshot. The snapshot then decides about the indexes that it covers.
+ */
+export function getLogCovering({ log, snapshot }: Server, index: number): Log {
+  if (snapshot === null || index > snapshot.lastIndex) return log;
+  const term = log.termAt(snapshot.lastIndex) ?? snapshot.lastTerm;
+  return term === snapshot.lastTerm ? log : Log.after(snapshot.lastIndex, snapshot.lastTerm, []);
 }
 
 /** Lists logs that agree with `log` and may still have what it has compacted, the log itself first. */
@@ -72,9 +83,9 @@ export function isCommitted(moment: LogMoment, entry: EntryId): boolean {
 
 export function findEntryCopies(moment: LogMoment, { index, term }: EntryId): EntryCopies {
   const servers = listRaftStates(moment.world);
-  const holders = servers.filter(({ log }) => isStoredIn(moment, log, { index, term }));
+  const holders = servers.filter((server) => isStoredIn(moment, getLogCovering(server, index), { index, term }));
   const [first] = holders;
-  const command = first === undefined ? undefined : findEntryAt(moment, first.log, index)?.command;
+  const command = first === undefined ? undefined : findEntryAt(moment, getLogCovering(first, index), index)?.command;
   const label = command?.kind === 'client' ? formatCommandLabel(command) : null;
   return { index, term, label, holders: holders.map(({ id }) => id), serverCount: servers.length };
 }

@@ -40,7 +40,7 @@ type FailureReason = Exclude<FinishedOperation['reason'], 'applied'>;
 /** Fewer entries than this may just be on their way. */
 export const MIN_ENTRIES_BEHIND = 5;
 
-export function getClusterFacts(spec: ClusterSpec, world: World): ClusterFacts {
+export function getClusterFacts(spec: ClusterSpec, world: World, isScripted: boolean): ClusterFacts {
   const view = new ClusterView(spec, world);
   const { leaders, candidates } = getLeadershipStatus(spec, world);
   const leader = findCurrentLeader(world)?.raft;
@@ -54,7 +54,7 @@ export function getClusterFacts(spec: ClusterSpec, world: World): ClusterFacts {
             : [];
         });
 
-  const clients = getClientResults(world, world.nowUs - WATCHED_UNITS * spec.electionTimeout.highUs);
+  const clients = getClientResults(world, world.nowUs - WATCHED_UNITS * spec.electionTimeout.highUs, isScripted);
   const unavailable = listUnavailable(view, view.serverIds);
   const nonVoters = leaders.some(({ state }) => state === 'followed') ? [] : listNonVoters(view);
 
@@ -86,11 +86,14 @@ function getOverdueCommands({ hosts, nowUs }: World): ClusterFacts['overdue'] {
   return nowUs - sinceUs > LONG_WAIT_US ? { count: waiting.length, sinceUs } : null;
 }
 
-/** Counts from the first recent failure on, so that the good times before an outage do not dilute it. */
-function getClientResults({ hosts }: World, earliestUs: number): ClientResults | null {
+/**
+ * Counts from the first recent failure on, so that the good times before an outage do not dilute it. A script has no
+ * times with which to say where the count begins, so there all recent commands count.
+ */
+function getClientResults({ hosts }: World, earliestUs: number, isScripted: boolean): ClientResults | null {
   const endings = listEndingsSince(hosts, earliestUs).map(({ ending }) => ending);
   const counts = new Map<FailureReason, number>();
-  let sinceUs = Infinity;
+  let sinceUs = isScripted ? earliestUs : Infinity;
   for (const { reason, finishedAtUs } of endings) {
     if (reason === 'applied') continue;
     counts.set(reason, (counts.get(reason) ?? 0) + 1);

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/arrays.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { PendingOperation } from '../../engine/cluster/types.ts';
@@ -8,12 +9,15 @@ import { clientResponseConditions, takesCommandsCondition } from '../preconditio
 import { findCurrentOrNextLeader } from '../preconditions/leadership.ts';
 import { leaderCommitConditions, nextEntryStoredCondition } from '../preconditions/replication.ts';
 import { ClusterView, isLeader } from '../timeline/cluster-view.ts';
+import { isGuaranteeViolation } from '../timeline/guarantees.ts';
+import { isWithinScript } from '../timeline/source-map.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { type ClusterFacts, getClusterFacts } from './facts.ts';
 import type { WhyNotForecast } from './forecast.ts';
 import { findElectionObstacle, findObstacle, type Obstacle } from './obstacle.ts';
 import { WATCHED_UNITS } from './service.ts';
 import { toSteadyState, withImmediateActions } from './steady-state.ts';
+import { listStuckFollowers, type StuckFollower } from './stuck-followers.ts';
 import { leaveScript } from './trial-start.ts';
 import { listUnservedCommands } from './unserved.ts';
 import { answerWhyNotAt, type WhyNotAnswer, type WhyNotQuestion } from './why-not.ts';
@@ -21,8 +25,9 @@ import { answerWhyNotAt, type WhyNotAnswer, type WhyNotQuestion } from './why-no
 /** All that an answer knows without playing the run on. */
 export interface PresentFinding extends WhyNotAnswer, Holdup {
   readonly facts: ClusterFacts;
-  /** The first violation of a safety rule up to this moment. */
-  readonly violation: Violation | null;
+  /** The first violation of each safety rule up to this moment, the gravest first. */
+  readonly violations: readonly Violation[];
+  readonly stuckFollowers: readonly StuckFollower[];
   /** The entry that a `commit` question is about. */
   readonly entry: EntryCopies | null;
   /** Whether that entry is committed, although no server may know it. */
@@ -42,15 +47,25 @@ interface Holdup {
 
 /** A moment with what only the steps before it can tell. */
 export interface ObservedMoment extends LogMoment {
-  readonly violation: Violation | null;
+  /** The first violation of each safety rule, the gravest first. */
+  readonly violations: readonly Violation[];
+}
+
+/** Returns the first violation of each invariant: two leaders in a term, then the other guarantees, then the rest. */
+export function rankViolations(violations: readonly Violation[]): Violation[] {
+  const getRank = (violation: Violation): number => {
+    if (violation.invariant === 'electionSafety') return 0;
+    return isGuaranteeViolation(violation) ? 1 : 2;
+  };
+  const firsts = groupBy(violations, ({ invariant }) => invariant).map(([first]) => first);
+  return firsts.sort((a, b) => getRank(a) - getRank(b));
 }
 
 export function observeMoment(timeline: Timeline, step: number): ObservedMoment {
   const { spec, commitments, violations } = timeline;
   const world = timeline.worldAt(step);
   const committed = commitments.getActualCommitPoint(spec, world);
-  const violation = violations.find((one) => one.step <= step) ?? null;
-  return { spec, world, committed, violation };
+  return { spec, world, committed, violations: rankViolations(violations.filter((one) => one.step <= step)) };
 }
 
 export function diagnoseWhyNotAt(timeline: Timeline, step: number, question: WhyNotQuestion): PresentFinding {
@@ -61,12 +76,13 @@ export function createFinding(moment: ObservedMoment, answer: WhyNotAnswer): Pre
   const { spec, world } = leaveScript(moment);
   const view = new ClusterView(spec, world);
   const entry = answer.question.kind === 'commit' ? findEntryCopies(moment, answer.question) : null;
-  const facts = getClusterFacts(spec, world);
+  const facts = getClusterFacts(spec, world, isWithinScript(moment.spec, moment.world.step));
   return {
     ...answer,
     ...findHoldup(view, answer, entry),
     facts,
-    violation: moment.violation,
+    violations: moment.violations,
+    stuckFollowers: listStuckFollowers(view, facts.leaders),
     entry,
     isCommitted: entry !== null && isCommitted(moment, entry),
   };

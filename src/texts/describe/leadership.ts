@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/arrays.ts';
 import { assertNever } from '../../base/assert.ts';
 import { majorityOf, type ServerId } from '../../raft/configuration.ts';
 import type {
@@ -16,19 +17,29 @@ const STOPPED: readonly VoterUnavailableReason[] = ['crashed', 'frozen', 'neverS
 /** Describes which servers lead and whether they can make progress. */
 export function describeLeadership({ leaders, candidates, cause }: LeadershipStatus, context: FormatContext): string {
   const { leadership, narration, betweenSentences } = context.texts;
-  const sentences = leaders.map(({ server, term, answers, state }) =>
-    fillTemplate(leadership.leaders[state], {
-      server: context.name(server),
-      term,
-      answers: formatHostList(answers, context),
-    }),
-  );
+  const sentences = describeLeaders(leaders, context);
   if (leaders.length === 0) sentences.push(leadership.none);
   // If there are leaders, omit causes about connectivity: their sentences already say which servers they reach.
   if (cause !== null && (leaders.length === 0 || cause.key === 'tooFewRun'))
     sentences.push(describeStallCause(cause, context));
   else if (candidates.length > 0) sentences.push(narration.candidates(candidates.map(context.name)));
   return sentences.join(betweenSentences);
+}
+
+/** Gives each leader a sentence. Leaders of the same term share one, since none of them works as a leader should. */
+export function describeLeaders(leaders: LeadershipStatus['leaders'], context: FormatContext): string[] {
+  const { leadership } = context.texts;
+  return groupBy(leaders, ({ term }) => term).map((rivals) => {
+    const [{ server, term, answers, state }] = rivals;
+    const names = formatHostList(
+      rivals.map((rival) => rival.server),
+      context,
+    );
+    if (rivals.length > 1) return fillTemplate(leadership.rivals, { names, term });
+
+    const values = { server: context.name(server), term, answers: formatHostList(answers, context) };
+    return fillTemplate(leadership.leaders[state], values);
+  });
 }
 
 export function describeStallCause(cause: StallCause, context: FormatContext): string {

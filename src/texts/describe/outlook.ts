@@ -5,14 +5,15 @@ import type { EndedLeadership } from '../../run/why-not/history.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import { describeCause, quoteActions } from './causes.ts';
 import { type EventTextContext, formatHostList, formatListWithAnd } from './event-context.ts';
-import { describeLeadership, describeUnavailable } from './leadership.ts';
+import { describeLeaders, describeUnavailable } from './leadership.ts';
 import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from './template-values.ts';
+import { describeFirstViolation } from './violations.ts';
 
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 
 /**
- * Gives the evidence in up to three paragraphs: what is true now, the cause, and what will happen. It leaves out what
- * the short `answer` has said.
+ * Gives the evidence in paragraphs: each violated safety rule, what is true now, the cause, and what will
+ * happen. It leaves out what the short `answer` has said.
  */
 export function describeWhyNotDetails(
   finding: WhyNotFinding,
@@ -21,9 +22,13 @@ export function describeWhyNotDetails(
 ): string[] {
   const { question, happened, outlook } = finding;
   const { outages, betweenSentences } = context.texts;
-  if (happened && question.kind !== 'anyLeader') return [];
   const join = (sentences: readonly string[]): string =>
     [...new Set(sentences)].filter((sentence) => sentence !== '' && !answer.includes(sentence)).join(betweenSentences);
+
+  const violations = finding.violations
+    .map((violation) => describeFirstViolation(violation, context))
+    .filter((sentence) => !answer.includes(sentence));
+  if (happened && question.kind !== 'anyLeader') return violations;
 
   // Causes act together, so they are listed in full unless the answer has the only one.
   const found = (outlook?.causes ?? []).map((cause) => describeCause(cause, context));
@@ -31,7 +36,8 @@ export function describeWhyNotDetails(
   const isExplained = causes !== '' && outlook?.causes.some(({ key }) => key !== 'unexplained') === true;
   const facts = describeFacts(finding, context).filter((sentence) => !causes.includes(sentence));
   return [
-    join(facts),
+    ...violations,
+    join([...facts, ...describeStuckFollowers(finding, context)]),
     isExplained ? fillTemplate(outages.causes.found, { causes }) : causes,
     outlook?.isKnown === true ? join(describeFuture(finding, outlook, context)) : '',
   ].filter((paragraph) => paragraph !== '');
@@ -50,9 +56,7 @@ function describeFacts({ facts, question, outlook }: WhyNotFinding, context: For
 
   return [
     leaders.length === 0 ? texts.leadership.none : '',
-    ...sortTroubledFirst(leaders).map((leader) =>
-      describeLeadership({ leaders: [leader], candidates: [], cause: null }, context),
-    ),
+    ...describeLeaders(sortTroubledFirst(leaders), context),
     candidates.length === 0 ? '' : texts.narration.candidates(candidates.map(name)),
     ...describeUnavailable({ ...unavailable, frozen: unavailable.frozen.filter(isNoLeader), hanging: [] }, context),
     ...(hanging.length === 0
@@ -66,6 +70,12 @@ function describeFacts({ facts, question, outlook }: WhyNotFinding, context: For
     ...(clients === null ? [] : [describeClientResults(clients, context)]),
     overdue === null ? '' : fillTemplate(labels.overdue, toTemplateValues(overdue, name)),
   ];
+}
+
+export function describeStuckFollowers({ stuckFollowers }: WhyNotFinding, { name, texts }: FormatContext): string[] {
+  return stuckFollowers.map(({ server, leader, matchIndex }) =>
+    fillTemplate(texts.outages.facts.stuck, { server: name(server), leader: name(leader), index: matchIndex }),
+  );
 }
 
 function sortTroubledFirst(leaders: ClusterFacts['leaders']): ClusterFacts['leaders'] {

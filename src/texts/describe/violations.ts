@@ -4,8 +4,8 @@ import type { Violation } from '../../engine/safety/invariants.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
-import { formatListWithAnd } from './event-context.ts';
-import { formatLineOf, toTemplateValues } from './template-values.ts';
+import { type EventTextContext, formatListWithAnd } from './event-context.ts';
+import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from './template-values.ts';
 
 /** Describes an invariant violation, with the order of its events where their times are equal. */
 export function describeViolationDetails(violation: Violation, name: HostNamer, texts: TextTemplates): string {
@@ -102,4 +102,18 @@ export function describeBrokenRuleCost(
     texts,
   );
   return fillTemplate(brokenFalls, { names, count: rule.falls.length });
+}
+
+/** Says which safety rule was violated, when and how. */
+export function describeFirstViolation(
+  violation: Violation,
+  { name, texts }: Pick<EventTextContext, 'name' | 'texts'>,
+): string {
+  return fillTemplate(texts.whyAnswers.violated, {
+    rule: texts.invariants[violation.invariant].title,
+    ...getVariantValues(name),
+    time: formatDurationMs(violation.atUs),
+    line: formatLineOf(violation.step, name),
+    finding: describeViolationFinding(violation, name, texts),
+  });
 }

@@ -1,5 +1,4 @@
 import { formatOperation } from '../../engine/cluster/command-text.ts';
-import type { Violation } from '../../engine/safety/invariants.ts';
 import type { OutageCause } from '../../run/why-not/causes.ts';
 import type { WhyNotFinding } from '../../run/why-not/finding.ts';
 import { hasAbsence } from '../../run/why-not/obstacle.ts';
@@ -8,12 +7,12 @@ import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import { describeCause, quoteActions, quoteAll } from './causes.ts';
 import { describeCopies, describeProspect, formatListWithOr } from './entry-fate.ts';
 import type { EventTextContext } from './event-context.ts';
-import { describeLeadership, describeUnavailable } from './leadership.ts';
+import { describeLeaders, describeUnavailable } from './leadership.ts';
 import { describeObstacle } from './obstacle.ts';
-import { describeClientResults, describeWaiting } from './outlook.ts';
+import { describeClientResults, describeStuckFollowers, describeWaiting } from './outlook.ts';
 import { describeExperiment, getActionsLabel, toClause } from './repairs.ts';
-import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from './template-values.ts';
-import { describeViolationFinding } from './violations.ts';
+import { toTemplateValues } from './template-values.ts';
+import { describeFirstViolation } from './violations.ts';
 import { describeWhyNotSubject } from './why-not.ts';
 
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
@@ -29,18 +28,9 @@ export function describeWhyNotAnswer(finding: WhyNotFinding, context: FormatCont
   const isGoodNews = question.kind === 'anyLeader' && facts.leaders[0]?.state === 'followed' && command === undefined;
 
   const sentences = isGoodNews ? [...reasons, situation] : [situation, ...reasons];
-  if (finding.violation !== null) sentences.unshift(describeFirstViolation(finding.violation, context));
+  const [violation] = finding.violations;
+  if (violation !== undefined) sentences.unshift(describeFirstViolation(violation, context));
   return sentences.filter((sentence) => sentence !== null).slice(0, MAX_SENTENCES);
-}
-
-export function describeFirstViolation(violation: Violation, { name, texts }: FormatContext): string {
-  return fillTemplate(texts.whyAnswers.violated, {
-    rule: texts.invariants[violation.invariant].title,
-    ...getVariantValues(name),
-    time: formatDurationMs(violation.atUs),
-    line: formatLineOf(violation.step, name),
-    finding: describeViolationFinding(violation, name, texts),
-  });
 }
 
 function describeSituation(finding: WhyNotFinding, context: FormatContext): string {
@@ -49,7 +39,7 @@ function describeSituation(finding: WhyNotFinding, context: FormatContext): stri
 
   if (entry !== null && !happened) {
     if (!isCommitted) return describeCopies(entry, context);
-    const isSafe = facts.isCommitSafe && finding.violation === null;
+    const isSafe = facts.isCommitSafe && finding.violations.length === 0;
     const template = isSafe ? texts.outages.committedUnknown : texts.outages.committedForgotten;
     return fillTemplateUnchecked(template, toTemplateValues(question, name));
   }
@@ -57,7 +47,7 @@ function describeSituation(finding: WhyNotFinding, context: FormatContext): stri
 
   const [leader] = facts.leaders;
   if (leader === undefined || command === undefined)
-    return describeLeadership({ leaders: facts.leaders.slice(0, 1), candidates: [], cause: null }, context);
+    return describeLeaders(facts.leaders, context)[0] ?? texts.leadership.none;
   return fillTemplate(texts.whyAnswers.unserved, {
     server: name(leader.server),
     term: leader.term,
@@ -74,8 +64,11 @@ function describeReasons(finding: WhyNotFinding, context: FormatContext): (strin
   if (mechanism !== null) return [mechanism, describeHelp(finding, context)];
   if (question.kind !== 'anyLeader' && question.kind !== 'answer') return [context.texts.whyNot.nothingMissing];
 
+  const stuck = question.kind === 'anyLeader' ? describeStuckFollowers(finding, context) : [];
+  if (stuck.length > 0) return stuck.slice(0, 1);
+
   // Nothing is in the way now.
-  const pastOutage = outlook?.isComplete === true && finding.violation === null ? outlook.pastOutage : null;
+  const pastOutage = outlook?.isComplete === true && finding.violations.length === 0 ? outlook.pastOutage : null;
   if (pastOutage !== null) return describePastOutage(pastOutage, context);
   return [facts.clients && describeClientResults(facts.clients, context)];
 }
@@ -141,7 +134,7 @@ function describeTriedHelp(finding: WhyNotFinding, context: FormatContext): stri
 
   const { fate } = outlook;
   // After a violation, only endings that were played say anything.
-  const holds = fate !== null && !finding.isCommitted && (finding.violation === null || 'endings' in fate);
+  const holds = fate !== null && !finding.isCommitted && (finding.violations.length === 0 || 'endings' in fate);
   const prospect = holds ? describeProspect(fate, context) : null;
   if (prospect !== null) return prospect;
 

@@ -28,6 +28,7 @@ const causes = {
 /** Which servers lead, and whether they can make progress. */
 export const leadership = {
   none: 'There is no leader.',
+  rivals: '{names} each act as the leader of term {term}.',
   leaders: {
     followed: '{server} is the leader of term {term} and can reach a majority.',
     replaced: '{server} has not yet heard that term {term} is over.',

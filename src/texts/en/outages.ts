@@ -30,6 +30,8 @@ const futures = {
 const facts = {
   hanging: 'The {count:disk|disks} on {names} {count:has|have} stalled.',
   behind: '{server}’s log is {entries} entries behind {leader}’s.',
+  stuck:
+    '{server} does not catch up: {leader} believes that {server} has the entries up to index {index}, and does not send them again in this term.',
   clients:
     '[[Since {time}||Lately]], {failed} of {ended} {ended:command|commands} {failed:has|have} ended unsuccessfully: {reasons}.',
   overdue:

@@ -329,6 +329,7 @@ export const story = {
     omitted: '({index} earlier {index:entry|entries})',
   },
 
+  recurring: '{statement} ({count} times).',
   quiet: '{time}, {count} {count:heartbeat|heartbeats}',
   silent: '{time} pass',
   folds: {

@@ -54,6 +54,8 @@ export const findings = {
   commitPastLog: '{first}’s commitIndex is {index}, but its log ends at index {lastLogIndex}.',
   appliedPastCommit: '{first} has applied up to index {lastApplied}, but has committed only up to index {index}.',
   snapshotPastApplied: '{first} has applied only up to index {lastApplied}, which is less than its snapshot covers.',
+  voteOfOlderTerm:
+    '{first} is the leader of term {term} with a vote from an older term: {second} gave it in term {voteTerm}.',
   voteNotOnDisk: '{first} is the leader of term {term} with a vote that is not on {second}’s disk.',
   entryOfFutureTerm: '{first} is in term {currentTerm}, but its entry at index {index} is from term {term}.',
   logHasGap: '{first}’s log has no entry at index {index}.',

@@ -23,6 +23,7 @@ const causes = {
 
 export const leadership = {
   none: '没有领导者。',
+  rivals: '{names} 都自认为是任期 {term} 的领导者。',
   leaders: {
     followed: '{server} 是任期 {term} 的领导者，能联系到多数派。',
     replaced: '{server} 还不知道自己的任期 {term} 已经结束。',

@@ -27,6 +27,7 @@ const futures = {
 const facts = {
   hanging: '{names} 的磁盘卡住了。',
   behind: '{server} 的日志比 {leader} 的少 {entries} 个条目。',
+  stuck: '{server} 追不上进度：{leader} 以为 {server} 已有直到索引 {index} 的条目，在本任期内不会重发它们。',
   clients: '[[自 {time} 起||最近]]结束的 {ended} 条命令中，有 {failed} 条没有成功：{reasons}。',
   overdue: '有 {count} 条命令仍在等待应答[[，最早的从 {sinceUs} 等起]]。',
   nonVoters: '{names} 不是投票者。',

@@ -308,6 +308,7 @@ export const story = {
     omitted: '（前面还有 {index} 个条目）',
   },
 
+  recurring: '{statement}（共 {count} 次）。',
   quiet: '{time}，{count} 次心跳',
   silent: '过了 {time}',
   folds: {

@@ -34,6 +34,7 @@ export type FactCounts = readonly number[];
 const KINDS = [
   'leaders',
   'votes',
+  'staleVotes',
   'entries',
   'applied',
   'committed',
@@ -56,6 +57,8 @@ export class MonitorFacts {
   readonly machines: ReferenceMachines;
   readonly leaders = new ElectedLeaders();
   readonly votes = new VoteHistory();
+  /** The term of each vote that a candidate counted in a later term, by `candidate:term:voter`. */
+  readonly staleVotes = new RewindableMap<string, number>();
   readonly entries = new SeenEntries();
   /**
    * The entry that was first applied at each index, and by which server; log index 1 is at position 0. Null for indexes

@@ -1,5 +1,6 @@
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
-import { hasWonElection } from '../change.ts';
+import type { Server } from '../../../raft/server.ts';
+import { hasWonElection, type ServerChange } from '../change.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 import { getEffectiveConfiguration } from './configurations.ts';
 
@@ -23,8 +24,11 @@ export const ELECTION_INVARIANTS = {
     title: 'Elected by a majority',
     statement: 'A leader was elected by a majority whose votes are on disk.',
     trustsFirstState: true,
-    check(change, { votes }, report) {
+    check(change, { votes, staleVotes }, report) {
       const { is } = change;
+      const stale = findStaleVote(change);
+      if (stale !== null) staleVotes.set(`${is.id}:${is.currentTerm}:${stale.voter}`, stale.term);
+
       if (is.role !== 'leader' || !hasWonElection(change)) return;
       const { id, currentTerm: term } = is;
       const votesGranted = [...new Set(is.votesGranted)];
@@ -35,8 +39,10 @@ export const ELECTION_INVARIANTS = {
       }
       for (const voter of votesGranted) {
         if (votes.has(voter, term, id)) continue;
+        const key = `${id}:${term}:${voter}`;
         const values = { voter, candidate: id, votedForOnDisk: votes.findOtherCandidate(voter, term, id) };
-        report({ servers: [id, voter], values, term }, `${id}:${term}:${voter}`);
+        const voteTerm = staleVotes.at(key);
+        report({ servers: [id, voter], values: voteTerm === undefined ? values : { ...values, voteTerm }, term }, key);
       }
     },
   },
@@ -102,4 +108,13 @@ function reportChangedVote(
 ): void {
   // Memory and disk show the same change one after the other, so both use one key and it is reported once.
   report({ servers: [id], values: { where, votedForBefore, votedFor }, term }, `${id}:${term}:vote`);
+}
+
+/** Returns the vote that a candidate has just counted, if it was granted in an older term. */
+function findStaleVote({ was, is, step }: ServerChange): { readonly voter: number; readonly term: number } | null {
+  const envelope = step?.envelope;
+  if (envelope?.message.type !== 'RequestVoteResponse' || envelope.message.term >= is.currentTerm) return null;
+
+  const hasVote = (server: Server): boolean => 'votesGranted' in server && server.votesGranted.includes(envelope.from);
+  return hasVote(is) && !hasVote(was) ? { voter: envelope.from, term: envelope.message.term } : null;
 }

@@ -49,7 +49,7 @@ export function checkHasEntry(driver: ScriptDriver, { server, entries, claim }: 
   const { log } = driver.state(server);
   for (const reference of entries) {
     const entry = driver.entries.resolve(reference, log);
-    const holds = driver.entries.isIn(log, entry);
+    const holds = driver.entries.isStoredOn(driver.state(server), entry);
     const place = entry.index > log.baseIndex ? 'inLog' : 'inSnapshot';
     const value = holds ? formatEntry(entry) : formatMissingEntry(entry, log);
     report(driver, claim, holds, { key: holds ? place : 'lacksEntry', server, value });
@@ -59,7 +59,7 @@ export function checkHasEntry(driver: ScriptDriver, { server, entries, claim }: 
 export function checkWhoHasEntry(driver: ScriptDriver, { entries, claim }: StepArguments['isLost']): void {
   for (const reference of entries) {
     const entry = driver.entries.resolve(reference, null);
-    const others = driver.servers.filter((server) => driver.entries.isIn(driver.state(server).log, entry));
+    const others = driver.servers.filter((server) => driver.entries.isStoredOn(driver.state(server), entry));
     const isLost = others.length === 0;
     report(driver, claim, isLost, { key: isLost ? 'nobodyHas' : 'storedOn', others, value: formatEntry(entry) });
   }

@@ -101,7 +101,7 @@ function* answerCommittedEntries(driver: ScriptDriver): Work {
 
 /** The search for endings tells entries apart by index and term, so it cannot judge this one. */
 function getNamesakeFate(driver: ScriptDriver, known: KnownEntry): EntryFate {
-  const holders = driver.servers.filter((server) => driver.entries.isIn(driver.state(server).log, known));
+  const holders = driver.servers.filter((server) => driver.entries.isStoredOn(driver.state(server), known));
   const entry = { ...findEntryCopies(driver.moment(), known), label: formatEntry(known), holders };
   if (holders.length === 0) return { verdict: 'lost', entry };
   return { verdict: 'unknown', entry, endings: { kept: null, lost: null }, isUntried: true };

@@ -44,10 +44,8 @@ const GUARANTEES: ReadonlySet<InvariantName> = new Set<InvariantName>([
 /** Returns the notes on some steps, in their order. With the sources of the custom rules, notes quote those. */
 export function listNotes(steps: readonly StoryStep[], timeline: Timeline, rules?: RuleSources): StoryNote[] {
   const isExplained = steps.some((step) => readLoss(step, timeline).length + readDecisions(step, timeline).length > 0);
-  const told = selectViolations(
-    steps.flatMap((step) => step.violations),
-    isExplained,
-  );
+  const violations = steps.flatMap((step) => step.violations);
+  const told = [...selectViolations(violations, isExplained), ...selectFirstViolations(violations, timeline)];
 
   return steps.flatMap((step) => {
     const remarks = [...readCauses(step, timeline, rules), ...readLoss(step, timeline)];
@@ -57,7 +55,14 @@ export function listNotes(steps: readonly StoryStep[], timeline: Timeline, rules
   });
 }
 
-/** The other invariants catch a mistake early. They mostly restate it, or the loss, so they only fill a gap. */
+/** No invariant that the run violates goes unmentioned: the steps that violate it first say so, once for each server. */
+function selectFirstViolations(violations: readonly Violation[], timeline: Timeline): Violation[] {
+  return groupBy(violations, ({ invariant }) => invariant)
+    .filter(([first]) => timeline.violations.find(({ invariant }) => invariant === first.invariant) === first)
+    .flatMap((group) => groupBy(group, ({ servers }) => servers[0]).map(([first]) => first));
+}
+
+/** An invariant that is no guarantee mostly restates the mistake or the loss, so it is repeated only to fill a gap. */
 function selectViolations(violations: readonly Violation[], isExplained: boolean): Violation[] {
   const lacksCommitted = violations.some(({ invariant }) => invariant === 'leaderCompleteness');
   const harm = violations.filter(

@@ -1,3 +1,5 @@
+import { groupBy } from '../../../base/arrays.ts';
+import { at } from '../../../base/assert.ts';
 import { createWeakCache } from '../../../base/memoize.ts';
 import { US_PER_MS, US_PER_SECOND } from '../../../base/time.ts';
 import { isTurningFact } from '../../../run/story/facts/importance.ts';
@@ -59,16 +61,36 @@ export function formatRoughDuration(us: number): string {
 function describeRow(row: StoryRow, context: StoryTextContext): StoryItemText {
   const { timeline, rules, texts } = context;
   const facts = listRowFacts(row, timeline);
-  const sentences = describeFacts(facts, context);
+  const described = describeFacts(facts, context);
+  const sentences = countRepetitions(described, context);
   const join = (start: number, end?: number): string =>
     sentences.slice(start, end).filter(Boolean).join(texts.betweenSentences);
   const text = { sentence: join(0), notes: describeNotes(listNotes(row.steps, timeline, rules), context) };
 
   const main = findMainFact(row, timeline);
   if (main === undefined) return text;
-  const position = facts.indexOf(main);
+  let position = facts.indexOf(main);
+  if (sentences[position] !== described[position]) position = described.indexOf(at(described, position));
   const parts = { before: join(0, position), main: join(position, position + 1), after: join(position + 1) };
   return { ...text, emphasis: { ...parts, isTurningPoint: isTurningFact(main) } };
+}
+
+/** A sentence that comes twice is easier to follow in its places. */
+const MIN_COUNTED_REPETITIONS = 3;
+
+/** Says a recurring sentence once, with its count, and leaves its other positions empty. */
+function countRepetitions(sentences: readonly string[], { texts }: StoryTextContext): string[] {
+  const counted = [...sentences];
+  for (const [first, ...later] of groupBy([...sentences.keys()], (position) => sentences[position])) {
+    const count = later.length + 1;
+    const sentence = at(sentences, first);
+    if (count < MIN_COUNTED_REPETITIONS || sentence === '') continue;
+
+    const statement = sentence.endsWith(texts.fullStop) ? sentence.slice(0, -texts.fullStop.length) : sentence;
+    counted[first] = fillTemplate(texts.story.recurring, { statement, count });
+    for (const position of later) counted[position] = '';
+  }
+  return counted;
 }
 
 /** Returns a sentence for each fact. That of a copy is empty if the commit after it tells both. */

@@ -185,6 +185,14 @@ export const PRESENT_FACTS: readonly MessageFact<Moment>[] = [
     ({ servers }, { server, entries, leader }) =>
       (servers[leader - 1]?.log.lastIndex ?? 0) - (servers[server - 1]?.log.lastIndex ?? 0) === entries,
   ),
+  fact(outages.facts.stuck, (at, { server, leader, index }) => {
+    const state = at.leader(leader);
+    const isBelieved = state?.role === 'leader' && state.matchIndex[server] === index;
+    return isBelieved && (at.servers[server - 1]?.log.lastIndex ?? 0) < index;
+  }),
+  fact(leadership.rivals, (at, { term }, { names }) =>
+    parseHosts(names).every((server) => at.leader(server)?.currentTerm === term),
+  ),
   fact(outages.facts.clients, (at, { time, failed, ended }) => {
     const endings = at.listEndings(time);
     return endings.length === ended && endings.filter(({ outcome }) => outcome !== 'ok').length === failed;

@@ -121,6 +121,13 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
         ({ is }) => is.role === 'leader' && is.currentTerm === term && !isMajorityOfVoters(is, is.votesGranted),
       ),
     ),
+    fact(
+      findings.voteOfOlderTerm,
+      (at, { first: id, second: voter, term, voteTerm }) =>
+        voteTerm < term &&
+        findWin(at, id, term) !== undefined &&
+        listStates(at, voter).some(({ votedFor, currentTerm }) => votedFor === id && currentTerm === voteTerm),
+    ),
   ],
   termsAndVotes: [
     fact(

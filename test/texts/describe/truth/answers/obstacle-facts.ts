@@ -32,10 +32,10 @@ function isShare(at: Moment, id: number, half: 'voters' | 'old', needed?: number
 const hasRestarted = (at: Moment, id: number): boolean =>
   at.spec.raft.reads === 'lease' && getServer(at, id)?.leaderId === null && (at.host(id)?.life ?? 0) > 0;
 
-function isFirstViolation({ spec, world }: Moment, atUs: number): boolean {
+function isFirstViolation({ spec, world }: Moment, title: string, atUs: number): boolean {
   const timeline = Timeline.of(spec);
   timeline.extendTo({ steps: world.step });
-  return timeline.violations[0]?.atUs === atUs;
+  return timeline.violations.find(({ invariant }) => en.invariants[invariant].title === title)?.atUs === atUs;
 }
 
 /** The finding after the colon is about an earlier moment, and the verdicts' own checker reads it. */
@@ -62,7 +62,7 @@ function listLaggingFacts(message: typeof quorum.copies | typeof quorum.laterCop
 }
 
 export const OBSTACLE_FACTS: readonly MessageFact<Moment>[] = [
-  fact(whyAnswers.violated, (at, { time }) => isFirstViolation(at, time)),
+  fact(whyAnswers.violated, (at, { time }, { rule }) => isFirstViolation(at, rule, time)),
   fact(whyAnswers.unserved, (at, { client }) => {
     const state = at.host(client)?.state;
     if (state?.kind !== 'client') return false;
