@@ -4,5 +4,7 @@ export function isScript(text: string, fileName = ''): boolean {
   if (/\.raft$/i.test(fileName)) return true;
 
   const looksLikeJson = /^[^\S\r\n]*\{|"raftlight/m.test(text) || /^\s*(?:[[<]|\/\*)/.test(text);
-  return !looksLikeJson && /[\p{L}\p{N}][\s:]+\S/u.test(text);
+  const hasWords = /[\p{L}\p{N}][\s:]+\S/u.test(text);
+  const hasCsvRow = /^"?\p{L}[\p{L}\p{N}_-]*"?[,;]"?\d/mu.test(text);
+  return !looksLikeJson && (hasWords || hasCsvRow);
 }

@@ -45,6 +45,8 @@ const COMMENT =
 /** What `raftlight run` prints around the lines of a script. */
 const REPORT_LINE =
   /^(?:\$ .*\braftlight |NOT RAFT: |NOT DONE |NOT REACHED |VIOLATION |One answer was stale\. |seed \d+, step \d+, )/;
+/** Tells Excel how to split a CSV file. */
+const CSV_SEPARATOR_LINE = /^sep=[,;| ]$/i;
 const FENCE_OR_LINK = /^\s*(?:```|~~~|\[[^\]]*\]\(\S*\)\s*$)/;
 const QUESTION_WORD = /\b(?:who|what|which|is|are|can|could|will|would|does|do|show|committed)\b/i;
 const SENDING_VERB = /\b(?:replicat|cop[yi]|sen[dt]|g[eo]t|push|heartbeat|broadcast|wr[io]te|submit|propose)/i;
@@ -83,7 +85,7 @@ export function splitLines(text: string): SplitScript {
   for (const [index, raw] of inBlock.entries()) {
     const withTabs = convertLatexRow(simplifyCharacters(raw));
     const plain = withTabs.replaceAll('\t', ' ');
-    if (REPORT_LINE.test(plain)) continue;
+    if (REPORT_LINE.test(plain) || (index === 0 && CSV_SEPARATOR_LINE.test(plain))) continue;
 
     const marker = !isNumbered && SERVER_LIST.test(plain) ? /^ */ : LIST_MARKER;
     const start = marker.exec(plain)?.[0].length ?? 0;

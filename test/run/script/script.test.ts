@@ -63,6 +63,10 @@ test.each([
   expect(notes).toMatchObject([{ line: 1, message: expect.stringContaining(encoding) }]);
 });
 
+test.each(['"P","1","2"\n"Q","1",""', 'P;1;2;\nQ;1;;'])('a CSV file without spaces is a script: %j', (text) => {
+  expect(parseScenario(text).scenario.servers).toMatchObject([{ label: 'P' }, { label: 'Q' }]);
+});
+
 test('steps know their line, as long as the run follows the script', () => {
   const spec = scenarioToSpec(compile('A wins / A heartbeats B, lost').scenario);
   const [loss = 0] = spec.script?.losses ?? [];

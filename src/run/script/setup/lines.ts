@@ -60,6 +60,8 @@ const LOG_PATTERNS = [
   '(?<name>[^ :]+) *:(?!=) *(?<value>.*)',
   String.raw`${OWNER} *=(?! *\d+$) *(?<value>${TERMS})`,
   String.raw`[|(]? *${OWNER}[).]?(?:[ ,;|]+|(?=\[))(?<value>${TERMS})[ ,;|]*`,
+  // A spreadsheet may write "1.0", which gets the error about terms.
+  String.raw`${OWNER} *[,;|] *(?<value>\d+\.\d[\d .,;|]*)`,
 ].map((pattern) => new RegExp(String.raw`^(?!(?:partition|split|expect|assert|check)\b)${pattern}$`, 'iu'));
 
 export const EMPTY_CELL = /^(?:[-–—−∅_]+|empty|none|null|nil)$/i;
