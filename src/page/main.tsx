@@ -47,7 +47,7 @@ async function loadDeferredModules(isHome: boolean, hash: string): Promise<void>
     loadWithRetry('rest', narrator.load),
   ]);
 
-  registerTools([deferred.scriptPlugin, ...TOOLS]);
+  registerTools(TOOLS);
   deferred.installKeyboardShortcuts();
   deferred.listenToFileDrops();
   deferred.installConsoleApi();

@@ -81,7 +81,7 @@ export function goToNextStop(count = 1): void {
 }
 
 export function applyActions(...actions: readonly ClusterAction[]): void {
-  act(() => app().act(...actions));
+  act(() => app().applyActions(...actions));
 }
 
 export function select(selection: Selection | null): void {

@@ -2,7 +2,7 @@ import { act, render } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { Headline } from '../../../src/page/headline/headline.tsx';
 import { openSceneByRef } from '../../../src/page/scene/playlist.ts';
-import { findOriginalSceneBranch } from '../../../src/page/store/branching.ts';
+import { findOriginalSceneBranch } from '../../../src/page/store/current-run.ts';
 import { appStore, currentTimeline, seekToCursor } from '../../../src/page/store/store.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';

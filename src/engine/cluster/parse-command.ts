@@ -4,6 +4,8 @@ import { type Configuration, union } from '../../raft/configuration.ts';
 import { formatConfiguration } from './command-text.ts';
 import { parseAddress } from './names.ts';
 
+/** The limit of `KEY` and `WORD`, for messages. */
+export const MAX_WORD_LENGTH = 32;
 const KEY = /^[A-Za-z_][A-Za-z0-9_]{0,31}$/;
 const INTEGER = /^-?\d{1,15}$/;
 const WORD = /^[A-Za-z0-9_.-]{1,32}$/;

@@ -13,16 +13,14 @@ import {
 } from '../../page/api/scene.ts';
 import {
   type AppState,
-  applySceneEdit,
   appStore,
   changeOrigin,
   closeRoute,
   currentTimeline,
   endFirstVisit,
-  findOriginalSceneBranch,
+  getCurrentRun,
   getScenarioTitle,
   getStopFinder,
-  hasStopList,
   isOwnRun,
   isPresentationMode,
   openRoute,
@@ -76,8 +74,8 @@ export async function editPlaylistScene(list: Playlist, index: number): Promise<
 /** Begins a new scene with the user's current run. A prepared scene or a tool's run gives way to a new cluster. */
 export function startOwnRun(): void {
   const state = appStore.getState();
-  const isUsersWork = isOwnRun(state) || findOriginalSceneBranch(state) !== null;
-  const keepsRun = isUsersWork && currentTimeline(state).spec.recorded === undefined;
+  const { kind, base } = getCurrentRun(state);
+  const keepsRun = base !== 'recording' && (kind === 'whatIf' || isOwnRun(state));
   if (keepsRun) changeOrigin({ kind: 'custom' });
   else state.openScenario(omit(defaultScenario, 'title', 'about'), { kind: 'custom' });
 
@@ -87,9 +85,10 @@ export function startOwnRun(): void {
 }
 
 /** A what-if has no stops. Writing some makes a new scene, which does not replace the one that it branched from. */
-function toEditedOrigin({ source, scenario }: AppState): ScenarioOrigin {
+function toEditedOrigin(state: AppState): ScenarioOrigin {
+  const { source } = state;
   if (source.kind === 'custom') return { ...source, isDraft: true };
-  const editOf = hasStopList(scenario) ? getSourceSceneRef(source) : null;
+  const editOf = getCurrentRun(state).kind === 'scene' ? getSourceSceneRef(source) : null;
   return editOf === null ? { kind: 'custom', isDraft: true } : { kind: 'custom', isDraft: true, editOf };
 }
 
@@ -135,6 +134,18 @@ function sortStops(timeline: Timeline, stops: readonly StopJson[]): readonly Sto
   return [...reached, ...later].map((stopIndex) => stops[stopIndex]).filter((stop) => stop !== undefined);
 }
 
+/** The store's `editId` after the latest change of the scene. */
+let sceneEditId: number | null = null;
+
+/** Adding or removing a stop begins an undo step, which the typing in its fields continues. */
+function applySceneEdit(state: AppState, scenario: Scenario): void {
+  const amends = state.editId === sceneEditId && getStops(scenario).length === getStops(state.scenario).length;
+  // The guesses may belong to stops that have changed.
+  const edit = { scenario, source: toEditedOrigin(state), guesses: {}, dismissedStop: null };
+  appStore.getState().reviseRun((_, now) => ({ ...now, ...edit }), amends);
+  sceneEditId = appStore.getState().editId;
+}
+
 /** Applies an edit to the open scenario. If the result is invalid, reports why and returns false. */
 export function changeScene(
   change: Pick<Scenario, 'title' | 'secret'> & { readonly stops?: readonly StopJson[] },
@@ -143,7 +154,7 @@ export function changeScene(
   const { stops = getStops(state.scenario), ...settings } = change;
   const parsed = parseScenario(withStopsOrNone({ ...state.scenario, ...settings }, stops));
   updateSceneEditor({ problems: parsed.ok ? [] : parsed.error.map(formatScenarioProblem) });
-  if (parsed.ok) applySceneEdit(parsed.value, toEditedOrigin(state));
+  if (parsed.ok) applySceneEdit(state, parsed.value);
   return parsed.ok;
 }
 

@@ -1,4 +1,4 @@
-import { appStore, createToolFieldAction } from '../../page/api/state.ts';
+import { appStore, closeScriptEditor, createToolFieldAction } from '../../page/api/state.ts';
 
 interface SceneEditorState {
   /** The index of the stop whose fields are shown. */
@@ -15,14 +15,20 @@ declare module '../../page/api/state.ts' {
   }
 }
 
-const setSceneEditor = createToolFieldAction('sceneEditor');
+const setSceneEditor = createToolFieldAction('sceneEditor', { isKept: true });
 
 /** Opens the editor if it is closed, and changes its state. */
 export function updateSceneEditor(change: Partial<SceneEditorState> = {}): void {
   const { sceneEditor } = appStore.getState();
+  if (sceneEditor === undefined) closeScriptEditor();
   setSceneEditor({ openStop: null, focusRequests: 0, problems: [], ...sceneEditor, ...change });
 }
 
 export function closeSceneEditor(): void {
   setSceneEditor(undefined);
 }
+
+// The two editors share one place.
+appStore.subscribe(({ scriptDraft, sceneEditor }) => {
+  if (scriptDraft !== null && sceneEditor !== undefined) closeSceneEditor();
+});

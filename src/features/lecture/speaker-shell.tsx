@@ -11,7 +11,7 @@ import {
   navigateByArrowKey,
   openAudienceWindow,
   openSceneByRef,
-  returnToOriginalScene,
+  returnToOriginal,
   seekToStop,
   syncPresentationWindows,
   useSceneTitle,
@@ -21,6 +21,7 @@ import {
   clearPenStrokes,
   findOriginalSceneBranch,
   listServerAddresses,
+  performActions,
   scriptRuntime,
   toggleAnnotationTool,
   updateOverlay,
@@ -101,7 +102,7 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
   const controls: readonly (readonly [label: string, onClick: () => void, isPressed?: boolean])[] = [
     [speaker.previous, () => navigateByArrowKey(-1)],
     [speaker.next, () => navigateByArrowKey(1)],
-    [speaker.back, () => returnToOriginalScene()],
+    [speaker.back, () => returnToOriginal()],
     [isBlank ? speaker.unblank : speaker.blank, () => updateOverlay({ blank: !isBlank }), isBlank],
     [speaker.pointer, () => toggleAnnotationTool('pointer'), hand === 'pointer'],
     [speaker.pen, () => toggleAnnotationTool('pen'), hand === 'pen'],
@@ -344,7 +345,7 @@ function SuggestedActions({ stop }: { readonly stop: StopJson }) {
     <>
       <h2>{text.scenePlayback.whatIf}</h2>
       {offers.map(([label, action]) => (
-        <Button key={label} className="way" onClick={() => appStore.getState().act(action)}>
+        <Button key={label} className="way" onClick={() => performActions(action)}>
           {label}
         </Button>
       ))}

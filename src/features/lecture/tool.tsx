@@ -2,7 +2,7 @@ import { getDisplayedQuestion, getPlaylistPosition, startPresenting, useSceneTit
 import {
   type AppState,
   appStore,
-  currentTimeline,
+  getCurrentRun,
   isEmbedded,
   isPresentationMode,
   loadWithRetry,
@@ -15,7 +15,7 @@ import {
 } from '../../page/api/state.ts';
 import { Button, lazyComponent } from '../../page/api/ui.ts';
 import type * as Editing from './editing.ts';
-import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
+import { updateSceneEditor } from './editor-state.ts';
 import { getLectureLabels } from './texts/labels.ts';
 
 const SceneEditorPane = lazyComponent(() => import('./scene-editor-pane.tsx'));
@@ -40,7 +40,6 @@ export const lectureTool: ToolPlugin = {
     event: AskHereButton,
     ownPlaylist: EditPlaylistButton,
   },
-  onScriptOpened: closeSceneEditor,
   commands: ({ kind }, { item, store, why }) => {
     if (kind !== 'cluster') return [];
     const reasonIfNot = replayBlockedReason({ store, why });
@@ -59,9 +58,7 @@ const useIsEditorOpen = (): boolean => useAppState((state) => state.sceneEditor 
 
 function SceneEditorSlot() {
   const isOpen = useIsEditorOpen();
-  const canEdit = useAppState(
-    (state) => !isPresentationMode(state) && currentTimeline(state).spec.recorded === undefined,
-  );
+  const canEdit = useAppState((state) => !isPresentationMode(state) && getCurrentRun(state).base !== 'recording');
   return isOpen && canEdit && <SceneEditorPane />;
 }
 

@@ -3,6 +3,7 @@ import {
   type CommandContext,
   createCommand,
   createRouteCommand,
+  getCurrentRun,
   type MenuTarget,
   openRoute,
   type ScenarioOrigin,
@@ -52,7 +53,12 @@ export const practiseTool: ToolPlugin = {
     forLecturers: QuestionSheetsItem,
   },
   commands,
-  refuseAction: (action, { store, why }) => (taskAttempt.peek()?.isForbiddenByTask(store, action) ? why.task : null),
+  refuseAction: (action, { store, why }) => {
+    const attempt = taskAttempt.peek();
+    // After a reload the task is on show before its rules have loaded.
+    if (attempt === null) return why.taskLoading;
+    return attempt.isForbiddenByTask(store, action) ? why.task : null;
+  },
   headline: (state, defaultHeadline) => taskAttempt.peek()?.getTaskHeadline(state, defaultHeadline) ?? null,
   openLink: async (view, request) =>
     request?.kind === 'task' || view.task !== undefined ? (await taskAttempt.load()).openTaskLink(view, request) : null,
@@ -75,7 +81,7 @@ export const practiseTool: ToolPlugin = {
 };
 
 function PractiseCard() {
-  const isTask = useAppState(({ source }) => source.kind === 'task');
+  const isTask = useAppState((state) => getCurrentRun(state).kind === 'task');
   const isLab = useAppState(({ scenario, source }) => scenario.secret === true || source.kind === 'lab');
   return isTask ? <TaskCard /> : isLab && <LabCard />;
 }

@@ -11,7 +11,6 @@ import {
   useAppState,
 } from '../../page/api/state.ts';
 import { lazyComponent } from '../../page/api/ui.ts';
-import { requestScriptSearch } from './state/script-search-request.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 import { ScriptSearchSlot } from './view/script-search-slot.tsx';
@@ -45,7 +44,6 @@ export const searchTool: ToolPlugin = {
     ...searchCommands(target, context),
     ...(target.kind === 'cluster' ? [createSearchPageCommand(context), ...brokenRuleCommands(context)] : []),
   ],
-  onScriptRuleBroken: (text) => requestScriptSearch({ text, addsLines: true }),
   openLink: async (_, request) =>
     request?.kind === 'search'
       ? (await import('./state/from-link.ts')).openSearchLink(request.find, request.hasCluster)

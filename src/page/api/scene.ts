@@ -1,6 +1,7 @@
 /** What tools may import from the page. Scenes, their stops and questions, playlists and presenting. */
 
-export { findLatestViolation, hasSceneMovedOn } from '../headline/headline-content.ts';
+export { navigateByArrowKey, returnToOriginal } from '../commands/arrow-keys.ts';
+export { hasSceneMovedOn } from '../headline/headline-content.ts';
 export { getSceneAnswerKey, persistedAnswers } from '../scene/answers.ts';
 export { openAudienceWindow, syncPresentationWindows, takeWindowSyncLead } from '../scene/audience.ts';
 export { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
@@ -25,8 +26,6 @@ export {
   exitPresentationMode,
   findStopAtOrBeforeCursor,
   hasJustAutoPaused,
-  navigateByArrowKey,
-  returnToOriginalScene,
   seekToStop,
   startPresenting,
 } from '../scene/presenting.ts';
@@ -40,4 +39,5 @@ export {
   withUnmodifiedScene,
 } from '../scene/quiz.ts';
 export { searchItems, toSearchableScene } from '../scene/search.ts';
+export { findLatestViolation } from '../store/hooks.ts';
 export { leavePlaylist } from '../store/page-actions.ts';

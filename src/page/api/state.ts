@@ -1,11 +1,11 @@
 /** What tools may import from the page. The store, the layout, commands and the plugin interface. */
 
 export { getHostNamer } from '../../texts/host-namer.ts';
+export { performActions } from '../commands/action-command.ts';
 export { listServerAddresses } from '../commands/topology.ts';
 export { openPane, openQueryList, showRuleInSummary, showStoryAbout, toggleDebugger } from '../layout/panes.ts';
 export { getLayout, useLayout } from '../layout/use-layout.ts';
 export { scriptRuntime, startScriptFromLogs } from '../script/open.ts';
-export { findOriginalSceneBranch, isOwnRun } from '../store/branching.ts';
 export {
   type CommandContext,
   createCommand,
@@ -13,6 +13,7 @@ export {
   replayBlockedReason,
   type UiCommand,
 } from '../store/command.ts';
+export { findOriginalSceneBranch, getCurrentRun, isOwnRun } from '../store/current-run.ts';
 export { getWorldAtCursor, useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 export { beginNavigation } from '../store/navigation.ts';
 export { closeDialog, openDialog } from '../store/open-dialog.ts';
@@ -24,15 +25,15 @@ export { loadWithRetry, withLoadError } from '../store/resource-loading.ts';
 export { closeRoute, openRoute, useRoute } from '../store/route.ts';
 export { toScenarioWithActions } from '../store/scenario-actions.ts';
 export {
-  applySceneEdit,
   changeOrigin,
   continueOnNewBranch,
   replaceBranchTimeline,
   schedulePause,
 } from '../store/scene-actions.ts';
 export { findStopByIndex, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
+export { closeScriptEditor } from '../store/script.ts';
 export { restoreSession, serializeSession } from '../store/session.ts';
-export { hasStopList, withStopsOrNone } from '../store/stop-list.ts';
+export { withStopsOrNone } from '../store/stop-list.ts';
 export {
   appStore,
   currentBranch,

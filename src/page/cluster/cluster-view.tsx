@@ -5,7 +5,7 @@ import type { ClusterLayout } from '../../picture/layout/cluster-layout.ts';
 import type { Point, Size } from '../../picture/layout/point.ts';
 import { SvgCanvas } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
-import { findActionRefusal } from '../commands/action-command.ts';
+import { performActions } from '../commands/action-command.ts';
 import { previewMessage } from '../commands/message-preview.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
@@ -22,11 +22,9 @@ import {
 import { useElementSize } from '../controls/use-size.ts';
 import type { ZoomController } from '../controls/zoom.ts';
 import { getStopFocus } from '../scene/focus.ts';
-import { createCommandContext } from '../store/command.ts';
-import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { useAppState } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
-import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { useHasStarted } from '../store/tool.ts';
 import type { MenuTarget, Selection } from '../store/view-types.ts';
@@ -173,12 +171,7 @@ function onKeyDown(event: KeyboardEvent<SVGSVGElement>, scene: ClusterLayout, pa
 
 /** Applies an action from the keyboard, or says why a task does not allow it. */
 function actOnMessage(what: 'drop' | 'hold' | 'release', message: ClusterEnvelope): void {
-  const store = appStore.getState();
-  const action = { do: what, message: toMessageRef(message) };
-  const context = createCommandContext(getWorldAtCursor(store), store);
-  const refusal = findActionRefusal(context, [action]);
-  if (refusal === null) store.act(action);
-  else store.setNotice({ kind: 'info', text: context.text.menus.notNow(refusal) });
+  performActions({ do: what, message: toMessageRef(message) });
 }
 
 const ARROW_DIRECTIONS: { readonly [key: string]: number } = {

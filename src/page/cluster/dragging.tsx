@@ -8,8 +8,8 @@ import { clampInsideBounds, type Point } from '../../picture/layout/point.ts';
 import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
 import { estimateTextWidth } from '../../picture/layout/text-metrics.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
+import { performActions } from '../commands/action-command.ts';
 import { type ServerDrag, watchServerDrag } from '../controls/drag-server.ts';
-import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 
 type Groups = readonly (readonly Address[])[];
@@ -59,7 +59,7 @@ export default function ServerDragLayer(props: {
       const groups = getGroupsAfterDrop(scene, dropped);
       if (sameGroups(groups, scene.groups)) return;
       // A single group is not a partition, so heal the network instead.
-      appStore.getState().act(groups.length === 1 ? { do: 'healAll' } : { do: 'partition', groups });
+      performActions(groups.length === 1 ? { do: 'healAll' } : { do: 'partition', groups });
     });
   }, [svg, drawing, scene, onDrag]);
 

@@ -1,5 +1,5 @@
 import './action-bar.css';
-import { type ComponentProps, type MouseEvent, type SubmitEvent, useEffect } from 'react';
+import { type ComponentProps, type MouseEvent, type SubmitEvent, useEffect, useState } from 'react';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
@@ -82,23 +82,19 @@ function keepFocusInBar({ currentTarget: bar }: MouseEvent<HTMLElement>): void {
 
 /** The command field with its buttons. The field shows a suggestion until the user edits it. */
 function SendControl({ context, isCompact }: { readonly context: CommandContext; readonly isCompact: boolean }) {
-  const { world, store } = context;
+  const { world } = context;
   const text = context.text.actionBar;
   const draft = useAppState((state) => state.commandDraft);
+  const [rejectedDraft, setRejectedDraft] = useState<string | null>(null);
   useEffect(() => clearCommandDraft, []);
 
   const script = useAppState((state) => state.scenario.script);
   const suggestion = suggestOperation(world, script);
-  const parsed = draft === null || isCompact ? null : parseTypedOperation(draft);
+  const parsed = draft === null || isCompact ? null : parseTypedOperation(draft, context.text);
   const command = getSendCommand(context, parsed?.ok === true ? parsed.value : suggestion, isCompact);
 
   const send = (): void => {
-    if (parsed?.ok === false)
-      return store.setNotice({
-        kind: 'problem',
-        text: `${parsed.error}.`,
-        holds: () => appStore.getState().commandDraft === draft,
-      });
+    if (parsed?.ok === false) return setRejectedDraft(draft);
     command.run();
     clearCommandDraft();
   };
@@ -120,6 +116,11 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
           autoComplete="off"
           onChange={({ target }) => editCommandDraft(target.value)}
         />
+      )}
+      {parsed?.ok === false && draft === rejectedDraft && (
+        <p className="action-error" role="alert">
+          {parsed.error}
+        </p>
       )}
       <CommandButton command={{ ...command, run: send }} />
       {!isCompact && <MenuButton menu="send" reasonIfNot={command.reasonIfNot} />}

@@ -1,12 +1,61 @@
 import type { ClusterAction } from '../../engine/cluster/types.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import { getMessages } from '../../texts/index.ts';
+import { getLayout } from '../layout/use-layout.ts';
+import { withScriptRuntime } from '../script/open.ts';
 import type { CommandOptions } from '../store/command.ts';
-import { type CommandContext, createCommand, type UiCommand } from '../store/command.ts';
+import { type CommandContext, createCommand, createCommandContext, type UiCommand } from '../store/command.ts';
+import { findOriginalSceneBranch, getRunRules } from '../store/current-run.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
+import { appStore } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 
-/** Returns why a tool does not allow one of the actions in the current run, or null if all are allowed. */
+/** Returns why the current task does not allow one of the actions, or null if all are allowed. */
 export function findActionRefusal(context: CommandContext, actions: readonly ClusterAction[]): string | null {
+  if (getRunRules(context.store).action !== 'move') return null;
   const reasons = getTools().flatMap(({ refuseAction }) => actions.map((action) => refuseAction?.(action, context)));
   return reasons.find((reason) => typeof reason === 'string') ?? null;
+}
+
+/** A link opens paused, so a command seems to hang. Whoever steps through the debugger knows why it does. */
+function joinRun(actions: readonly ClusterAction[]): void {
+  appStore.getState().applyActions(...actions);
+
+  const state = appStore.getState();
+  const isCommand = actions.some((action) => action.do === 'tell' && isClient(action.address));
+  // A scene's what-if has a button of its own for playing on.
+  const hasPlayButton = findOriginalSceneBranch(state) !== null;
+  if (!isCommand || state.playing || hasPlayButton || getLayout(state).isDebugging) return;
+
+  const { actionBar, transport } = getMessages(state.language);
+  state.setNotice({
+    kind: 'info',
+    text: actionBar.pausedAfterSending,
+    action: { label: transport.play, run: state.play },
+  });
+}
+
+/** Does what the user's actions mean in the current run. Every control that acts on the cluster calls this. */
+export function performActions(...actions: readonly ClusterAction[]): void {
+  if (actions.length === 0) return;
+  const store = appStore.getState();
+
+  switch (getRunRules(store).action) {
+    case 'line':
+      return withScriptRuntime(({ writeActionsAsLines }) => {
+        if (!writeActionsAsLines(actions)) store.applyActions(...actions);
+      });
+    case 'move': {
+      const context = createCommandContext(getWorldAtCursor(store), store);
+      const refusal = findActionRefusal(context, actions);
+      if (refusal === null) return joinRun(actions);
+      return store.setNotice({ kind: 'info', text: context.text.menus.notNow(refusal) });
+    }
+    case 'join':
+      return joinRun(actions);
+    case 'whatIf':
+      return store.applyActions(...actions);
+  }
 }
 
 /** Creates a command that applies actions at the cursor. It is disabled if a tool refuses one of them. */
@@ -17,7 +66,7 @@ export function createActionCommand(
   actions: readonly ClusterAction[],
   options: CommandOptions = {},
 ): UiCommand {
-  const run = (): void => context.store.act(...actions);
+  const run = (): void => performActions(...actions);
   const reasonIfNot = findActionRefusal(context, actions) ?? options.reasonIfNot ?? null;
   return createCommand(id, label, run, { ...options, reasonIfNot });
 }

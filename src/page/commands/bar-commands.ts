@@ -111,7 +111,7 @@ function sendCommands(context: CommandContext): readonly UiCommand[] {
   const leader = pickLeader(world, store.selection);
   const leaders = listLeaders(world);
   const written = store.commandDraft;
-  const typed = written === null ? null : parseTypedOperation(written);
+  const typed = written === null ? null : parseTypedOperation(written, context.text);
 
   /** Sends the typed command `count` times or, if nothing is typed, that many suggestions. */
   const sendField = (id: string, label: string, server: Address | null, count: number): UiCommand => {
@@ -120,7 +120,7 @@ function sendCommands(context: CommandContext): readonly UiCommand[] {
     );
     const command = createSendCommand(context, id, label, server, operations);
     const run = (): void => {
-      if (typed?.ok === false) return store.setNotice({ kind: 'problem', text: `${typed.error}.` });
+      if (typed?.ok === false) return store.setNotice({ kind: 'problem', text: typed.error });
       command.run();
       clearCommandDraft();
     };

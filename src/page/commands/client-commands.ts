@@ -1,12 +1,13 @@
 import { fail, type Result } from '../../base/result.ts';
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
-import { COMMAND_FORMS, parseOperation } from '../../engine/cluster/parse-command.ts';
+import { COMMAND_FORMS, MAX_WORD_LENGTH, parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { ClientMember, ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Operation } from '../../raft/command.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
+import type { Messages } from '../../texts/index.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { Selection } from '../store/view-types.ts';
@@ -34,10 +35,16 @@ export function pickLeader(world: World, selection: Selection | null): Address |
 }
 
 /** Parses a command that the user has typed. Besides the syntax of files, it reads `x=7`, as the picture writes it. */
-export function parseTypedOperation(text: string): Result<Operation, string> {
+export function parseTypedOperation(
+  text: string,
+  { actionBar, betweenSentences }: Messages,
+): Result<Operation, string> {
   const parsed = parseOperation(text.replace(/^\s*(\w+)\s*=/, 'set $1 '));
   if (parsed.ok) return parsed;
-  return fail(`"${text}" is not a command: write one of: x=3, ${COMMAND_FORMS}. A value is one word or integer`);
+
+  const longest = Math.max(...text.split(/[\s=]+/).map((word) => word.length));
+  if (longest > MAX_WORD_LENGTH) return fail(actionBar.wordTooLong(longest, MAX_WORD_LENGTH));
+  return fail(actionBar.notACommand(text, `x=3, ${COMMAND_FORMS}`) + betweenSentences + actionBar.wordCharacters);
 }
 
 /** Suggests a write that differs from the run's earlier suggestions and its script's writes, to be easy to follow. */

@@ -10,6 +10,7 @@ import { closeDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { DialogRequest } from '../store/view-types.ts';
+import { performActions } from './action-command.ts';
 import { parseTypedOperation } from './client-commands.ts';
 import { listClientAddresses, listServerAddresses } from './topology.ts';
 
@@ -23,7 +24,7 @@ type CommandRequest = Extract<DialogRequest, { readonly kind: 'command' }>;
 
 /** Dialog for sending a client command to a specific server or to any server. */
 export default function ClientCommandDialog({ request }: { readonly request: CommandRequest }) {
-  const { dialogs } = useText();
+  const texts = useText();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const clients = listClientAddresses(world);
@@ -35,19 +36,19 @@ export default function ClientCommandDialog({ request }: { readonly request: Com
   const [problem, setProblem] = useState<string | null>(null);
 
   const toOption = (id: Address) => ({ value: String(id), label: name(id) });
-  const labels = dialogs.command;
+  const labels = texts.dialogs.command;
   const toOrder = (operation: Operation): ClientOrder =>
     operation.kind === 'get' && read !== undefined ? { operation, server, read } : { operation, server };
 
   const send = (event: SubmitEvent): void => {
     event.preventDefault();
-    const operation = parseTypedOperation(draft);
-    if (!operation.ok) return setProblem(`${operation.error}.`);
+    const operation = parseTypedOperation(draft, texts);
+    if (!operation.ok) return setProblem(operation.error);
     if (client === undefined) return;
     closeDialog();
     const action = { do: 'tell', address: client, order: toOrder(operation.value) } as const;
     const store = appStore.getState();
-    if (perSecond === 0) store.act(action);
+    if (perSecond === 0) performActions(action);
     else store.repeat(action, { everyUs: US_PER_SECOND / perSecond, forUs: LOAD_DURATION_US });
   };
 

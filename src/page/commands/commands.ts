@@ -8,6 +8,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessageNoun } from '../../texts/describe/phrases.ts';
 import { askWhyNot, openPane } from '../layout/panes.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { scriptRuntime } from '../script/open.ts';
 import { type CommandContext, createCommand, isEnabled, type UiCommand, withOptions } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { isSelection } from '../store/open-menu.ts';
@@ -16,6 +17,7 @@ import { currentTimeline, isEmbedded, isPresentationMode } from '../store/store.
 import { getTools } from '../store/tool.ts';
 import { hideWhyNotAnswer } from '../store/view-actions.ts';
 import type { MenuTarget } from '../store/view-types.ts';
+import { performActions } from './action-command.ts';
 import { createHealAllCommand, listActionMenuCommands } from './bar-commands.ts';
 import { listEventCommands } from './event-commands.ts';
 import { listImproviseCommands } from './improvise-commands.ts';
@@ -59,10 +61,9 @@ function targetCommands(
 ): readonly UiCommand[] {
   switch (target.kind) {
     case 'server': {
-      for (const { replaceServerCommands } of getTools()) {
-        const commands = replaceServerCommands?.(target.id) ?? null;
-        if (commands !== null) return commands;
-      }
+      const lines = scriptRuntime.peek()?.listLineCommands(target.id) ?? null;
+      if (lines !== null) return lines;
+
       const host = context.world.hosts.find((other) => other.address === target.id);
       return host === undefined ? [] : listServerCommands(host, context);
     }
@@ -149,7 +150,7 @@ function clientCommands(client: Address, { item }: CommandContext): readonly UiC
 }
 
 function linkCommands(a: Address, b: Address, context: CommandContext): readonly UiCommand[] {
-  const { world, store, text, name, item, why } = context;
+  const { world, text, name, item, why } = context;
   const { menus } = text;
   const both = [[a, b] as const, [b, a] as const];
   const cuts = buildLinkActions(world, 'cut', both);
@@ -160,13 +161,17 @@ function linkCommands(a: Address, b: Address, context: CommandContext): readonly
     return createCommand(
       from === a ? 'cutThere' : 'cutBack',
       menus.cutOneWay(name(from), name(to)),
-      () => store.act({ do: 'cut', from, to }),
+      () => performActions({ do: 'cut', from, to }),
       { reasonIfNot: already, group: 'oneWay' },
     );
   });
 
-  const cut = item('cutBoth', () => store.act(...cuts), { reasonIfNot: cuts.length === 0 ? why.cutAlready : null });
-  const heal = item('healBoth', () => store.act(...heals), { reasonIfNot: heals.length === 0 ? why.notCut : null });
+  const cut = item('cutBoth', () => performActions(...cuts), {
+    reasonIfNot: cuts.length === 0 ? why.cutAlready : null,
+  });
+  const heal = item('healBoth', () => performActions(...heals), {
+    reasonIfNot: heals.length === 0 ? why.notCut : null,
+  });
   // Several cut links are usually drawn as a single line, so its menu also heals them all.
   const healAll: UiCommand = { ...createHealAllCommand(context), palette: 'hidden' };
   const edit = item('editLink', () => openDialog({ kind: 'link', from: a, to: b }));

@@ -24,14 +24,15 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import { findRulesToBreakAt } from '../../run/why-not/broken-rule-effects.ts';
 import { describeUserAction } from '../../texts/describe/actions.ts';
 import type { Messages } from '../../texts/index.ts';
+import { withScriptRuntime } from '../script/open.ts';
 import { editActions } from '../store/action-edit.ts';
 import { listStopsKept } from '../store/branching.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
-import { findMovableLine, moveScriptLine } from '../store/script.ts';
+import { findMovableLine } from '../store/script.ts';
 import { appStore, currentTimeline, pointAtStep } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
-import { openVariant } from '../store/variants.ts';
 import { findActionRefusal } from './action-command.ts';
+import { applySettings } from './apply-settings.ts';
 import { listMessageCommands } from './message-commands.ts';
 
 type Texts = Pick<TextContext, 'text' | 'name'>;
@@ -48,6 +49,11 @@ export function listEditCommands(step: number, context: CommandContext): UiComma
   );
   const others = [...listDecisionCommands(step, context), ...listMoveCommands(step, context)];
   return withOptions({ contextMenu: 'compact' }, [...actions, ...messages, ...others]);
+}
+
+/** Moves a script line to line `to`, or deletes it if `to` is null. */
+export function moveScriptLine(line: number, to: number | null): void {
+  withScriptRuntime(({ rearrangeLine }) => rearrangeLine(line, to));
 }
 
 /** Delete loses a message between servers, and otherwise removes the line. */
@@ -147,7 +153,7 @@ function listDecisionCommands(step: number, context: CommandContext): UiCommand[
   const mistakes = rules.map((rule) =>
     createCommand(`break.${rule}`, text.workbench.breakRule(text.brokenRules[rule]), () => {
       const title = text.branches.variant.rule(text.ruleTitle(getBrokenRule(rule).breaks), true);
-      openVariant((scenario) => ({ ...scenario, broken: [...(scenario.broken ?? []), rule] }), title);
+      applySettings((scenario) => ({ ...scenario, broken: [...(scenario.broken ?? []), rule] }), title);
     }),
   );
 

@@ -5,6 +5,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import { showStoryAbout } from '../layout/panes.ts';
 import { createBreakpoint } from '../store/breakpoints.ts';
 import { type CommandContext, type UiCommand, withOptions } from '../store/command.ts';
+import { getCurrentRun } from '../store/current-run.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { getQueryServers } from '../store/query-servers.ts';
 import { currentTimeline, isPresentationMode } from '../store/store.ts';
@@ -31,7 +32,7 @@ export function listEventCommands(step: number, i: number, context: CommandConte
   };
 
   const commands: UiCommand[] = [];
-  const canEdit = step >= 1 && step <= timeline.steps && timeline.spec.recorded === undefined;
+  const canEdit = step >= 1 && step <= timeline.steps && getCurrentRun(context.store).base !== 'recording';
   if (canEdit) commands.push(...withOptions({ palette: 'hidden' }, listEditCommands(step, context)));
   if (store.cursor.step !== step) commands.push(item('goThere', go));
   if (!isPresentationMode(store)) commands.push(item('ledTo', () => showStoryAbout(step)));

@@ -11,7 +11,7 @@ import { type CommandContext, createCommand, replayBlockedReason, type UiCommand
 import { openMenu } from '../store/open-menu.ts';
 import { extendTimeline } from '../store/playhead.ts';
 import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
-import { createActionCommand, findActionRefusal } from './action-command.ts';
+import { createActionCommand, findActionRefusal, performActions } from './action-command.ts';
 import {
   createSnapshotCommand,
   getLeaderUnavailableReason,
@@ -67,7 +67,7 @@ export function startNewCluster(scenario: Scenario): void {
 
 /** Plays on, also after work that has paused the run, because the point of these actions is what follows them. */
 function actAndPlay(actions: readonly ClusterAction[]): void {
-  appStore.getState().act(...actions);
+  performActions(...actions);
   appStore.getState().play();
 }
 
@@ -127,7 +127,7 @@ export function listWaitingServerCommands(context: CommandContext): readonly UiC
   if (!isMembershipChangeEnabled(context)) return [];
   const server: Address = listServerAddresses(context.world).length + 1;
   const reasonIfNot = server > MAX_SERVERS ? context.why.noMoreServers : replayBlockedReason(context);
-  return [context.item('newWaitingServer', () => context.store.act({ do: 'join', server }), { reasonIfNot })];
+  return [context.item('newWaitingServer', () => performActions({ do: 'join', server }), { reasonIfNot })];
 }
 
 /**

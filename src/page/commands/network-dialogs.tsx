@@ -16,9 +16,9 @@ import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/moda
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { closeDialog } from '../store/open-dialog.ts';
-import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { DialogRequest } from '../store/view-types.ts';
+import { performActions } from './action-command.ts';
 import { describeMenuTarget } from './commands.ts';
 import { NETWORK_LINK_FIELDS } from './settings-form.ts';
 import { findLink, isLinkCut, listServerAddresses } from './topology.ts';
@@ -73,7 +73,7 @@ export default function LinkSettingsDialog({
     if (errors.length > 0) return setProblems(errors);
     if (actions.length === 0) return setProblems([texts.nothing]);
     closeDialog();
-    appStore.getState().act(...actions);
+    performActions(...actions);
   };
 
   return (
@@ -136,7 +136,7 @@ export function DelayMessageDialog({ request }: { readonly request: Extract<Dial
     const read = parseFormInput(DELAY_FIELDS, form, texts, text);
     if ('problems' in read) return setProblems(read.problems);
     closeDialog();
-    appStore.getState().act({ do: 'delay', message, byUs: Math.round(read.values.by * US_PER_MS) });
+    performActions({ do: 'delay', message, byUs: Math.round(read.values.by * US_PER_MS) });
   };
 
   return (
@@ -198,7 +198,7 @@ export function PartitionDialog() {
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
     closeDialog();
-    appStore.getState().act(isWhole ? { do: 'healAll' } : { do: 'partition', groups });
+    performActions(isWhole ? { do: 'healAll' } : { do: 'partition', groups });
   };
 
   return (

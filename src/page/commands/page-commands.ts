@@ -20,13 +20,8 @@ import {
 } from '../layout/panes.ts';
 import { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
 import { getAdjacentScene, getPlaylistPosition, openSceneByRef } from '../scene/playlist.ts';
-import {
-  exitPresentationMode,
-  isAtSceneEnd,
-  navigateByArrowKey,
-  returnToOriginalScene,
-  togglePresentationMode,
-} from '../scene/presenting.ts';
+import { exitPresentationMode, isAtSceneEnd, togglePresentationMode } from '../scene/presenting.ts';
+import { startScriptFromLogs, toggleScriptEditor } from '../script/open.ts';
 import { findOtherVersion } from '../store/branching.ts';
 import {
   type CommandContext,
@@ -35,18 +30,19 @@ import {
   type UiCommand,
   withOptions,
 } from '../store/command.ts';
+import { getRunRules } from '../store/current-run.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { leavePlaylist } from '../store/page-actions.ts';
 import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
 import { toggleAnnotationTool, updateOverlay } from '../store/presentation-overlay.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { closeRoute } from '../store/route.ts';
-import { hasStopList } from '../store/stop-list.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
+import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppStore } from '../store/types.ts';
 import { chooseTimestamps } from '../store/view-actions.ts';
 import type { QueryKind } from '../store/view-types.ts';
+import { navigateByArrowKey, returnToOriginal } from './arrow-keys.ts';
 import { createHealAllCommand, createPartitionCommand } from './bar-commands.ts';
 import {
   createAddServerCommand,
@@ -74,6 +70,7 @@ export function listPageCommands(context: CommandContext): readonly UiCommand[] 
     ...withOptions({ keySection: 'time' }, steppingCommands(context)),
     ...withOptions({ keySection: 'room', palette: 'hidden' }, roomCommands(context)),
     ...languageCommands(context),
+    ...scriptCommands(context),
     ...getTools().flatMap(({ commands }) => commands?.({ kind: 'cluster' }, context) ?? []),
   ];
 }
@@ -85,7 +82,7 @@ function playbackCommands({ store, item }: CommandContext): readonly UiCommand[]
     item('previousStop', () => navigateByArrowKey(-1), { keys: ['←', 'PageUp'] }),
     item('nextEvent', store.stepForward, { keys: ['Shift →'] }),
     item('previousEvent', store.stepBack, { keys: ['Shift ←'] }),
-    item('toScene', returnToOriginalScene, { keys: ['R'] }),
+    item('toScene', returnToOriginal, { keys: ['R'] }),
     item('otherBranch', switchToOtherBranch, { keys: ['O'] }),
     item('toStart', () => store.seekStep(0), { keys: ['Home'] }),
     item('toEnd', () => store.seekStep(Number.MAX_SAFE_INTEGER), { keys: ['End'] }),
@@ -169,6 +166,18 @@ function appCommands({ item }: CommandContext): readonly UiCommand[] {
       item('help', () => openDialog({ kind: 'help' }), { keys: ['?'], mainMenu: ['app', 4] }),
       item('escape', closeOrLeave, { keys: ['Esc'], palette: 'hidden' }),
     ]),
+  ];
+}
+
+function scriptCommands({ store, text: { actionBar }, why }: CommandContext): readonly UiCommand[] {
+  if (isEmbedded(store)) return [];
+  return [
+    createCommand('script', actionBar.script, toggleScriptEditor, { mainMenu: ['tools', 0], keys: ['J'] }),
+    // A phone has no button for the editor, so its main menu also offers it directly.
+    createCommand('scriptOnPhone', actionBar.script, toggleScriptEditor, { mainMenu: ['phone'], palette: 'hidden' }),
+    createCommand('scriptFromLogs', actionBar.fromLogs, startScriptFromLogs, {
+      reasonIfNot: store.scenario.lesson === undefined ? null : why.onlyRaft,
+    }),
   ];
 }
 
@@ -318,7 +327,7 @@ export function toggleCurrentEventSelection(store: AppStore): void {
 function togglePlay(): void {
   const state = appStore.getState();
   if (state.playing) state.pause();
-  else if (isPresentationMode(state) ? !hasStopList(state.scenario) : isAtSceneEnd(state)) state.play();
+  else if (isPresentationMode(state) ? getRunRules(state).arrows !== 'stops' : isAtSceneEnd(state)) state.play();
   else navigateByArrowKey(1);
 }
 

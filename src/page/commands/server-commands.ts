@@ -23,7 +23,7 @@ import {
 } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { currentTimeline } from '../store/store.ts';
-import { createActionCommand } from './action-command.ts';
+import { createActionCommand, performActions } from './action-command.ts';
 import { createSendCommand, findLastWrittenKey, listLeaders, pickClient, suggestOperation } from './client-commands.ts';
 import { isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
 
@@ -72,7 +72,7 @@ export function listServerCommands(host: ClusterHost, context: CommandContext): 
       createSnapshotCommand(host, context),
       ...diskCommands(host, context),
       item('edit', () => openDialog({ kind: 'edit', server }), { reasonIfNot, unsafe: true }),
-      item('wipe', () => store.act({ do: 'wipe', server }), { unsafe: true }),
+      item('wipe', () => performActions({ do: 'wipe', server }), { unsafe: true }),
     ]),
     ...withOptions({ group: 'membership' }, [...transferCommands(host, context), ...membershipCommands(host, context)]),
   ];
@@ -91,8 +91,7 @@ export function listProcessCommands(host: ClusterHost, context: CommandContext):
 }
 
 function timerCommands(host: ClusterHost, context: CommandContext): Record<'timeOut' | 'freeze', UiCommand> {
-  const { store, text } = context;
-  const { menus } = text;
+  const { menus } = context.text;
   const server = host.address;
   const leads = getRaftState(host)?.role === 'leader';
   const timer = leads ? HEARTBEAT_TIMER : ELECTION_TIMER;
@@ -107,10 +106,10 @@ function timerCommands(host: ClusterHost, context: CommandContext): Record<'time
       reasonIfNot: stopped,
     }),
     freeze: frozen
-      ? createCommand('unfreeze', unfreeze, () => store.act({ do: 'unfreezeTimer', server, timer }), {
+      ? createCommand('unfreeze', unfreeze, () => performActions({ do: 'unfreezeTimer', server, timer }), {
           reasonIfNot: stopped,
         })
-      : createCommand('freeze', freeze, () => store.act({ do: 'freezeTimer', server, timer }), {
+      : createCommand('freeze', freeze, () => performActions({ do: 'freezeTimer', server, timer }), {
           reasonIfNot: stopped,
         }),
   };
@@ -125,19 +124,19 @@ const CLOCK_RATES = [
 const JUMP_US = -5_000_000;
 
 /** Always enabled, because a server's clock keeps running while the server is down. */
-function clockCommands({ address: server, clock }: ClusterHost, { store, item }: CommandContext): readonly UiCommand[] {
+function clockCommands({ address: server, clock }: ClusterHost, { item }: CommandContext): readonly UiCommand[] {
   const rates = CLOCK_RATES.filter(([, ratePpm]) => ratePpm !== getClockRate(clock));
   return [
-    ...rates.map(([id, ratePpm]) => item(id, () => store.act({ do: 'setClock', server, ratePpm }))),
-    item('clockBack', () => store.act({ do: 'setClock', server, jumpUs: JUMP_US })),
+    ...rates.map(([id, ratePpm]) => item(id, () => performActions({ do: 'setClock', server, ratePpm }))),
+    item('clockBack', () => performActions({ do: 'setClock', server, jumpUs: JUMP_US })),
   ];
 }
 
 const SLOW_DISK = { lowUs: 100_000, highUs: 100_000 };
 
-function diskCommands({ address: server, diskSpeed }: ClusterHost, { store, item }: CommandContext): UiCommand[] {
+function diskCommands({ address: server, diskSpeed }: ClusterHost, { item }: CommandContext): UiCommand[] {
   const set = (id: 'diskHangs' | 'diskSlow' | 'diskWorks', speed: DiskSpeed | null): UiCommand =>
-    item(id, () => store.act({ do: 'setDisk', server, speed }));
+    item(id, () => performActions({ do: 'setDisk', server, speed }));
   if (diskSpeed !== null) return [set('diskWorks', null)];
   return [set('diskSlow', SLOW_DISK), set('diskHangs', 'hangs')];
 }
@@ -157,7 +156,7 @@ function transferCommands(
   if (leader === null) return [item('takeOver', () => undefined, { reasonIfNot: why.noLeader })];
 
   const { address } = leader.host;
-  const order = (): void => store.act({ do: 'tell', address, order: { type: 'TransferLeadership', to } });
+  const order = (): void => performActions({ do: 'tell', address, order: { type: 'TransferLeadership', to } });
   const paused = leader.host.paused ? why.leaderPaused : null;
   const { transfer } = leader.raft;
   if (address === to) {
@@ -259,7 +258,7 @@ function membershipCommands(host: ClusterHost, context: CommandContext): readonl
   const configuration = findCurrentLeader(context.world)?.raft.configuration;
   const reason = getLeaderUnavailableReason(context);
   const ask = (kind: Exclude<ConfigurationChange['kind'], 'setVoters'>, label: string): UiCommand =>
-    createCommand(kind, label, () => context.store.act(...requestChange(context, { kind, server })), {
+    createCommand(kind, label, () => performActions(...requestChange(context, { kind, server })), {
       reasonIfNot: reason,
     });
   if (configuration !== undefined && isVoter(configuration, server)) {
@@ -313,7 +312,7 @@ function lessonCommands(host: ClusterHost, context: CommandContext): readonly Ui
     const label = getLessonFormatters().getLessonActionLabel(what, to === null ? null : name(to), text);
     const run = (): void => {
       const named = what === 'event' ? nextEventName(store) : what;
-      store.act({ do: 'tell', address: server, order: { type: 'Act', what: named, to } });
+      performActions({ do: 'tell', address: server, order: { type: 'Act', what: named, to } });
     };
     return createCommand(`tell.${what}.${to ?? ''}`, label, run, {
       reasonIfNot: getHostUnavailableReason(host, context),

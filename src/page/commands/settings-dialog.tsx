@@ -17,12 +17,10 @@ import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/moda
 import { ToolSlot } from '../controls/tool-slot.tsx';
 import { closeDialog } from '../store/open-dialog.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';
-import { findEditableLine } from '../store/script.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useSceneTextLocalizer, useText } from '../store/text.ts';
-import { getTools } from '../store/tool.ts';
-import { openVariant } from '../store/variants.ts';
-import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from './settings-form.ts';
+import { applySettings, doSettingsWriteLines } from './apply-settings.ts';
+import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, listChangedSettings, withSettings } from './settings-form.ts';
 
 const GROUPS = {
   cluster: ['servers', 'clients', 'load', 'seed'],
@@ -51,7 +49,7 @@ export default function ClusterSettingsDialog() {
   const [form, setForm] = useState(() => toRawFormInput(CLUSTER_SETTINGS_FIELDS, getScenarioSettings(scenario)));
   const [broken, setBroken] = useState(scenario.broken ?? []);
   const [rules, setRules] = useState(scenario.rules ?? {});
-  const [isScript] = useState(() => findEditableLine(appStore.getState()) !== null);
+  const [isScript] = useState(() => doSettingsWriteLines(appStore.getState()));
   const [problems, setProblems] = useState<readonly string[]>([]);
 
   const apply = (event: SubmitEvent): void => {
@@ -63,12 +61,10 @@ export default function ClusterSettingsDialog() {
     const changes = describeChanges(scenario, changed, labels, text);
     if (changes.length === 0) return closeDialog();
 
-    const hasOnlyNewRules = listChangedSettings(scenario, changed).every((name) => name in SWITCHES);
-    if (hasOnlyNewRules && getTools().some(({ onRulesChanged }) => onRulesChanged?.(changed))) return closeDialog();
-
-    const refused = openVariant(change, text.branches.variant.name(changes));
-    if (refused.length > 0) setProblems(refused.map(formatScenarioProblem));
-    else closeDialog();
+    applySettings(change, text.branches.variant.name(changes), (refused) => {
+      if (refused.length > 0) setProblems(refused.map(formatScenarioProblem));
+      else closeDialog();
+    });
   };
 
   const formProps: FormProps = { form, onChange: setForm };
@@ -93,13 +89,6 @@ export default function ClusterSettingsDialog() {
       </form>
     </ModalDialog>
   );
-}
-
-function listChangedSettings(before: Scenario, after: Scenario): (keyof typeof CLUSTER_SETTINGS_FIELDS)[] {
-  const old = getScenarioSettings(before);
-  const settings = getScenarioSettings(after);
-  const names = Object.values(GROUPS).flat();
-  return names.filter((name) => String(old[name]) !== String(settings[name]));
 }
 
 /** Names what differs between two scenarios, for the name of the what-if. */

@@ -75,6 +75,13 @@ export function getScenarioSettings(scenario: Scenario): Settings {
   };
 }
 
+export function listChangedSettings(before: Scenario, after: Scenario): (keyof Settings)[] {
+  const old = getScenarioSettings(before);
+  const settings = getScenarioSettings(after);
+  const names = Object.keys(CLUSTER_SETTINGS_FIELDS) as (keyof Settings)[];
+  return names.filter((name) => String(old[name]) !== String(settings[name]));
+}
+
 /** Returns a copy of the scenario with the given settings and broken rules. */
 export function withSettings(scenario: Scenario, settings: Settings, broken: readonly BrokenRuleName[]): Scenario {
   const { broken: _, holdMessages: __, ...rest } = withServers(scenario, settings.servers);

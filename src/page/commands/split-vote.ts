@@ -2,7 +2,8 @@ import type { Work } from '../../base/work.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { type ClusterAction, ELECTION_TIMER } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { applyActionsAtCursor, getSnapshotBranch } from '../store/branching.ts';
+import { applyActionsAtCursor } from '../store/branching.ts';
+import { getSnapshotBranch } from '../store/current-run.ts';
 import type { UndoSnapshot } from '../store/types.ts';
 
 /** Bounds a trial in a run with very many events. */

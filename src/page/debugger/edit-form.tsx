@@ -8,6 +8,7 @@ import { followersOf, type Role, type Server } from '../../raft/server.ts';
 import { describeEditProblem } from '../../texts/describe/edits.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { performActions } from '../commands/action-command.ts';
 import { listServerAddresses } from '../commands/topology.ts';
 import { Button } from '../controls/button.tsx';
 import { CheckboxField, SelectField, TextField } from '../controls/fields.tsx';
@@ -93,7 +94,7 @@ function EditForm({ member, target, onDone }: Props) {
       return;
     }
     onDone();
-    appStore.getState().act({ do: 'tell', address: member.raft.id, order: { type: 'Edit', edit: read.edit } });
+    performActions({ do: 'tell', address: member.raft.id, order: { type: 'Edit', edit: read.edit } });
   };
 
   return (

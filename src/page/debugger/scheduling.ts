@@ -1,5 +1,6 @@
 import type { StepChoice } from '../../engine/simulation/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import { performActions } from '../commands/action-command.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 
 /** Timelines produced by a choice. At the end of one of these, undo reverts exactly that choice. */
@@ -8,7 +9,7 @@ const timelinesAfterChoice = new WeakSet<Timeline>();
 /** Runs the chosen event as the next step. */
 export function chooseNextEvent(choice: StepChoice): void {
   appStore.getState().setHover(null);
-  appStore.getState().act(choice);
+  performActions(choice);
   timelinesAfterChoice.add(currentTimeline(appStore.getState()));
 }
 

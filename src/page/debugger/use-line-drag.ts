@@ -1,5 +1,6 @@
 import { type PointerEvent, useCallback, useRef, useState } from 'react';
-import { findMovableLine, moveScriptLine } from '../store/script.ts';
+import { moveScriptLine } from '../commands/edit-commands.ts';
+import { findMovableLine } from '../store/script.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { toSheetPoint } from './story-canvas.tsx';

@@ -26,6 +26,7 @@ import { getActionsLabel } from '../../texts/describe/repairs.ts';
 import { describeCondition } from '../../texts/describe/why-not.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { performActions } from '../commands/action-command.ts';
 import { findMessageInFlight } from '../commands/message-commands.ts';
 import { Button } from '../controls/button.tsx';
 import { useWork } from '../controls/use-work.ts';
@@ -241,7 +242,7 @@ function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind:
         {noun} {fate}
       </span>{' '}
       {!isWaiting && (
-        <Button onClick={() => appStore.getState().act({ do: 'deliver', message: step.ref })}>
+        <Button onClick={() => performActions({ do: 'deliver', message: step.ref })}>
           {whyNot.acts.deliver(noun)}
         </Button>
       )}
@@ -256,7 +257,7 @@ function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] 
   const { world } = useWorldAtCursor();
   const label = actions.map((action) => getSpecialActionLabel(action, text, name, world));
   return (
-    <Button onClick={() => appStore.getState().act(...actions)}>
+    <Button onClick={() => performActions(...actions)}>
       {label[0] ?? getActionsLabel(actions, { name, texts: text })}
     </Button>
   );

@@ -6,10 +6,10 @@ import type { PanelQuestion, WhyNotQuestion } from '../../run/why-not/why-not.ts
 import { describeWhyNotDetails } from '../../texts/describe/outlook.ts';
 import { describeExperiment, type ExperimentReport } from '../../texts/describe/repairs.ts';
 import { describeWhyNotAnswer } from '../../texts/describe/why-answer.ts';
+import { performActions } from '../commands/action-command.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { useWhyNotForecast } from '../headline/use-why-not-forecast.ts';
-import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 import { FateAnswer, PlayableEndings } from './endings.tsx';
@@ -98,7 +98,7 @@ function Remedies({ finding, report, nowUs }: RemediesProps) {
             ({ text, actions }) =>
               actions !== null && (
                 <li key={text}>
-                  <Button onClick={() => appStore.getState().act(...actions)}>{text}</Button>
+                  <Button onClick={() => performActions(...actions)}>{text}</Button>
                 </li>
               ),
           )}

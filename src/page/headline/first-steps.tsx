@@ -2,6 +2,7 @@ import './first-steps.css';
 import { useLayoutEffect, useRef } from 'react';
 import type { Address } from '../../engine/simulation/types.ts';
 import { fillTemplate } from '../../texts/text.ts';
+import { performActions } from '../commands/action-command.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { openPane } from '../layout/panes.ts';
@@ -132,9 +133,8 @@ function NextSteps({ next, hasTakenOver }: NextStepsProps) {
 
 /** Applies the action and resumes playback, so that its effect is visible. */
 function acceptInvitation({ action }: Invitation): void {
-  const { act, play } = appStore.getState();
-  act(action);
-  play();
+  performActions(action);
+  appStore.getState().play();
 }
 
 /**

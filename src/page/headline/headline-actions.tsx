@@ -1,22 +1,20 @@
 import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { returnToOriginal } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { lazyComponent, preload } from '../controls/lazy-component.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
 import { askWhyNot, openPane } from '../layout/panes.ts';
-import { returnToOriginalScene } from '../scene/presenting.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
-import { findOriginalBranch, findOriginalSceneBranch } from '../store/branching.ts';
 import { compareWith, getBesideBranch } from '../store/comparison.ts';
-import { getWorldAtCursor, useAppState, useCurrentTimeline } from '../store/hooks.ts';
+import { findOriginalSceneBranch, getCurrentRun, getRunRules } from '../store/current-run.ts';
+import { findLatestViolation, getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { sceneHasQuestions } from '../store/scene-stops.ts';
-import { hasStopList } from '../store/stop-list.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import type { AppStore } from '../store/types.ts';
-import { findLatestViolation } from './headline-content.ts';
 
 const RepairSuggestions = lazyComponent(() => import('./repair-suggestions.tsx'));
 const CompareWithFix = lazyComponent(() => import('./compare-with-fix.tsx'));
@@ -27,7 +25,7 @@ export function HeadlineActions() {
   const { scenePlayback, narration } = useText();
   const { timeline, step } = useDisplayedStep();
   const broken = useAppState(findLatestViolation);
-  const hasStops = useAppState((state) => hasStopList(state.scenario));
+  const hasStops = useAppState((state) => getRunRules(state).arrows === 'stops');
   const isSurprise = useAppState(
     (state) => findOriginalSceneBranch(state) !== null || getDisplayedQuestion(state)?.stage === 'resolved',
   );
@@ -78,22 +76,36 @@ function getStallCauseKey(state: AppStore): string | null {
   return cause === null ? null : JSON.stringify([state.branchId, spec.actions.length, cause]);
 }
 
-/** Shown once the user has modified a scene: suggested repairs, and a button to return to the original scene. */
-export function SceneBranchActions() {
-  const { scenePlayback, quiz } = useText();
-  const isWhatIf = useAppState((state) => findOriginalSceneBranch(state) !== null);
+/** The way back from a what-if. One of a scene or a recording also suggests repairs. */
+export function WhatIfActions() {
+  const { scenePlayback, branches, quiz } = useText();
+  const { kind, base, original } = useAppStateShallow(getCurrentRun);
   const playing = useAppState((state) => state.playing);
   const stallKey = useAppState(getStallCauseKey);
-  const { recorded } = useCurrentTimeline().spec;
+  const canCompile = useAppState((state) => state.scriptDraft !== null);
   const { play, pause } = appStore.getState();
-  if (!isWhatIf) return <OriginalRunActions />;
+  if (kind !== 'whatIf' || (original === null && !canCompile)) return null;
+
+  if (base !== 'scene' && base !== 'recording')
+    return (
+      <div className="ways original-run">
+        <Button className="quiet" aria-keyshortcuts="R" onClick={returnToOriginal}>
+          {base === 'script' ? scenePlayback.toScript : scenePlayback.toOriginal}
+        </Button>
+        {original !== null && (
+          <Button className="quiet" onClick={() => compareWith(original.id)}>
+            {branches.compare}
+          </Button>
+        )}
+      </div>
+    );
 
   return (
     <>
       {stallKey !== null && <RepairSuggestions key={stallKey} />}
       <div className="ways what-if">
-        <Button className="way primary" aria-keyshortcuts="R" onClick={() => returnToOriginalScene()}>
-          {recorded === undefined ? scenePlayback.toScene : scenePlayback.toRecord}{' '}
+        <Button className="way primary" aria-keyshortcuts="R" onClick={returnToOriginal}>
+          {base === 'scene' ? scenePlayback.toScene : scenePlayback.toRecord}{' '}
           <span aria-hidden="true">
             <kbd>R</kbd>
           </span>
@@ -103,22 +115,5 @@ export function SceneBranchActions() {
         </Button>
       </div>
     </>
-  );
-}
-
-/** Shown once the user has acted in the past of a run that is no scene. */
-function OriginalRunActions() {
-  const { scenePlayback, branches } = useText();
-  const id = useAppState((state) => (hasStopList(state.scenario) ? undefined : findOriginalBranch(state)?.id));
-  if (id === undefined) return null;
-  return (
-    <div className="ways original-run">
-      <Button className="quiet" aria-keyshortcuts="R" onClick={() => returnToOriginalScene()}>
-        {scenePlayback.toOriginal}
-      </Button>
-      <Button className="quiet" onClick={() => compareWith(id)}>
-        {branches.compare}
-      </Button>
-    </div>
   );
 }

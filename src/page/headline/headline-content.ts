@@ -23,11 +23,11 @@ import {
   getDisplayedQuestion,
   REVEALED_WITHOUT_GUESS,
 } from '../scene/quiz.ts';
-import { findOriginalSceneBranch } from '../store/branching.ts';
-import { getWorldAtCursor } from '../store/hooks.ts';
+import { scriptRuntime } from '../script/open.ts';
+import { findOriginalSceneBranch, getCurrentRun, getRunRules } from '../store/current-run.ts';
+import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { getFixedSpeed } from '../store/playback-speed.ts';
 import { getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
-import { hasStopList } from '../store/stop-list.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
 import { getTools } from '../store/tool.ts';
@@ -70,18 +70,26 @@ export interface HeadlineContent {
 /** Builds the headline and lets tools modify it. `paced` is a throttled step that changes slowly enough to read. */
 export function buildHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
   return getTools().reduce(
-    (content, { headline }) => {
-      const changes = headline?.(state, content);
-      // An offer belongs to the texts that a tool may replace.
-      const { offer: _, isBelowOptional: __, ...rest } = content;
-      return changes === undefined || changes === null ? content : { ...rest, ...changes };
-    },
-    buildBaseHeadline(state, texts, paced),
+    (content, { headline }) => replaceTexts(content, headline?.(state, content)),
+    withScriptLine(buildBaseHeadline(state, texts, paced), state),
   );
 }
 
+/** In the room and in a frame, a script's current line is the headline. */
+function withScriptLine(content: HeadlineContent, state: AppState): HeadlineContent {
+  const line = getRunRules(state).headline === 'line' ? scriptRuntime.peek()?.getScriptHeadline(state) : null;
+  return replaceTexts(content, line);
+}
+
+/** An offer belongs to the texts that are replaced. */
+function replaceTexts(content: HeadlineContent, changes: Partial<HeadlineContent> | null | undefined): HeadlineContent {
+  const { offer: _, isBelowOptional: __, ...rest } = content;
+  return changes === undefined || changes === null ? content : { ...rest, ...changes };
+}
+
 function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
-  const content = describeScene(state, texts) ?? describeRun(state, texts, paced);
+  const stop = getRunRules(state).headline === 'stop' ? describeScene(state, texts) : null;
+  const content = stop ?? describeRun(state, texts, paced);
   const broken = findLatestViolation(state);
   if (broken === null) return content;
   const { narration, invariants, betweenSentences } = texts.text;
@@ -98,11 +106,6 @@ function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineS
   return { kind: 'broken', ...(!isNow && { above: content.main }), main, below: rule };
 }
 
-/** Returns the most recent invariant violation up to the cursor, or null. */
-export function findLatestViolation(state: AppState): Violation | null {
-  return currentTimeline(state).violations.findLast(({ step }) => step <= state.cursor.step) ?? null;
-}
-
 /** Returns whether the cursor has reached a stop that comes after the violation. */
 export function hasSceneMovedOn(state: AppState, { step }: Violation): boolean {
   return getStopFinder(state)
@@ -113,12 +116,12 @@ export function hasSceneMovedOn(state: AppState, { step }: Violation): boolean {
 /** Returns the scene's narration for the current position, or null if it has none. */
 function describeScene(state: AppStore, texts: TextContext): HeadlineContent | null {
   const { localize } = texts;
-  const { scenario, cursor, playing } = state;
+  const { cursor, playing } = state;
   const question = getDisplayedQuestion(state);
   const stopJson = getStopAtCursor(state);
   if (question !== null) return describeQuestion(state, texts, question);
   if (stopJson !== null) return { kind: 'stop', main: localize(stopJson.text) };
-  if (!hasStopList(scenario) || playing || cursor.step > 0 || cursor.atUs > 0) return null;
+  if (playing || cursor.step > 0 || cursor.atUs > 0) return null;
   return describeOpening(state, texts);
 }
 
@@ -184,9 +187,10 @@ function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): 
   if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };
 
   // A recorded run is read event by event. It has no information on cut links, so its leader may or may not commit.
-  const isRecorded = timeline.spec.recorded !== undefined && whatIf === null;
+  const { headline } = getRunRules(state);
+  const isRecorded = headline === 'event';
   // A scene may be about to ask whether the leader can commit.
-  if (isRecorded || (hasStopList(scenario) && !isAtSceneEnd(state))) {
+  if (isRecorded || (headline === 'stop' && !isAtSceneEnd(state))) {
     const above = sceneHasQuestions(state) ? '' : describeStall(here, texts);
     return isEventRequested(state) || (isRecorded && !playing)
       ? { kind: 'event', above, main: event() }
@@ -203,7 +207,7 @@ function describeFreePlay(state: AppStore, texts: TextContext, moment: TimelineS
   const above = describeStall(moment, texts);
   // The actions of a script are not the user's, who wrote lines.
   const ahead =
-    state.playing || timeline.spec.script !== undefined
+    state.playing || getCurrentRun(state).base === 'script'
       ? 0
       : timeline.spec.actions.length - timeline.actionsUntil(step).length;
   const recorded = ahead > 0 ? text.narration.ahead(ahead) : '';

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { describeHelpingSets } from '../../texts/describe/repairs.ts';
+import { performActions } from '../commands/action-command.ts';
 import { Button } from '../controls/button.tsx';
 import { useCurrentTimeline } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
@@ -29,7 +30,7 @@ export default function RepairSuggestions() {
   );
 
   const repair = (actions: readonly ClusterAction[]): void => {
-    appStore.getState().act(...actions);
+    performActions(...actions);
     appStore.getState().play();
   };
 

@@ -5,14 +5,13 @@ import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { getTablePlacement } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
-import { isOwnRun } from '../store/branching.ts';
 import { getBesideBranch } from '../store/comparison.ts';
+import { getCurrentRun, getRunRules, isOwnRun } from '../store/current-run.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { resizeViewport } from '../store/page-actions.ts';
 import type { PaneId } from '../store/pane-choice.ts';
 import { getLastReachedStop } from '../store/scene-stops.ts';
 import { isScriptPresented } from '../store/script.ts';
-import { hasStopList } from '../store/stop-list.ts';
 import { appStore } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
@@ -49,12 +48,12 @@ function getSceneFacts(state: AppState): SceneFacts {
     primaryPane: getPrimaryPane(state),
     isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs(state),
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
-    isFreePlay: !hasStopList(state.scenario) && isOwnRun(state),
+    isFreePlay: getCurrentRun(state).kind !== 'scene' && isOwnRun(state),
     isFirstVisit: state.firstVisit,
     isScriptOpen: state.scriptDraft !== null,
     isComparing: getBesideBranch(state) !== null,
     hasOwnHeadline:
-      hasStopList(state.scenario) ||
+      ['stop', 'line'].includes(getRunRules(state).headline) ||
       getTools().some(({ headline }) => (headline?.(state, { main: '' }) ?? null) !== null),
   };
 }

@@ -103,7 +103,7 @@ function getRunKey({ scenario, branches, branchId, besideId }: SerializedSession
 }
 
 function show({ session, playing, speed, hasStepped, playUntil, display: shown }: ShowMessage): void {
-  const { cursor, guesses = {}, told: dismissedStop = null } = session;
+  const { cursor, guesses = {}, told: dismissedStop = null, chosenLine = null } = session;
   const own = appStore.getState();
   if (getRunKey(session) !== getRunKey(serializeSession(own, cursor))) {
     const restored = restoreSession(session);
@@ -113,5 +113,5 @@ function show({ session, playing, speed, hasStepped, playUntil, display: shown }
   }
   currentTimeline(appStore.getState()).extendTo({ steps: cursor.step });
   seekToCursor(cursor);
-  followOtherWindow({ guesses, dismissedStop, speed, hasStepped, playing, playUntil, overlay: shown });
+  followOtherWindow({ guesses, dismissedStop, chosenLine, speed, hasStepped, playing, playUntil, overlay: shown });
 }

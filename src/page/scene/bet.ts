@@ -22,7 +22,7 @@ export function getPredictedLeader(state: AppState, { after, server }: LeaderBet
 export function placeBet(server: Address, leader: Address): void {
   const state = appStore.getState();
   recordBet({ after: countUserActions(state), server });
-  state.act({ do: 'crash', server: leader });
+  state.applyActions({ do: 'crash', server: leader });
   state.play();
 }
 

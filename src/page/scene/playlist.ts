@@ -11,13 +11,13 @@ import {
 } from '../../run/scenario/playlist.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import { getCurrentRun } from '../store/current-run.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { enterPlaylist, leavePlaylist } from '../store/page-actions.ts';
 import { persistedValue } from '../store/persisted.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { closeRoute } from '../store/route.ts';
 import { showScriptDraft } from '../store/script.ts';
-import { hasStopList } from '../store/stop-list.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
 
@@ -113,7 +113,7 @@ export async function openSceneByRef(ref: SceneRef, onOpened?: () => void): Prom
 
   // Without stops, only its text says what a script is about.
   const { script } = found.value;
-  if (script !== undefined && !hasStopList(found.value)) showScriptDraft(script.text);
+  if (script !== undefined && getCurrentRun(appStore.getState()).base === 'script') showScriptDraft(script.text);
   onOpened?.();
 }
 

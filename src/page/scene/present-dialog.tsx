@@ -1,7 +1,8 @@
 import { useId } from 'react';
 import { Button } from '../controls/button.tsx';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
-import { useCurrentTimeline } from '../store/hooks.ts';
+import { getCurrentRun } from '../store/current-run.ts';
+import { useAppState } from '../store/hooks.ts';
 import { closeDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
@@ -14,7 +15,7 @@ export default function PresentDialog() {
   const { present, menus } = useText();
   const hasSpeakerView = useTools().some(({ parts }) => parts?.speaker !== undefined);
   // The audience window replays the scenario, which a recorded run does not have.
-  const isRecorded = useCurrentTimeline().spec.recorded !== undefined;
+  const isRecorded = useAppState((state) => getCurrentRun(state).base === 'recording');
 
   const withSpeaker = (): void => {
     startPresenting('speaker');

@@ -1,14 +1,11 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import { getStops } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
-import { lazyModule } from '../controls/lazy-module.ts';
-import { findOriginalBranch, findOriginalSceneBranch } from '../store/branching.ts';
 import { enterViewMode, leaveViewMode } from '../store/page-actions.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { dismissAnswer, showAnswerAgain, withdrawGuess } from '../store/scene-actions.ts';
 import { getStopFinder } from '../store/scene-stops.ts';
-import { hasStopList } from '../store/stop-list.ts';
 import {
   appStore,
   currentTimeline,
@@ -19,7 +16,7 @@ import {
   searchRunAhead,
   seekToCursor,
 } from '../store/store.ts';
-import { findNextSceneGenerator, getTools } from '../store/tool.ts';
+import { findNextSceneGenerator } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
 import { getAdjacentScene, openSceneByRef } from './playlist.ts';
 import {
@@ -97,26 +94,16 @@ export function hasJustAutoPaused(): boolean {
   return performance.now() - appStore.playhead.stoppedMs <= KEY_GRACE_PERIOD_MS;
 }
 
-const rowStepping = lazyModule(() => import('./row-stepping.ts'));
-
-function stepByRow(direction: 1 | -1): void {
-  const loaded = rowStepping.peek();
-  if (loaded === null) void rowStepping.load().then(({ goToAdjacentRow }) => goToAdjacentRow(direction));
-  else loaded.goToAdjacentRow(direction);
-}
-
-/** Handles the arrow keys: moves to the adjacent stop, or to the adjacent row of the story if there is no such stop. */
-export function navigateByArrowKey(direction: 1 | -1): void {
+/** Handles an arrow key in a scene. Returns false where its stops end, and the rows of the story take over. */
+export function stepByStop(direction: 1 | -1): boolean {
   const state = appStore.getState();
   const isPresenting = isPresentationMode(state);
-  const hasStops = hasStopList(state.scenario);
-  if (appStore.getState().overlay.blank) updateOverlay({ blank: false });
-  else if (getTools().some((tool) => tool.onArrowKey?.(direction))) return;
-  else if (direction === -1 && !hasStops) stepByRow(-1);
-  else if (direction === -1 && !isPresenting && isAtFirstStop()) state.seekStep(0);
+  if (direction === 1 && !isPresenting && isAtSceneEnd(state)) return false;
+
+  if (direction === -1 && !isPresenting && isAtFirstStop()) state.seekStep(0);
   else if (direction === -1) void rewindToPreviousStop();
-  else if (!hasStops || (!isPresenting && isAtSceneEnd(state))) stepByRow(1);
   else if (!isPresenting || !hasJustAutoPaused()) void advanceScene();
+  return true;
 }
 
 /**
@@ -226,14 +213,6 @@ export function findStopAtOrBeforeCursor(): SceneStop | null {
   return (
     finder.all().find((stop) => stop.step === cursor.step && stop.atUs === cursor.atUs) ?? finder.nearest(cursor, -1)
   );
-}
-
-/** Returns from a branch to the point where it left its scene or run. In a scene, returns to the latest stop. */
-export function returnToOriginalScene(): void {
-  const state = appStore.getState();
-  const original = findOriginalSceneBranch(state) ?? (hasStopList(state.scenario) ? null : findOriginalBranch(state));
-  if (original !== null) appStore.getState().switchBranch(original.id);
-  else if (hasStopList(appStore.getState().scenario)) seekToCursor(findStopAtOrBeforeCursor() ?? { step: 0, atUs: 0 });
 }
 
 /** Seeks to the stop with the given index. */

@@ -5,7 +5,7 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getStops, type Scenario, type StopJson, withStops } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { findOriginalSceneBranch } from '../store/branching.ts';
+import { findOriginalSceneBranch } from '../store/current-run.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';
 import { schedulePause, storeGuess, withdrawGuess } from '../store/scene-actions.ts';
 import { findStopByIndex, getRevealFinder, getStopFinder } from '../store/scene-stops.ts';

@@ -1,5 +1,8 @@
+import { US_PER_SECOND } from '../../base/time.ts';
 import { findAdjacentRowStep } from '../../run/story/navigation.ts';
+import { getCurrentRun } from '../store/current-run.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
+import type { AppState } from '../store/types.ts';
 
 /** Goes to the next or previous row of the story. Without one, it goes on by events or back to the start. */
 export function goToAdjacentRow(direction: 1 | -1): void {
@@ -8,4 +11,24 @@ export function goToAdjacentRow(direction: 1 | -1): void {
   const found = findAdjacentRowStep(currentTimeline(state), step, direction);
   if (found === null && direction === 1) state.stepForward();
   else state.openAt(found ?? 0, 0);
+}
+
+/** Enough for a few elections. A cluster without a majority would go on for ever. */
+const MAX_DETOUR_US = US_PER_SECOND;
+
+/** Whether a what-if has nothing more to show: no row follows soon after the user's latest change. */
+export function isWhatIfSettled(state: AppState): boolean {
+  const { step } = state.cursor;
+  const timeline = currentTimeline(state);
+  // A small protocol has no story, so each of its events is a row.
+  const next = state.scenario.lesson === undefined ? findAdjacentRowStep(timeline, step, 1) : step + 1;
+  if (next === null) return true;
+
+  timeline.extendTo({ steps: next });
+  const changes = timeline.actionsUntil(step).filter(({ place }) => !('repeat' in place));
+  const actions = new Set(changes.map(({ action }) => action));
+  const changedStep =
+    timeline.appliedActions.findLast((applied) => applied.step <= step && actions.has(applied.action))?.step ?? 0;
+  const changedUs = Math.max(timeline.index.atUs(changedStep), getCurrentRun(state).original?.cursor.atUs ?? 0);
+  return next > timeline.steps || timeline.index.atUs(next) > changedUs + MAX_DETOUR_US;
 }

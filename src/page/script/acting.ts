@@ -1,15 +1,14 @@
 import type { ClusterAction } from '../../engine/cluster/types.ts';
+import { type Scenario, serverCount } from '../../run/scenario/types.ts';
 import { type LineEdit, moveLine, removeLine } from '../../run/script/writing/edit-lines.ts';
 import { writeActions } from '../../run/script/writing/from-run.ts';
 import { writeMessageFate } from '../../run/script/writing/message-fate.ts';
-import { type ClusterRules, rewriteRuleLines } from '../../run/script/writing/rule-lines.ts';
-import { getMessages } from '../../texts/index.ts';
-import { fillTemplate } from '../../texts/text.ts';
+import { resizeCluster, rewriteRuleLines } from '../../run/script/writing/rule-lines.ts';
 import { findMessageInFlight } from '../commands/message-commands.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { findEditableLine } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
-import { appStore, currentBranch } from '../store/store.ts';
+import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { editLines, editScript, getScriptText } from './editing.ts';
 import { findInsertion, getMoment, insertLines } from './inserting.ts';
@@ -55,18 +54,21 @@ function writeFate(state: AppState, [action, ...others]: readonly ClusterAction[
     : writeMessageFate(script, envelope, fate);
 }
 
-/** Writes changed rules into the script and keeps the cursor on the same step. Returns false if there is no script. */
-export function writeRulesAsLines(changed: ClusterRules): boolean {
+/** Writes the rules and the number of servers into the script, and keeps the cursor on the same step. */
+export function writeSettingsAsLines(changed: Scenario): void {
   finishPendingEdit();
   const state = appStore.getState();
-  const current = findEditableLine(state);
-  if (current === null) return false;
-
   const before = getScriptText(state);
-  const text = rewriteRuleLines(before, state.scenario, changed);
-  const addedLines = text.split('\n').length - before.split('\n').length;
-  editScript({ text, line: Math.max(1, current + addedLines) });
-  return true;
+
+  let text = rewriteRuleLines(before, state.scenario, changed);
+  if (serverCount(changed) !== serverCount(state.scenario))
+    text = resizeCluster(text, getDraft(before).script?.compiled ?? null, serverCount(changed));
+  if (text === before) return;
+
+  const lineCount = text.split('\n').length;
+  const current = findEditableLine(state);
+  const line = current === null ? lineCount : current + lineCount - before.split('\n').length;
+  editScript({ text, line: Math.max(1, line) });
 }
 
 /** Moves a script line to line `to`, or deletes it if `to` is null. */
@@ -74,20 +76,4 @@ export function rearrangeLine(line: number, to: number | null): void {
   finishPendingEdit();
   const text = getScriptText(appStore.getState());
   editLines(to === null ? removeLine(text, line) : moveLine(text, line, to));
-}
-
-/** Shows a notice when a new what-if omits the remaining lines of the script. */
-export function announceWhatIf(state: AppState, before: AppState): void {
-  const { parent, forkStep } = currentBranch(state);
-  const isNew = state.branches.length > before.branches.length && parent === before.branchId;
-  if (!isNew || state.scenario !== before.scenario || findEditableLine(before) === null) return;
-
-  const line = before.scenario.script?.lines.find(({ lastStep }) => lastStep > forkStep)?.line;
-  if (line === undefined) return;
-
-  const { scriptEditor, menus } = getMessages(state.language);
-  const { setNotice, undo } = appStore.getState();
-  const text = fillTemplate(scriptEditor.leftScript, { line });
-  // The command may go on to move the cursor, which would clear the notice.
-  queueMicrotask(() => setNotice({ kind: 'info', text, action: { label: menus.undo, run: undo } }));
 }

@@ -1,19 +1,20 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import { normalizeScriptText, splitLines } from '../../run/script/source-lines.ts';
+import { splitLines } from '../../run/script/source-lines.ts';
 import type { LineEdit } from '../../run/script/writing/edit-lines.ts';
 import { EXAMPLE_SCRIPTS, type ExampleName } from '../../run/script/writing/examples.ts';
 import { writeStartingLogs } from '../../run/script/writing/from-run.ts';
-import { findScriptEnd } from '../../run/timeline/source-map.ts';
+import { listScriptLines } from '../../run/timeline/source-map.ts';
 import { getMessages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
+import { withCurrentBranch } from '../store/branching.ts';
+import { getCurrentRun, listLineage } from '../store/current-run.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { closeRoute } from '../store/route.ts';
-import { applySceneEdit } from '../store/scene-actions.ts';
-import { closeScriptEditor, showScriptDraft } from '../store/script.ts';
+import { showScriptDraft } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
-import { hasStopList } from '../store/stop-list.ts';
-import { appStore, currentBranch } from '../store/store.ts';
-import type { AppState, Branch } from '../store/types.ts';
+import { appStore, createInitialSnapshot, currentTimeline } from '../store/store.ts';
+import type { AppState, ScenarioOrigin, UndoSnapshot } from '../store/types.ts';
 import { saveScript } from './saved-scripts.ts';
 import { goToLine, playLines } from './stepping.ts';
 import { withScriptVersion } from './versions.ts';
@@ -54,22 +55,38 @@ export function openText(text: string): void {
   goToLine(text.split('\n').length);
 }
 
-/** The checksums cover the start and the actions. */
-function getRunKey({ servers, raft, broken, script }: Scenario): string {
+/** The checksums cover the start and the actions, but not what a custom rule says. */
+function getRunKey({ servers, raft, broken, rules, script }: Scenario): string {
   const lines = script?.lines.map(({ line, lastStep, checksum }) => [line, lastStep, checksum]);
-  return JSON.stringify(lines?.length === 0 ? [servers, raft, broken] : lines);
+  return JSON.stringify([rules, lines?.length === 0 ? [servers, raft, broken] : lines]);
 }
 
-/** Returns the version of the script that the current branch is, or is a what-if of. */
-function getVersion(state: AppState): Branch {
-  let version = currentBranch(state);
-  for (const branch of state.branches.toReversed()) if (branch.id === version.parent) version = branch;
-  return version;
+/** Switches to the version of the script that the current branch is a what-if of. */
+function withoutWhatIf(snapshot: UndoSnapshot): UndoSnapshot {
+  const version = listLineage(snapshot).at(-1);
+  return (version && withCurrentBranch(snapshot, version.id)) ?? snapshot;
 }
 
-export function isRunOf(text: string, state: AppState): boolean {
-  const isExact = findScriptEnd(getVersion(state).timeline.spec) !== null;
-  return isExact && getRunKey(state.scenario) === getRunKey(getDraft(text, state.language).scenario);
+/** Whether the run is exactly what a text compiles to. */
+export function isRunOf(text: string, snapshot: UndoSnapshot): boolean {
+  const { kind } = getCurrentRun(snapshot);
+  return kind === 'script' && getRunKey(snapshot.scenario) === getRunKey(getDraft(text).scenario);
+}
+
+/** Returns the first line of a text whose verdict is not about the run in the picture. Null if all are. */
+export function findFirstDepartedLine(text: string, state: AppState): number | null {
+  const written = getDraft(text, state.language).scenario;
+  const lineage = listLineage(state);
+  const whatIfs = lineage.slice(0, -1);
+  const hasOtherSettings = whatIfs.some(({ leftOut }) => leftOut !== undefined);
+  const hasOtherRules = !isDeepEqual(written.rules, state.scenario.rules);
+
+  const forkStep = Math.min(...whatIfs.map((branch) => branch.forkStep));
+  const followed = hasOtherSettings || hasOtherRules ? [] : listScriptLines(currentTimeline(state).spec);
+  const departed = written.script?.lines.find(
+    ({ lastStep, checksum }, index) => lastStep > forkStep || checksum !== followed[index]?.checksum,
+  );
+  return departed?.line ?? null;
 }
 
 /** Returns the editor's text or, while that is closed, the run's. */
@@ -77,41 +94,62 @@ export function getScriptText({ scriptDraft, scenario }: AppState): string {
   return scriptDraft ?? scenario.script?.text ?? '';
 }
 
-/** The branches after the latest keystroke. Until the caret moves by itself, typing is one edit. */
-let typedBranches: readonly Branch[] | null = null;
+/** The store's `editId` after the latest keystroke. Until the caret moves by itself, typing is one edit. */
+let typedEditId: number | null = null;
 
 export function endTypedEdit(): void {
-  typedBranches = null;
+  typedEditId = null;
 }
 
-/** Shows the run of the editor's text. */
-function applyDraft(): void {
-  const { scriptDraft: text, switchBranch } = appStore.getState();
-  if (text === null) return;
-  switchBranch(getVersion(appStore.getState()).id);
+/** Begins an edit of the script, or goes on with the one that is being typed. */
+function reviseScript(revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot): void {
+  const { editId, reviseRun } = appStore.getState();
+  reviseRun(revise, editId === typedEditId);
+  typedEditId = appStore.getState().editId;
+}
 
-  const state = appStore.getState();
+/** The same object for every keystroke, because a new origin resets the panes. */
+const EDITED: ScenarioOrigin = { kind: 'custom' };
+
+function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
   const { scenario } = getDraft(text);
-  const isSameRun = isRunOf(text, state);
-  if (isSameRun && scenario.script?.text === state.scenario.script?.text) return;
+  const { shell, scriptEditor } = getMessages(appStore.getState().language);
+  const version = { ...withoutWhatIf(snapshot), scriptDraft: text };
 
-  // Undo brings back the stops of the earlier text.
-  if (state.source.kind === 'own') state.openScenario(scenario, { kind: 'custom' });
-  else if (hasStopList(state.scenario)) state.openScenario(scenario, state.source);
-  else if (isSameRun) applySceneEdit(scenario, state.source);
-  else {
-    const getName = (number: number): string =>
-      fillTemplate(getMessages(state.language).scriptEditor.version, { number });
-    state.reviseRun((before) => withScriptVersion(before, scenario, getName), state.branches === typedBranches);
-    typedBranches = appStore.getState().branches;
-  }
-  showScriptDraft(text);
+  // The scene of a playlist stays as it was saved, and stops belong to the earlier text. Undo brings both back.
+  const isSaved = version.source.kind === 'own';
+  if (isSaved || getCurrentRun(version).kind === 'scene')
+    return { ...createInitialSnapshot(scenario, EDITED, shell), scriptDraft: text };
+
+  if (isRunOf(text, version)) return { ...version, scenario };
+  return withScriptVersion(version, scenario, (number) => fillTemplate(scriptEditor.version, { number }));
 }
 
+/** Shows the run of a text. One that is already on show is not played again. */
+function showRunOf(text: string): void {
+  reviseScript((before, now) => withText(isRunOf(text, now) ? now : before, text));
+}
+
+/** Goes to a line of the editor's text, from a what-if too. */
 export function moveToLine(line: number): void {
-  applyDraft();
+  const state = appStore.getState();
+  const text = getScriptText(state);
+  const version = withoutWhatIf(state);
+  const isCompiled = getDraft(text).scenario.script?.text === version.scenario.script?.text;
+  const isScene = getCurrentRun(version).kind === 'scene';
+
+  if (isCompiled && (isScene || isRunOf(text, version))) state.switchBranch(version.branchId);
+  else showRunOf(text);
   endTypedEdit();
   goToLine(line);
+}
+
+/** Shows the run of the text in place of one that has departed from it, at the last line that both share. */
+export function returnToScript(): void {
+  const state = appStore.getState();
+  const text = getScriptText(state);
+  const departed = findFirstDepartedLine(text, state);
+  moveToLine(departed === null ? text.split('\n').length : departed - 1);
 }
 
 export interface ScriptEdit {
@@ -154,19 +192,10 @@ function findStop(text: string): { readonly line: number; readonly text: string 
 }
 
 export function applyEdit({ text, line, isTyping = false, playFrom }: ScriptEdit): void {
-  showScriptDraft(text);
-  if (isTyping && getDraft(text).problems.some((problem) => problem.line === line)) return;
+  const isHalfTyped = isTyping && getDraft(text).problems.some((problem) => problem.line === line);
+  if (isHalfTyped) return reviseScript((_, now) => ({ ...now, scriptDraft: text }));
 
-  applyDraft();
+  showRunOf(text);
   if (playFrom === undefined) goToLine(line);
   else playLines(playFrom, line);
-}
-
-/** Follows undo and the list of what-ifs, which can bring back the run of another text. */
-export function followScenarioText({ scenario, scriptDraft, redoStack, branchId }: AppState, before: AppState): void {
-  const text = scenario.script?.text;
-  const hasJumped = redoStack !== before.redoStack || branchId !== before.branchId;
-  if (scriptDraft === null || !hasJumped || text === before.scenario.script?.text) return;
-  if (text === undefined) closeScriptEditor();
-  else if (text !== normalizeScriptText(scriptDraft)) showScriptDraft(text);
 }

@@ -1,25 +1,21 @@
 import { type DescribedLine, VERDICT_MARKS } from '../../texts/describe/script.ts';
 import { getMessages } from '../../texts/index.ts';
-import { findLatestViolation, type HeadlineContent } from '../headline/headline-content.ts';
+import { findLatestViolation } from '../store/hooks.ts';
 import { getScriptLine, getStepAfterLine, isScriptLineAsked } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
-import { isEmbedded, isPresentationMode } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { isRunOf } from './editing.ts';
 import { getRunScript, hidesAnswers } from './log-answer-state.ts';
 
-type ScriptHeadline = Pick<HeadlineContent, 'above' | 'below'> & {
-  readonly main?: string;
+interface ScriptHeadline {
   readonly kind?: 'question' | 'stop';
-};
-
-/** In the room and in a frame, the current line is the headline. */
-export function showsLineAsHeadline(state: AppState): boolean {
-  return isPresentationMode(state) || isEmbedded(state);
+  readonly above: string;
+  readonly main?: string;
+  readonly below?: string;
 }
 
 export function getScriptHeadline(state: AppState): ScriptHeadline | null {
-  const current = showsLineAsHeadline(state) ? getScriptLine(state) : null;
+  const current = getScriptLine(state);
   const { script, title } = state.scenario;
   if (current === null || script === undefined || !isRunOf(script.text, state)) return null;
 

@@ -3,7 +3,7 @@ import { parseSetupLine } from '../../run/script/setup/lines.ts';
 import { splitLines } from '../../run/script/source-lines.ts';
 import { getMomentAfterLine, listServerLines, type ScriptMoment } from '../../run/script/writing/next-lines.ts';
 import { createCommand, type UiCommand } from '../store/command.ts';
-import { getScriptLine } from '../store/script.ts';
+import { findEditableLine, getScriptLine } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
 import { appStore } from '../store/store.ts';
 import { editLines } from './editing.ts';
@@ -59,11 +59,11 @@ export function insertLines(text: string, { position, isInstead }: Insertion, wr
   editLines({ text: edited.join('\n'), firstLine: position + 1, lastLine: position + written.split('\n').length });
 }
 
-/** Null while the editor is closed, and in a what-if. */
+/** Null while the editor is closed, and wherever an action is no line. */
 export function listLineCommands(server: number): UiCommand[] | null {
   const state = appStore.getState();
   const text = state.scriptDraft;
-  const current = getScriptLine(state);
+  const current = findEditableLine(state);
   if (text === null || current === null || hasPendingEdit()) return null;
 
   // A menu does not say "instead", so it leaves a refused line in the text.

@@ -1,18 +1,52 @@
 import { loadMessages } from '../../texts/index.ts';
 import { lazyModule } from '../controls/lazy-module.ts';
+import { getCurrentRun } from '../store/current-run.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
-import { closeScriptEditor, isEditorShown, notifyScriptOpened } from '../store/script.ts';
-import { appStore, isPresentationMode } from '../store/store.ts';
+import { closeScriptEditor, isEditorShown } from '../store/script.ts';
+import { appStore, isPresentationMode, seekToCursor } from '../store/store.ts';
+import { followPlayback } from './playback.ts';
 
-/** The ways into the script editor. The rest of this folder loads later. */
+/** The ways into the script editor. The rest of this folder, which needs the parser, loads later. */
 
 export const scriptRuntime = lazyModule(async () => {
   // Knip cannot follow an import that is an element of `Promise.all`, and would call its exports unused.
   const chunk = import('./runtime.ts');
   const [runtime] = await Promise.all([chunk, loadMessages('en')]);
   return runtime;
+});
+
+type ScriptRuntime = Awaited<ReturnType<typeof scriptRuntime.load>>;
+
+/** The user's inputs that wait for the chunk, in order. */
+const waitingInputs: ((runtime: ScriptRuntime) => void)[] = [];
+
+/** Handles an input in a script: at once, or when the chunk has loaded. It means the same either way. */
+export function withScriptRuntime(handle: (runtime: ScriptRuntime) => void): void {
+  const runtime = scriptRuntime.peek();
+  if (runtime !== null && waitingInputs.length === 0) return handle(runtime);
+
+  waitingInputs.push(handle);
+  if (waitingInputs.length === 1) void handleWaitingInputs();
+}
+
+async function handleWaitingInputs(): Promise<void> {
+  appStore.getState().pause();
+  const { editId, cursor } = appStore.getState();
+  const runtime = await withProgressBar(loadWithRetry('rest', scriptRuntime.load));
+  const inputs = waitingInputs.splice(0);
+
+  // The inputs belong to the run and the moment in which they were made.
+  if (appStore.getState().editId !== editId) return;
+  if (appStore.getState().cursor !== cursor) seekToCursor(cursor);
+  for (const handle of inputs) handle(runtime);
+}
+
+appStore.subscribe((state, before) => {
+  if (state.scenario !== before.scenario && getCurrentRun(state).base === 'script')
+    void loadWithRetry('rest', scriptRuntime.load);
+  followPlayback(state, before);
 });
 
 async function open(how: 'openEditor' | 'openEditorWithLogs'): Promise<void> {
@@ -25,7 +59,6 @@ async function open(how: 'openEditor' | 'openEditorWithLogs'): Promise<void> {
   if (opening === null) runtime.openEditorWithLogs();
   else runtime.openEditor(opening);
   if (isPresentationMode(appStore.getState())) updateOverlay({ showsEditor: true });
-  notifyScriptOpened();
 }
 
 export function toggleScriptEditor(): void {

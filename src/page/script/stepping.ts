@@ -1,33 +1,17 @@
-import { getMessages } from '../../texts/index.ts';
 import { getAdjacentScene } from '../scene/playlist.ts';
 import { advanceScene, rewindToPreviousStop } from '../scene/presenting.ts';
-import { continueOnNewBranch, schedulePause } from '../store/scene-actions.ts';
-import {
-  chooseScriptLine,
-  getScriptLine,
-  getStepAfterLine,
-  getSteppedLine,
-  isScriptLineAsked,
-} from '../store/script.ts';
+import { chooseScriptLine, getStepAfterLine, getSteppedLine, isScriptLineAsked } from '../store/script.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { getRunScript } from './log-answer-state.ts';
+import { pauseAfterLine } from './playback.ts';
 
 /** Moves through a script by its lines. */
 
 export function goToLine(line: number, isAsked = false): void {
   const state = appStore.getState();
-  // The story and the timeline show the whole script.
-  currentTimeline(state).extendTo({ steps: getStepAfterLine(state, Infinity) });
   chooseScriptLine(line, isAsked);
   state.openAt(getStepAfterLine(state, isAsked ? line - 1 : line), 0);
-}
-
-function pauseAfterLine(state: AppState, line: number): void {
-  const step = getStepAfterLine(state, line);
-  const timeline = currentTimeline(state);
-  timeline.extendTo({ steps: step });
-  schedulePause({ step, atUs: timeline.index.atUs(step) });
 }
 
 export function playLines(first: number, last: number): void {
@@ -42,22 +26,6 @@ export function playLines(first: number, last: number): void {
   pauseAfterLine(state, last);
 }
 
-/** Playback pauses at the last line. From there, it goes on as a what-if. */
-export function followPlayback(state: AppState, before: AppState): void {
-  if (!state.playing || before.playing || before.scriptDraft === null || getScriptLine(before) === null) return;
-
-  const { cursor, branches, language } = state;
-  if (cursor.step < getStepAfterLine(state, Infinity)) return pauseAfterLine(state, Infinity);
-
-  const name = getMessages(language).shell.branchName(branches.length + 1);
-  continueOnNewBranch({
-    timeline: currentTimeline(state).branch(cursor.step, []),
-    forkStep: cursor.step,
-    name,
-    cursor,
-  });
-}
-
 /** The room sees a line before its outcome if there is something to predict. */
 function isAskedFirst(state: AppState, line: number): boolean {
   const played = isPresentationMode(state)
@@ -66,16 +34,14 @@ function isAskedFirst(state: AppState, line: number): boolean {
   return played?.invitesPrediction === true;
 }
 
-/** Returns false outside a script. */
-export function stepByLine(direction: 1 | -1): boolean {
+export function stepByLine(direction: 1 | -1): void {
   const state = appStore.getState();
   const current = getSteppedLine(state);
-  if (current === null) return false;
+  if (current === null) return;
 
   const lines = currentTimeline(state).spec.script?.lines.map(({ line }) => line) ?? [];
   if (direction === 1) stepForward(state, current, lines);
   else stepBack(state, current, lines);
-  return true;
 }
 
 function stepForward(state: AppState, current: number, lines: readonly number[]): void {

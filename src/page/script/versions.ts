@@ -3,7 +3,8 @@ import type { Scenario } from '../../run/scenario/types.ts';
 import { parseSetupLine } from '../../run/script/setup/lines.ts';
 import { splitLines } from '../../run/script/source-lines.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { getSnapshotBranch, saveCurrentBranch } from '../store/branching.ts';
+import { saveCurrentBranch } from '../store/branching.ts';
+import { getSnapshotBranch } from '../store/current-run.ts';
 import type { Branch, UndoSnapshot } from '../store/types.ts';
 
 /** Each version of a script is a branch without a parent, which has its own scenario. */

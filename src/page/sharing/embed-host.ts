@@ -103,7 +103,7 @@ async function runHostCommand({ raftlight, text, step, ms, action, shown }: Host
       const placed = { ...(action as object), at: 0 } as ScheduledActionJson;
       const checked = parseScenario({ ...state.scenario, actions: [placed] });
       if (!checked.ok) return checked.error.map(formatScenarioProblem).join('\n');
-      state.act(...scheduledActionsFromJson(placed).map((scheduled) => scheduled.action));
+      state.applyActions(...scheduledActionsFromJson(placed).map((scheduled) => scheduled.action));
       return describeRefusal();
     }
   }

@@ -2,7 +2,7 @@ import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import { normalizeScriptText } from '../../run/script/source-lines.ts';
 import { loadMessages } from '../../texts/index.ts';
 import type { Navigation } from '../store/navigation.ts';
-import { chooseScriptLine, notifyScriptOpened, showScriptDraft } from '../store/script.ts';
+import { chooseScriptLine, showScriptDraft } from '../store/script.ts';
 import { getDraft, prepareDraft } from '../store/script-drafts.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
 import type { ScenarioOrigin } from '../store/types.ts';
@@ -31,7 +31,6 @@ export async function openScript(
 
   const last = script?.lines.at(-1);
   showScriptDraft(text);
-  notifyScriptOpened();
   // The caret starts at the line that stops the script.
   const mistake = last?.status === 'refused' ? undefined : problems[0]?.line;
   chooseScriptLine(mistake ?? last?.line ?? text.split('\n').length);

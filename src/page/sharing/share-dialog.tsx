@@ -1,3 +1,4 @@
+import { getCurrentRun } from '../store/current-run.ts';
 import { getDraft } from '../store/script-drafts.ts';
 import './share-dialog.css';
 import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
@@ -8,7 +9,7 @@ import { CheckboxField, SelectField } from '../controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../controls/page-url.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
-import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
+import { useAppState } from '../store/hooks.ts';
 import { closeDialog, openDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';
 import { useScenarioTitle, useText } from '../store/text.ts';
@@ -22,7 +23,7 @@ import { buildShareUrl, type ShareUrl } from './share.ts';
 export default function ShareDialog() {
   const { dialogs, embed } = useText();
   const labels = dialogs.share;
-  const hasScenario = useCurrentTimeline().spec.recorded === undefined;
+  const hasScenario = useAppState((state) => getCurrentRun(state).base !== 'recording');
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [inLanguage, setInLanguage] = useState(() => appStore.getState().languageOfLink);
   const reportProblem = useCallback((problem: string) => setProblems([problem]), []);

@@ -33,7 +33,6 @@ import { finalServerCount, getStops, type Scenario, withStops } from '../../run/
 import { findUnusedInput, withoutSecrets } from '../../run/scenario/unused-input.ts';
 import { isScript } from '../../run/script/detect.ts';
 import { resolveLinkVariant } from '../../run/timeline/former-run.ts';
-import { findScriptEnd } from '../../run/timeline/source-map.ts';
 import { deflateCompression } from '../../scheduler/compression.ts';
 import { runWork } from '../../scheduler/run-work.ts';
 import { describeQueryError, summarizeUnusedInput } from '../../texts/describe/problems.ts';
@@ -43,8 +42,9 @@ import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { getPageBaseUrl } from '../controls/page-url.ts';
 import { getPlaylistLinkView, getPlaylistPosition, openPlaylist } from '../scene/playlist.ts';
 import { seekToStop } from '../scene/presenting.ts';
-import { findOriginalSceneBranch, getBranchScenario, isSceneDraft } from '../store/branching.ts';
+import { getBranchScenario } from '../store/branching.ts';
 import { getComparedBranches } from '../store/comparison.ts';
+import { findOriginalSceneBranch, getCurrentRun, isSceneDraft } from '../store/current-run.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { applyLinkView } from '../store/page-actions.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
@@ -106,8 +106,7 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
 
   // The text of a script is much shorter than the actions that it compiles to.
   const { script } = state.scenario;
-  const isOnlyScript =
-    pair === null && getStops(state.scenario).length === 0 && findScriptEnd(first.timeline.spec) !== null;
+  const isOnlyScript = pair === null && getCurrentRun(state).kind === 'script';
   if (script === undefined || !isOnlyScript || !isLinkTooLong(getPageBaseUrl().url + exact)) return exact;
   return formatScriptLink(script.text, cursor.step, view);
 }

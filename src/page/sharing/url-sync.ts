@@ -6,7 +6,6 @@ import { describeLinkMistakes, summarizeUnusedInput } from '../../texts/describe
 import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
 import { FIRST_MOMENT_US, isFirstRunUnchanged } from '../scene/first-run.ts';
 import { getPlaylistLinkView } from '../scene/playlist.ts';
-import { isSupersededRevision } from '../store/action-edit.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../store/debug-queries.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { finishOpeningLink, followUrlRoute } from '../store/page-actions.ts';
@@ -18,6 +17,7 @@ import { appStore, currentTimeline, isEmbedded, isRunLong } from '../store/store
 import { getTools } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
 import { isTransientField } from '../store/view.ts';
+import { getKeptToolFields, type KeptToolFields, restoreToolFields } from '../store/view-actions.ts';
 import type { RouteLocation } from '../store/view-types.ts';
 import { getScreen, showScreen } from './link-screen.ts';
 import { reloadIfOutdated } from './offline.ts';
@@ -33,8 +33,10 @@ interface EntryState {
   readonly language?: string;
   /** Restored only on reload. Going back or forward does not change the breakpoints. */
   readonly questions?: SerializedDebugQueries | undefined;
-  /** The panes, the selection and the open "why not" answer. Restored only on reload, too. */
+  /** The panes, the selection and the open "why not" answer. */
   readonly screen?: LinkScreen;
+  /** The open forms and results of tools. */
+  readonly tools?: KeptToolFields;
 }
 
 /** A link or history entry that is being opened. */
@@ -45,9 +47,11 @@ interface PendingNavigation {
 
 /** Bookkeeping for the current history entry. */
 interface CurrentEntry {
-  /** The timeline that the entry stores. */
-  shown: Timeline | null;
+  /** The `editId` of the run that the entry stores. */
+  editId: number | null;
   opening: PendingNavigation | null;
+  /** Whether the next update writes the moment, although the run is playing. */
+  isAddressWanted: boolean;
 }
 
 /** Returns the URL without its hash. Drops the query string once the user has overridden the link's language. */
@@ -60,7 +64,7 @@ function getBasePath(): string {
  * route. The history entry also stores the whole session, because a link carries only one branch.
  */
 export async function startUrlSync(startFresh: () => void, isStarted: boolean): Promise<void> {
-  const entry: CurrentEntry = { shown: null, opening: null };
+  const entry: CurrentEntry = { editId: null, opening: null, isAddressWanted: false };
   const update = createSerialScheduler(() => sync(entry));
   let isFollowing = false;
   const follow = (): void => {
@@ -90,7 +94,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
       });
     });
     if (entry.opening !== pending) return;
-    entry.shown = currentTimeline(appStore.getState());
+    entry.editId = appStore.getState().editId;
     entry.opening = null;
     finishOpeningLink();
     clearUnloadState();
@@ -102,8 +106,15 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     const route = parseRouteHash(location.hash);
     const isSameRun = canKeepRun(route, state);
     followUrlRoute(route);
-    if (isSameRun) appStore.getState().pause();
-    else void open(location.hash, state);
+    if (!isSameRun) return void open(location.hash, state);
+    appStore.getState().pause();
+    if (state !== null) restoreToolFields(state.tools);
+  });
+  // The address bar takes the focus when the user is about to copy the address.
+  addEventListener('blur', () => {
+    if (!appStore.getState().playing) return;
+    entry.isAddressWanted = true;
+    update(0);
   });
   addEventListener('pagehide', (event) => {
     if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(getUnloadState(), event);
@@ -119,7 +130,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   // Drop what an earlier visit in this tab left, or a reload before the link has opened would restore it instead.
   if (saved === null) clearUnloadState();
   const state = saved ?? parseEntryState(history.state);
-  if (isStarted && !hasUserProgress(saved)) entry.shown = currentTimeline(appStore.getState());
+  if (isStarted && !hasUserProgress(saved)) entry.editId = appStore.getState().editId;
   else await open(location.hash, state);
   follow();
   // Changes that the user made while this module was loading are not in the URL yet.
@@ -146,7 +157,7 @@ function abandonFailedLink(entry: CurrentEntry): void {
   const fallbackBranches = entry.opening?.fallbackBranches ?? null;
   if (fallbackBranches === null || fallbackBranches === appStore.getState().branches) return;
   entry.opening = null;
-  entry.shown = null;
+  entry.editId = null;
   retryFailedLoads();
 }
 
@@ -160,21 +171,26 @@ async function sync(entry: CurrentEntry): Promise<void> {
     writeHistoryEntry(isNew && !isEmbedded(appStore.getState()), getEntryState(), getBasePath() + hash);
   };
 
-  const { playing, progress } = appStore.getState();
+  const { playing, progress, editId } = appStore.getState();
   const timeline = currentTimeline(appStore.getState());
   const { hash: before } = location;
   const urlRoute = parseRouteHash(before);
-  // During playback the moment changes constantly, so only user actions update the link.
-  const isWritten = playing && timeline === entry.shown && (!hasUserActions(timeline) || history.state !== null);
+  // During playback the moment changes constantly, and browsers list every address in their history.
+  const isWritten =
+    playing &&
+    !entry.isAddressWanted &&
+    editId === entry.editId &&
+    (!hasUserActions(timeline) || history.state !== null);
+  entry.isAddressWanted = false;
   const needsLink = urlRoute === null ? !isWritten : appStore.getState().route === null;
   if (needsLink && progress === null && entry.opening === null) {
     const hash = await buildCursorHash();
     // If the run has changed meanwhile, writing would overwrite the old run's entry. Another update is scheduled.
-    if (location.hash !== before || currentTimeline(appStore.getState()) !== timeline) return;
-    // A new run or branch pushes an entry, so that "back" undoes it. Seeking or continuing a drag replaces it.
-    const isSameRun = timeline === entry.shown || (entry.shown !== null && isSupersededRevision(entry.shown));
-    write(urlRoute !== null || !isSameRun, hash);
-    entry.shown = timeline;
+    const now = appStore.getState();
+    if (location.hash !== before || currentTimeline(now) !== timeline || now.editId !== editId) return;
+    // An edit or another run pushes an entry, so that "back" undoes it. Seeking, typing on or dragging on replaces it.
+    write(urlRoute !== null || editId !== entry.editId, hash);
+    entry.editId = editId;
   }
 
   const route = appStore.getState().route;
@@ -222,11 +238,13 @@ function createSerialScheduler(work: () => Promise<void>): (delayMs: number) => 
 function getEntryState(): EntryState {
   const { language, languageOfLink } = appStore.getState();
   const raftlight = serializeSession(appStore.getState(), appStore.playhead.position());
-  return languageOfLink ? { raftlight, language } : { raftlight };
+  // The session has the script's line.
+  const { scriptLine: _, ...screen } = getScreen();
+  return { raftlight, screen, tools: getKeptToolFields(), ...(languageOfLink && { language }) };
 }
 
 function getUnloadState(): EntryState {
-  return { ...getEntryState(), questions: serializeDebugQueries(appStore.getState()), screen: getScreen() };
+  return { ...getEntryState(), questions: serializeDebugQueries(appStore.getState()) };
 }
 
 async function restoreQuestions(questions: SerializedDebugQueries | undefined): Promise<void> {
@@ -250,6 +268,7 @@ async function openEntry(
   await applyLinkLanguage(state?.language);
   if (navigation.isSuperseded()) return;
   appStore.getState().openSession(restored);
+  restoreToolFields(state?.tools);
   const screen = state?.screen;
   if (screen !== undefined) void waitForSeekToFinish().then(() => showScreen(screen));
 }

@@ -9,7 +9,6 @@ import { getTools } from '../store/tool.ts';
 /** The code that is loaded as one chunk after the first render. */
 
 export { installKeyboardShortcuts } from '../commands/keyboard-shortcuts.ts';
-export { scriptPlugin } from '../script/plugin.tsx';
 export { listenToEmbeddingPage } from '../sharing/embed-host.ts';
 export { registerServiceWorker } from '../sharing/offline.ts';
 export { startUrlSync } from '../sharing/url-sync.ts';

@@ -4,19 +4,20 @@ import { takesPart } from '../../engine/protocols/process-state.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { LegendButton } from '../cluster/legend-button.tsx';
 import { ActionBar } from '../commands/action-bar.tsx';
+import { navigateByArrowKey } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { ErrorBoundary } from '../controls/error-boundary.tsx';
 import { lazyComponent } from '../controls/lazy-component.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
 import { QuestionAnswers } from '../headline/answers.tsx';
 import { Headline } from '../headline/headline.tsx';
-import { HeadlineActions, SceneBranchActions } from '../headline/headline-actions.tsx';
+import { HeadlineActions, WhatIfActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
 import type { Layout } from '../layout/layout.ts';
 import { useLayout } from '../layout/use-layout.ts';
-import { navigateByArrowKey } from '../scene/presenting.ts';
+import { scriptRuntime } from '../script/open.ts';
+import { getCurrentRun } from '../store/current-run.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
-import { hasStopList } from '../store/stop-list.ts';
 import { useText } from '../store/text.ts';
 import { useTools } from '../store/tool.ts';
 import type { AppStore } from '../store/types.ts';
@@ -35,7 +36,7 @@ function countTableRows(state: AppStore): number {
 
 function hasLongLogs(state: AppStore): boolean {
   return (
-    hasStopList(state.scenario) &&
+    getCurrentRun(state).kind === 'scene' &&
     getWorldAtCursor(state).hosts.some(
       ({ state }) => state.kind === 'server' && state.raft.log.lastIndex > LONG_LOG_ENTRIES,
     )
@@ -51,6 +52,7 @@ export default function LivePicture({ screen }: { readonly screen?: ScreenSize }
   return layout.isComparison ? <ComparisonPicture layout={layout} /> : <RunPicture layout={layout} />;
 }
 
+const LogAnswer = lazyComponent(() => import('../editor/log-answer.tsx'));
 const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx'));
 
 function Foot({ layout }: { readonly layout: Layout }) {
@@ -72,8 +74,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
   const rows = useAppState(countTableRows);
   const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
   const areLogsLong = useAppState(hasLongLogs);
-  const tools = useTools();
-  const isReplaced = useAppState((state) => tools.some(({ replacesPicture }) => replacesPicture?.(state)));
+  const isReplaced = useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
 
   const asks = <Asks hasActions={headlineActions === 'asks'} />;
   const hasTabs = main.panes.length > 1;
@@ -94,7 +95,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
           <ToolSlot at="head" />
         </ErrorBoundary>
       </div>
-      {isReplaced && <ToolSlot at="picture" />}
+      {isReplaced && <LogAnswer />}
       {!isReplaced && areas === null && (
         <>
           <PaneRegion slot={main} isMain />
@@ -135,7 +136,7 @@ function Asks({ hasActions }: { readonly hasActions: boolean }) {
     <div className="live-asks">
       <ErrorBoundary>
         <AnswersOrTool />
-        <SceneBranchActions />
+        <WhatIfActions />
         <ToolSlot at="card" />
         {hasActions && (
           <div className="live-more">

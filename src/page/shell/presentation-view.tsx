@@ -1,10 +1,10 @@
 import { type PointerEvent, useEffect, useRef } from 'react';
+import { navigateByArrowKey } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
-import { ToolSlot } from '../controls/tool-slot.tsx';
 import { usePointerRest } from '../controls/use-pointer-rest.ts';
 import { useElementSize } from '../controls/use-size.ts';
 import { syncPresentationWindows } from '../scene/audience.ts';
-import { exitPresentationMode, navigateByArrowKey } from '../scene/presenting.ts';
+import { exitPresentationMode } from '../scene/presenting.ts';
 import { toggleScriptEditor } from '../script/open.ts';
 import { useAppState } from '../store/hooks.ts';
 import { clearPenStrokes, updateOverlay } from '../store/presentation-overlay.ts';
@@ -14,6 +14,7 @@ import { useScenarioTitle, useText } from '../store/text.ts';
 import type { OverlayPoint } from '../store/view-types.ts';
 import { PlaybackBar } from '../timeline/timeline-bar.tsx';
 import LivePicture from './live-picture.tsx';
+import { SidePanes } from './side-panes.tsx';
 // Must be imported after the live picture's styles, some of which it overrides.
 import './room.css';
 
@@ -31,7 +32,7 @@ export default function PresentationView() {
   return (
     <main className="presentation" inert={isFrozen} data-pointer-active={!isSecond && !isPointerResting}>
       <h1 className="visually-hidden">{useScenarioTitle()}</h1>
-      <ToolSlot at="side" />
+      <SidePanes />
       <PresentationPicture />
       <PlaybackBar />
       <div className="ways presentation-foot">

@@ -17,6 +17,7 @@ import { useHasStarted } from '../store/tool.ts';
 import { PlaybackBar } from '../timeline/timeline-bar.tsx';
 import { useDocumentTitle } from './document-title.ts';
 import LivePicture from './live-picture.tsx';
+import { SidePanes } from './side-panes.tsx';
 import { TopBar } from './top-bar.tsx';
 
 const ContextMenu = lazyComponent(
@@ -54,7 +55,7 @@ export function AppShell() {
       {(kind === 'desk' || kind === 'embed') && (
         <>
           <main className="work">
-            <ToolSlot at="side" />
+            <SidePanes />
             <LivePicture />
           </main>
           <ErrorBoundary>

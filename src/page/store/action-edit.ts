@@ -12,13 +12,6 @@ import { appStore, currentBranch, currentTimeline } from './store.ts';
 /** The notice names this many lapsed actions. The pins mark all of them. */
 const MAX_NAMED_LAPSES = 3;
 
-const editsByRevision = new WeakMap<Timeline, ActionEdit>();
-
-/** Returns whether a run was only an intermediate state of the edit that has led to the current run. */
-export function isSupersededRevision(timeline: Timeline): boolean {
-  return editsByRevision.get(timeline)?.isCurrent === true;
-}
-
 /**
  * An edit of the current run's actions that may be revised many times, as while a pin is dragged. All revisions start
  * from the same original run, and together they make one what-if and one undo step.
@@ -39,14 +32,14 @@ export class ActionEdit {
     if (this.shown === this.original) state.openBranch(timeline, sharedStep, name, listStopsKept(state, sharedStep));
     else state.reviseBranch(timeline, sharedStep, name);
     this.shown = timeline;
-    editsByRevision.set(timeline, this);
   }
 
   /** Returns to the original run, leaving neither a what-if nor anything to redo. */
   cancel(): void {
     if (this.shown === this.original || !this.isCurrent) return;
-    appStore.getState().undo();
-    appStore.setState(({ redoStack }) => ({ redoStack: redoStack.slice(0, -1) }));
+    const { editId, undo } = appStore.getState();
+    undo();
+    appStore.setState(({ redoStack }) => ({ redoStack: redoStack.slice(0, -1), editId }));
     this.shown = this.original;
   }
 
@@ -68,6 +61,9 @@ export async function describeLapses(
   sharedStep: number,
   leftOut: readonly ClusterAction[] = [],
 ): Promise<readonly string[]> {
+  // The user wrote lines, and not their actions. The editor shows which lines no longer apply.
+  if (original.spec.script !== undefined) return [];
+
   const found = await runWork(findLapsedActions(original, edited, sharedStep));
   const lapsed = [...leftOut.map(toLeftOutLapse), ...found];
   if (lapsed.length === 0) return [];

@@ -1,21 +1,25 @@
-import { at } from '../../base/assert.ts';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import type { ActionTrigger } from '../../engine/simulation/types.ts';
 import { getStops, type Scenario, type StopJson } from '../../run/scenario/types.ts';
 import { canReplayAfter, insertActions } from '../../run/timeline/edit.ts';
 import { findScriptEnd, listScriptReleases } from '../../run/timeline/source-map.ts';
 import type { Variant } from '../../run/timeline/variant.ts';
-import { findStopList, hasStopList, withStopsOrNone } from './stop-list.ts';
-import type { Branch, RunCursor, UndoSnapshot } from './types.ts';
+import { getRunRules, getSnapshotBranch } from './current-run.ts';
+import { findStopList, withStopsOrNone } from './stop-list.ts';
+import type { AppState, Branch, RunCursor, UndoSnapshot } from './types.ts';
 
 /** Returns the snapshot switched to another branch, at that branch's saved cursor. Null if nothing would change. */
 export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnapshot | null {
   const target = snapshot.branches.find((branch) => branch.id === id);
   if (target === undefined || id === snapshot.branchId) return null;
   const { scenario, source } = target.setup ?? snapshot;
+  const text = scenario.script?.text ?? null;
+  const keepsDraft = snapshot.scriptDraft === null || text === snapshot.scenario.script?.text;
   return {
+    ...snapshot,
     scenario: withBranchStops(scenario, target.stops),
     source,
+    scriptDraft: keepsDraft ? snapshot.scriptDraft : text,
     branches: saveCurrentBranch(snapshot),
     branchId: id,
     // Switching to the other side of a comparison keeps the comparison.
@@ -47,23 +51,24 @@ function withBranchStops(scenario: Scenario, stops: readonly StopJson[] | undefi
 }
 
 interface ActionOptions {
-  readonly repeat?: { readonly everyUs: number; readonly forUs: number };
+  readonly repeat?: { readonly everyUs: number; readonly forUs: number } | undefined;
   /** Whether the new branch keeps the actions that come later. */
   readonly isInsertion?: boolean;
+  /** Whether the actions may continue the current branch. */
+  readonly mayJoin?: boolean;
+  /** The stops of a new branch. */
+  readonly stops?: readonly StopJson[] | undefined;
 }
 
 /**
  * Inserts actions right after the cursor's step or, if the cursor is between two steps, at its time. If later steps
  * were already simulated or scripted, they stay on the current branch and the actions start a new one.
- *
- * A scene scripts its whole run, so changing it always branches. Its later actions and all of its narration stay on the
- * original branch, since they would describe events that do not happen in the new one.
  */
 export function applyActionsAtCursor(
   snapshot: UndoSnapshot,
   actions: readonly ClusterAction[],
   getBranchName: (count: number) => string,
-  { repeat, isInsertion = false }: ActionOptions = {},
+  { repeat, isInsertion = false, mayJoin = false, stops }: ActionOptions = {},
 ): UndoSnapshot {
   const branch = getSnapshotBranch(snapshot);
   const { timeline } = branch;
@@ -87,69 +92,20 @@ export function applyActionsAtCursor(
   next.extendTo({ steps: last });
   const cursor: RunCursor = { step: last, atUs: Math.max(atUs, next.index.atUs(last)) };
 
-  const isRecordedRun = timeline.spec.recorded !== undefined && branch.parent === null;
-  const isScript = timeline.spec.script !== undefined && branch.parent === null;
-  const planned =
-    isScript || isScene(snapshot) || isRecordedRun || timeline.spec.actions.length > timeline.actionsUntil(step).length;
-  if (timeline.steps === step && !planned) {
+  const hasLaterActions = timeline.spec.actions.length > timeline.actionsUntil(step).length;
+  if (mayJoin && timeline.steps === step && !hasLaterActions) {
     const branches = snapshot.branches.map((other) => (other === branch ? { ...branch, timeline: next } : other));
     return { ...snapshot, branches, cursor };
   }
 
   const name = getBranchName(snapshot.branches.length + 1);
-  return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, listStopsKept(snapshot, step));
-}
-
-/** A scene that the user is writing does not count: its stops stay while its run is recorded. */
-function isScene({ source, scenario }: UndoSnapshot): boolean {
-  return ['scene', 'own', 'link'].includes(source.kind) && hasStopList(scenario);
-}
-
-/** Returns whether the user is writing this scene, and has not saved it yet. */
-export function isSceneDraft({ source, scenario }: UndoSnapshot): boolean {
-  return source.kind === 'custom' && source.isDraft === true && hasStopList(scenario);
+  return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, stops);
 }
 
 /** Returns the stops that still hold in a run that changes after a step. Later step numbers mean other events there. */
-export function listStopsKept(snapshot: UndoSnapshot, step: number): readonly StopJson[] | undefined {
-  if (isScene(snapshot)) return [];
-  return findStopList(snapshot.scenario)?.filter(({ afterStep = 0 }) => afterStep <= step);
-}
-
-/** Returns the branch with the original scene from which the current branch diverged. Null if no scene was modified. */
-export function findOriginalSceneBranch({
-  branches,
-  branchId,
-  scenario,
-}: Pick<UndoSnapshot, 'branches' | 'branchId' | 'scenario'>) {
-  if (hasStopList(scenario)) return null;
-  let branch = branches.find(({ id }) => id === branchId);
-  // For a recorded run, the original is the root branch.
-  if (branch?.timeline.spec.recorded !== undefined) return branch.parent === null ? null : at(branches, 0);
-  while (branch !== undefined && (branch.stops ?? []).length === 0) {
-    const { parent } = branch;
-    branch = branches.find(({ id }) => id === parent);
-  }
-  return branch ?? null;
-}
-
-/** Returns whether the run is the user's own, and not one of the library or of a tool. */
-export function isOwnRun({ source }: Pick<UndoSnapshot, 'source'>): boolean {
-  return ['first', 'link', 'file', 'custom'].includes(source.kind);
-}
-
-/**
- * Returns the run whose past the user has changed to get the current one, or null. Runs that differ in their settings
- * do not count, nor do those of tools, which have their own ways back.
- */
-export function findOriginalBranch(snapshot: UndoSnapshot): Branch | null {
-  const { parent, setup } = getSnapshotBranch(snapshot);
-  const original = snapshot.branches.find(({ id }) => id === parent);
-  return isOwnRun(snapshot) && original !== undefined && original.setup?.scenario === setup?.scenario ? original : null;
-}
-
-export function getSnapshotBranch(snapshot: UndoSnapshot): Branch {
-  return snapshot.branches.find(({ id }) => id === snapshot.branchId) ?? at(snapshot.branches, 0);
+export function listStopsKept(state: AppState, step: number): readonly StopJson[] | undefined {
+  if (getRunRules(state).action === 'whatIf') return [];
+  return findStopList(state.scenario)?.filter(({ afterStep = 0 }) => afterStep <= step);
 }
 
 /** Returns the version of a script that came before the current one or, for the first, the latest. */

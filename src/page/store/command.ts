@@ -1,6 +1,7 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { getCurrentRun } from './current-run.ts';
 import { openRoute } from './route.ts';
 import { getCurrentNamer } from './text.ts';
 import type { AppStore } from './types.ts';
@@ -98,5 +99,5 @@ export function createRouteCommand(route: RouteName, { topbar }: Messages, optio
 
 /** Returns why the scenario cannot be replayed, or null if it can. Only recorded runs cannot be replayed. */
 export function replayBlockedReason({ store, why }: Pick<CommandContext, 'store' | 'why'>): string | null {
-  return store.branches[0]?.timeline.spec.recorded === undefined ? null : why.recorded;
+  return getCurrentRun(store).base === 'recording' ? why.recorded : null;
 }

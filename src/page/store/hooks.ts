@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
+import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { appStore, currentTimeline } from './store.ts';
 import type { AppState, AppStore } from './types.ts';
@@ -34,4 +35,9 @@ function getEventsAtCursor(state: AppStore): readonly TraceEvent[] {
 /** Returns the explained events of the cursor's step. */
 export function useEventsAtCursor(): readonly TraceEvent[] {
   return useAppState(getEventsAtCursor);
+}
+
+/** Returns the most recent invariant violation up to the cursor, or null. */
+export function findLatestViolation(state: AppState): Violation | null {
+  return currentTimeline(state).violations.findLast(({ step }) => step <= state.cursor.step) ?? null;
 }

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../run/scenario/types.ts';
 import { closeRoute } from './route.ts';
-import { notifyScriptOpened, showScriptDraft } from './script.ts';
+import { showScriptDraft } from './script.ts';
 import { appStore } from './store.ts';
 
 /** Opens the run of a compiled script at a step, with its text in the editor. */
@@ -10,5 +10,4 @@ export function openScriptInEditor(scenario: Scenario, step: number): void {
   openScenario(scenario, { kind: 'custom' });
   showScriptDraft(scenario.script?.text ?? '');
   openAt(step, 0);
-  notifyScriptOpened();
 }

@@ -5,11 +5,11 @@ import type { AsyncWork, Work } from '../../base/work.ts';
 import type { Pace } from '../../run/story/pace.ts';
 import type { SimulationLimit, Timeline } from '../../run/timeline/timeline.ts';
 import { runSlice, runWork } from '../../scheduler/run-work.ts';
+import { getCurrentRun } from './current-run.ts';
 import { notifyFrameListeners } from './frame.ts';
 import { DEFAULT_SPEED, getFixedSpeed } from './playback-speed.ts';
 import { getStopFinder } from './scene-stops.ts';
 import { precomputeStepData } from './step-data.ts';
-import { hasStopList } from './stop-list.ts';
 import type { AppState, AppStore, RunCursor } from './types.ts';
 
 /** Duration of the animation for a single manual step, in wall-clock milliseconds. */
@@ -252,8 +252,8 @@ export class Playhead {
       return;
     }
 
-    const { playUntil, scenario } = this.api.getState();
-    const stop = hasStopList(scenario) ? this.findNextStop(goalUs) : null;
+    const { playUntil } = this.api.getState();
+    const stop = this.findNextStop(goalUs);
     // Pause where the question's answer is revealed (`playUntil`), unless a scene stop comes first.
     if (playUntil !== null && playUntil.atUs <= goalUs && (stop === null || playUntil.step <= stop.step)) {
       this.stopAt(playUntil);
@@ -299,6 +299,7 @@ export class Playhead {
   /** Returns the next scene stop up to `goalUs`, or null. */
   private findNextStop(goalUs: number): RunCursor | null {
     const state = this.api.getState();
+    if (getCurrentRun(state).kind !== 'scene') return null;
     const stop = getStopFinder(state).nearest({ step: state.cursor.step, atUs: this.atUs }, 1);
     return stop !== null && stop.atUs <= goalUs ? { step: stop.step, atUs: stop.atUs } : null;
   }
@@ -336,6 +337,6 @@ export class Playhead {
 }
 
 /** In a task with a broken rule the violation is the aim, so playback does not pause at it. */
-function expectsViolations({ source, scenario }: AppState): boolean {
-  return source.kind === 'task' && scenario.broken !== undefined;
+function expectsViolations(state: AppState): boolean {
+  return getCurrentRun(state).kind === 'task' && state.scenario.broken !== undefined;
 }

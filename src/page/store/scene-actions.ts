@@ -1,4 +1,4 @@
-import type { Scenario, StopJson } from '../../run/scenario/types.ts';
+import type { StopJson } from '../../run/scenario/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { withNewBranch } from './branching.ts';
 import { appStore } from './store.ts';
@@ -10,7 +10,7 @@ import type { LeaderBet } from './view-types.ts';
 /** What the two windows of a presentation share, apart from the run and the cursor. */
 type PresentationProgress = Pick<
   AppState,
-  'guesses' | 'dismissedStop' | 'speed' | 'hasStepped' | 'playing' | 'playUntil' | 'overlay'
+  'guesses' | 'dismissedStop' | 'chosenLine' | 'speed' | 'hasStepped' | 'playing' | 'playUntil' | 'overlay'
 >;
 
 /** Makes playback pause when it reaches a position. */
@@ -51,11 +51,6 @@ export function changeOrigin(source: ScenarioOrigin): void {
   appStore.setState({ source });
 }
 
-/** Replaces the scenario but keeps the run. Guesses are dropped, because their stops may have changed. */
-export function applySceneEdit(scenario: Scenario, source: ScenarioOrigin): void {
-  appStore.setState({ scenario, source, guesses: {}, dismissedStop: null });
-}
-
 export function replaceBranchTimeline(id: number, timeline: Timeline): void {
   appStore.setState(({ branches }) => ({
     branches: branches.map((branch) => (branch.id === id ? { ...branch, timeline } : branch)),
@@ -64,5 +59,5 @@ export function replaceBranchTimeline(id: number, timeline: Timeline): void {
 
 /** Switches to a new child of the current branch without interrupting playback. */
 export function continueOnNewBranch(fresh: Omit<Branch, 'id' | 'parent' | 'stops'>, stops?: readonly StopJson[]): void {
-  appStore.setState((state) => withNewBranch(state, fresh, stops));
+  appStore.setState((state) => ({ ...withNewBranch(state, fresh, stops), editId: state.editId + 1 }));
 }

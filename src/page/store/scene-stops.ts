@@ -2,7 +2,7 @@ import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { getStops, type StopJson, type TriggerJson } from '../../run/scenario/types.ts';
 import { type SceneStop, StopFinder } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { getSnapshotBranch } from './branching.ts';
+import { getSnapshotBranch } from './current-run.ts';
 import { findStopList } from './stop-list.ts';
 import type { AppState } from './types.ts';
 

@@ -1,8 +1,6 @@
-import { findScriptEnd, findScriptLine } from '../../run/timeline/source-map.ts';
-import { updateOverlay } from './presentation-overlay.ts';
-import { hasStopList } from './stop-list.ts';
-import { appStore, currentBranch, currentTimeline, isAudienceWindow, isEmbedded, isPresentationMode } from './store.ts';
-import { getTools } from './tool.ts';
+import { findScriptLine } from '../../run/timeline/source-map.ts';
+import { getCurrentRun, getRunRules, isShownToOthers } from './current-run.ts';
+import { appStore, currentTimeline, isAudienceWindow, isEmbedded, isPresentationMode } from './store.ts';
 import type { AppState } from './types.ts';
 
 /** The text in the script editor, and the line that the cursor is at. */
@@ -12,16 +10,12 @@ export function showScriptDraft(scriptDraft: string): void {
   if (!isEmbedded(appStore.getState())) appStore.setState({ scriptDraft });
 }
 
-export function notifyScriptOpened(): void {
-  for (const { onScriptOpened } of getTools()) onScriptOpened?.();
-}
-
 export function closeScriptEditor(): void {
   appStore.setState({ scriptDraft: null });
 }
 
 export function chooseScriptLine(line: number, isAsked = false): void {
-  updateOverlay({ scriptLine: { line, isAsked } });
+  appStore.setState({ chosenLine: { line, isAsked } });
 }
 
 /** Returns the step at which a line and all before it have happened. */
@@ -29,35 +23,23 @@ export function getStepAfterLine(state: AppState, line: number): number {
   return currentTimeline(state).spec.script?.lines.findLast((other) => other.line <= line)?.lastStep ?? 0;
 }
 
-/** A scene's own stops come before the lines of its script. */
-function showsLines(state: AppState): boolean {
-  return !hasStopList(state.scenario) && (state.scriptDraft !== null || isPresentationMode(state) || isEmbedded(state));
-}
-
-/** Returns the line at the cursor. Null unless the page shows a script, and in its what-ifs. */
+/** Returns the line at the cursor. Null unless the page shows a script's lines, and in its what-ifs. */
 export function getScriptLine(state: AppState): number | null {
-  return showsLines(state) ? findLineAtCursor(state) : null;
+  return state.scriptDraft !== null || isShownToOthers(state) ? findLineAtCursor(state) : null;
 }
 
-/** Returns the line at the cursor if changes to the run go into its text. A frame cannot show that text. */
+/** Returns the line at the cursor if changes to the run go into its text. */
 export function findEditableLine(state: AppState): number | null {
-  return hasStopList(state.scenario) || isEmbedded(state) ? null : findLineAtCursor(state);
+  return getRunRules(state).action === 'line' ? findLineAtCursor(state) : null;
 }
 
 /** Returns the line of a step, if that line can be moved. */
 export function findMovableLine(state: AppState, step: number): number | null {
-  const { timeline, parent } = currentBranch(state);
-  if (parent !== null || hasStopList(state.scenario) || isEmbedded(state)) return null;
-  return findScriptEnd(timeline.spec) === null ? null : findScriptLine(timeline.spec, step);
-}
-
-/** Moves a script line to line `to`, or deletes it if `to` is null. */
-export function moveScriptLine(line: number, to: number | null): void {
-  for (const { onLineMoved } of getTools()) onLineMoved?.(line, to);
+  return getRunRules(state).action === 'line' ? findScriptLine(currentTimeline(state).spec, step) : null;
 }
 
 export function isScriptPresented(state: AppState): boolean {
-  return isPresentationMode(state) && state.scenario.script !== undefined && !hasStopList(state.scenario);
+  return isPresentationMode(state) && getCurrentRun(state).base === 'script';
 }
 
 export function isEditorShown(state: AppState): boolean {
@@ -66,24 +48,20 @@ export function isEditorShown(state: AppState): boolean {
 }
 
 function findLineAtCursor(state: AppState): number | null {
-  const { cursor, overlay, playing, playUntil } = state;
-  const { timeline, parent } = currentBranch(state);
-  const { script } = timeline.spec;
-  if (script === undefined || parent !== null) return null;
-  if (findScriptEnd(timeline.spec) === null) return null;
+  const { cursor, chosenLine: chosen, playing, playUntil } = state;
+  const { script } = currentTimeline(state).spec;
+  if (script === undefined || getCurrentRun(state).kind !== 'script') return null;
 
   // Questions, comments and empty lines share their step with the line before them.
-  const chosen = overlay.scriptLine;
   const goal = playing ? playUntil?.step : cursor.step;
-  if (chosen !== undefined && getStepAfterLine(state, chosen.line - Number(chosen.isAsked)) === goal)
-    return chosen.line;
+  if (chosen !== null && getStepAfterLine(state, chosen.line - Number(chosen.isAsked)) === goal) return chosen.line;
   if (cursor.step === 0) return Math.max(0, (script.lines[0]?.line ?? 1) - 1);
   return script.lines.find(({ lastStep }) => lastStep >= cursor.step)?.line ?? null;
 }
 
 /** Whether the room sees the current line, but not yet what comes of it. */
 export function isScriptLineAsked(state: AppState): boolean {
-  const chosen = state.overlay.scriptLine;
+  const chosen = state.chosenLine;
   if (chosen?.isAsked !== true || chosen.line !== getScriptLine(state)) return false;
   return isPresentationMode(state) && state.cursor.step === getStepAfterLine(state, chosen.line - 1);
 }

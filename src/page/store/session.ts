@@ -24,6 +24,7 @@ export interface SerializedSession {
   /** The `dismissedStop` of the app state. */
   readonly told?: number;
   readonly scriptDraft?: string | undefined;
+  readonly chosenLine?: AppState['chosenLine'] | undefined;
   /** For a recorded run: the URL hash that prompts for its recording. */
   readonly recorded?: string;
 }
@@ -76,6 +77,7 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
   if (recorded !== undefined) lastRecorded = state;
   const optional = {
     scriptDraft: state.scriptDraft ?? undefined,
+    chosenLine: state.chosenLine ?? undefined,
     ...(besideId !== null && { besideId }),
     ...(dismissedStop !== null && { told: dismissedStop }),
     ...(recorded !== undefined && { recorded }),
@@ -127,6 +129,7 @@ export function restoreSession(stored: unknown): RestoredSession | null {
     told: dismissedStop = null,
     besideId = null,
     scriptDraft = null,
+    chosenLine = null,
   } = session;
   const view = storedView.mode === undefined ? storedView : { ...storedView, mode: fromStoredMode(storedView.mode) };
 
@@ -142,5 +145,6 @@ export function restoreSession(stored: unknown): RestoredSession | null {
     guesses,
     dismissedStop,
     scriptDraft,
+    chosenLine,
   };
 }

@@ -1,28 +1,27 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { at } from '../../base/assert.ts';
 import { clamp } from '../../base/clamp.ts';
 import { US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
-import type { TraceEvent } from '../../engine/cluster/types.ts';
+import type { ClusterAction, TraceEvent } from '../../engine/cluster/types.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { setLessonTextsLoader } from '../../run/scenario/lessons.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { isStepAmong } from '../../run/timeline/following.ts';
-import { findScriptEnd, skipScaffolding } from '../../run/timeline/source-map.ts';
+import { findLastScriptedStep, skipScaffolding } from '../../run/timeline/source-map.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
-import { interceptActions } from './action-interceptor.ts';
 import {
   applyActionsAtCursor,
-  getSnapshotBranch,
+  listStopsKept,
   withCurrentBranch,
   withNewBranch,
   withoutBranch,
   withVariantBranch,
 } from './branching.ts';
+import { getCurrentRun, getRunRules, getSnapshotBranch } from './current-run.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playhead.ts';
 import { getInitialLanguage } from './preferences.ts';
 import { getStopFinder } from './scene-stops.ts';
@@ -73,7 +72,7 @@ function texts(): Messages['shell'] {
 }
 
 export function currentBranch(state: AppState): Branch {
-  return state.branches.find((branch) => branch.id === state.branchId) ?? at(state.branches, 0);
+  return getSnapshotBranch(state);
 }
 
 export function currentTimeline(state: AppState): Timeline {
@@ -145,8 +144,9 @@ function findFollowedStep(state: AppState, from: number, direction: 1 | -1): num
 
 /** Returns the last step that stepping and breakpoints may reach. Playback alone leaves a script. */
 export function findSteppingLimit(state: AppState): number {
-  const end = showsEveryEvent(state) ? null : findScriptEnd(currentTimeline(state).spec);
-  return end !== null && state.cursor.step <= end && currentBranch(state).parent === null ? end : Infinity;
+  if (showsEveryEvent(state) || getCurrentRun(state).kind !== 'script') return Infinity;
+  const end = findLastScriptedStep(currentTimeline(state).spec);
+  return state.cursor.step <= end ? end : Infinity;
 }
 
 /** Edits a view field that is kept in storage. A frame stores nothing, so there the change lasts for the visit. */
@@ -168,6 +168,7 @@ function createInitialState(): AppState {
   return {
     ...createInitialSnapshot(defaultScenario, { kind: 'first' }, getMessages(initialLanguage.language).shell),
     ...viewState,
+    editId: 0,
     revision: 0,
     playing: false,
     speed: null,
@@ -180,13 +181,11 @@ function createInitialState(): AppState {
     undoStack: [],
     redoStack: [],
     progress: null,
-    guesses: {},
-    dismissedStop: null,
     playUntil: null,
   };
 }
 
-function createInitialSnapshot(
+export function createInitialSnapshot(
   scenario: Scenario,
   source: ScenarioOrigin,
   { mainBranch }: Messages['shell'],
@@ -201,7 +200,8 @@ function createInitialSnapshot(
     forkStep: 0,
     cursor,
   };
-  return { scenario, source, branches: [branch], branchId: 1, besideId: null, cursor };
+  const progress = { scriptDraft: null, chosenLine: null, guesses: {}, dismissedStop: null };
+  return { scenario, source, branches: [branch], branchId: 1, besideId: null, cursor, ...progress };
 }
 
 function navigationActions() {
@@ -347,8 +347,10 @@ export function* simulateUntilFound<T>(
 }
 
 function snapshot(): UndoSnapshot {
-  const { scenario, source, branches, branchId, besideId } = appStore.getState();
-  return { scenario, source, branches, branchId, besideId, cursor: appStore.playhead.settle() };
+  const cursor = appStore.playhead.settle();
+  const { scenario, source, branches, branchId, besideId, scriptDraft, chosenLine, guesses, dismissedStop } =
+    appStore.getState();
+  return { scenario, source, branches, branchId, besideId, cursor, scriptDraft, chosenLine, guesses, dismissedStop };
 }
 
 function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
@@ -359,9 +361,12 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
     appStore.playhead.playTo(next.cursor);
     return;
   }
-  run?.extendTo({ steps: next.cursor.step });
-  appStore.setState(({ revision }) => ({
+  // The story, the timeline and the editor's warnings show the whole script, wherever the cursor is.
+  const scriptEnd = run !== undefined && getCurrentRun(next).kind === 'script' ? findLastScriptedStep(run.spec) : 0;
+  run?.extendTo({ steps: Math.max(next.cursor.step, scriptEnd) });
+  appStore.setState(({ revision, editId }) => ({
     ...next,
+    editId: editId + 1,
     revision: revision + 1,
     hasStepped: false,
     notice: null,
@@ -374,6 +379,11 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
 function commit(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   const undoStack = [...appStore.getState().undoStack, snapshot()].slice(-MAX_UNDO_DEPTH);
   restore(next, { ...overrides, undoStack, redoStack: [] });
+}
+
+/** Like `restore`, for a further state of the edit that the latest `commit` began. */
+function amend(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
+  restore(next, { ...overrides, editId: appStore.getState().editId });
 }
 
 function undo(): void {
@@ -422,32 +432,41 @@ function getKeptSpeed(): number | null {
   return isKept ? state.speed : null;
 }
 
+function applyAtCursor(actions: readonly ClusterAction[], repeat?: Parameters<AppActions['repeat']>[1]): void {
+  if (actions.length === 0) return;
+  const now = snapshot();
+  const state = appStore.getState();
+  const { action } = getRunRules(state);
+
+  const options = {
+    repeat,
+    isInsertion: repeat === undefined && now.cursor === state.insertionPoint,
+    mayJoin: action === 'join' || action === 'move',
+    stops: listStopsKept(state, now.cursor.step),
+  };
+  commit(applyActionsAtCursor(now, actions, texts().branchName, options));
+}
+
 function editActions() {
   return {
     openScenario: (scenario, source, timeline) => {
       const next = createInitialSnapshot(scenario, source, texts(), timeline);
       const speed = scenario.view?.speed ?? getKeptSpeed();
       const apply = source.kind === 'first' ? restore : commit;
-      apply(next, {
-        playing: false,
-        selection: null,
-        firstVisit: source.kind === 'first',
-        speed,
-        guesses: {},
-        dismissedStop: null,
-      });
+      // Starting the same run again leaves its editor open.
+      const before = appStore.getState();
+      const scriptDraft = source === before.source ? before.scriptDraft : null;
+      apply({ ...next, scriptDraft }, { playing: false, selection: null, firstVisit: source.kind === 'first', speed });
     },
     openSession: (restored) => {
-      const { firstVisit, guesses, dismissedStop } = restored;
       const speed = getKeptSpeed() ?? restored.scenario.view?.speed ?? null;
-      restore(restored, { playing: false, selection: null, speed, firstVisit, guesses, dismissedStop });
-      // The change of the scene has closed the editor.
-      appStore.setState({ scriptDraft: restored.scriptDraft });
+      restore(restored, { playing: false, selection: null, speed });
     },
     reviseRun: (revise, amends) => {
-      const base = amends ? appStore.getState().undoStack.at(-1) : undefined;
-      const apply = base === undefined ? commit : restore;
-      apply(revise(base ?? snapshot()), { playing: false, selection: null });
+      const now = snapshot();
+      const before = amends ? appStore.getState().undoStack.at(-1) : undefined;
+      const apply = before === undefined ? commit : amend;
+      apply(revise(before ?? now, now), { playing: false, selection: null });
     },
     changeScenario: (change) => {
       const { scenario, source } = appStore.getState();
@@ -456,15 +475,8 @@ function editActions() {
       const kind: ScenarioOrigin = source.kind === 'file' ? source : { kind: 'custom' };
       commit(createInitialSnapshot(changed, kind, texts()), { playing: false, selection: null, firstVisit: false });
     },
-    act: (...actions) => {
-      if (actions.length === 0 || interceptActions(actions)) return;
-      const now = snapshot();
-      const isInsertion = now.cursor === appStore.getState().insertionPoint;
-      commit(applyActionsAtCursor(now, actions, texts().branchName, { isInsertion }));
-    },
-    repeat: (action, times) => {
-      commit(applyActionsAtCursor(snapshot(), [action], texts().branchName, { repeat: times }));
-    },
+    applyActions: (...actions) => applyAtCursor(actions),
+    repeat: (action, times) => applyAtCursor([action], times),
     openBranch: (timeline, forkStep, name, stops) =>
       showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, stops)),
     openVariantBranch: (variant, name) =>
@@ -478,7 +490,7 @@ function editActions() {
       appStore.setState({ branches, besideId: branchId });
     },
     reviseBranch: (timeline, forkStep, name) =>
-      showEditedRun(timeline, restore, (now, cursor) => ({
+      showEditedRun(timeline, amend, (now, cursor) => ({
         ...now,
         cursor,
         branches: now.branches.map((branch) =>

@@ -9,10 +9,8 @@ import type { CourseStepKind } from '../../run/scenario/course.ts';
 import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import type { Playlist } from '../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
 import type { StepDecision } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { setActionInterceptor } from './action-interceptor.ts';
 import type { CommandContext, UiCommand } from './command.ts';
 import type { Persisted } from './persisted.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
@@ -28,16 +26,8 @@ export interface ToolPlugin {
   readonly parts?: { readonly [P in keyof ToolSlotProps]?: ComponentType<ToolSlotProps[P]> };
   /** Returns the tool's commands for a target. Those for the whole page have the target `cluster`. */
   readonly commands?: (target: MenuTarget, context: CommandContext) => readonly UiCommand[];
-  /** Returns why the tool does not allow an action in the current run, or null if it does. */
+  /** Returns why the tool's task does not allow an action, or null if it does. */
   readonly refuseAction?: (action: ClusterAction, context: CommandContext) => string | null;
-  /** Returns commands that take the place of a server's actions, or null. */
-  readonly replaceServerCommands?: (server: number) => readonly UiCommand[] | null;
-  /** Called with the actions of a command. Returns true if the tool handled them, in which case they are not applied. */
-  readonly onActions?: (actions: readonly ClusterAction[]) => boolean;
-  /** Called with the scenario after a change to its rules alone. Returns true if the tool has applied the change. */
-  readonly onRulesChanged?: (changed: Scenario) => boolean;
-  /** Called when the user moves a script line to line `to`, or deletes it (`to` is null). */
-  readonly onLineMoved?: (line: number, to: number | null) => void;
   /** Opens files that are not scenarios. Resolves to false if the tool does not recognize them. */
   readonly openFiles?: (files: readonly File[]) => Promise<boolean>;
   /** Returns overrides for parts of the headline, or null. */
@@ -50,12 +40,6 @@ export interface ToolPlugin {
         readonly verdict?: 'right' | 'wrong';
       })
     | null;
-  /** Returns whether the tool's `picture` takes the place of the panes. */
-  readonly replacesPicture?: (state: AppState) => boolean;
-  /** Called when the user opens a script. The editor needs the side pane. */
-  readonly onScriptOpened?: () => void;
-  /** Called when the user has broken a rule to let the last line of this script happen. */
-  readonly onScriptRuleBroken?: (text: string) => void;
   /** Called on an arrow key press. Returns true if the tool handled it, in which case the cursor does not move. */
   readonly onArrowKey?: (direction: 1 | -1) => boolean;
   /** Called after a link was opened. Resolves to a message about anything that the tool did not understand, or null. */
@@ -98,8 +82,6 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   card: object;
   /** A pane beside the whole picture, on the desk and in the room. */
   side: object;
-  /** In the place of the panes, while `replacesPicture` says so. */
-  picture: object;
   /** Among the kinds of exercise on the Practise page. */
   exercises: object;
   /** Beside a clause of Raft on one page, with the rules that it states. */
@@ -140,6 +122,8 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   /** Below the text in the script editor. `edit` replaces the text, and goes to `line`. */
   scriptEnd: {
     readonly text: string;
+    /** True if the user has just broken a rule to let the last line happen, and wants to see what comes of it. */
+    readonly asksForOutcome: boolean;
     readonly edit: (edit: { readonly text: string; readonly line: number; readonly playFrom?: number }) => void;
   };
   /** In the share dialog. */
@@ -150,7 +134,6 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
 const toolStore = createStore<readonly ToolPlugin[]>()(() => []);
 
 export function registerTools(all: readonly ToolPlugin[]): void {
-  setActionInterceptor((actions) => all.some(({ onActions }) => onActions?.(actions)));
   toolStore.setState(all, true);
 }
 

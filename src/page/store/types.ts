@@ -72,14 +72,12 @@ export interface Breakpoint {
 }
 
 /** The run, its playback and the scene's progress. `ViewState` has what the page shows of them. */
-export interface AppState extends ViewState {
-  readonly scenario: Scenario;
-  readonly source: ScenarioOrigin;
-  readonly branches: readonly Branch[];
-  readonly branchId: number;
-  /** The branch that is shown side by side with the current one. Read it with `getBesideBranch`. */
-  readonly besideId: number | null;
-  readonly cursor: RunCursor;
+export interface AppState extends ViewState, UndoSnapshot {
+  /**
+   * Changes with each edit and each switch to another run, and so starts a history entry. It stays while one edit goes
+   * on, such as typing or dragging.
+   */
+  readonly editId: number;
   /**
    * Incremented when the current timeline grows in place. Views that show its extent, like the scrubber, subscribe to
    * it.
@@ -104,13 +102,6 @@ export interface AppState extends ViewState {
   readonly redoStack: readonly UndoSnapshot[];
   /** Progress of the current long-running task from 0 to 1, or null if there is none. */
   readonly progress: number | null;
-  /** The user's answers to the scene's questions. */
-  readonly guesses: GuessesByStop;
-  /**
-   * The index of the stop whose question has been answered and dismissed, or null. The headline then shows the text of
-   * the stop at which the answer was revealed.
-   */
-  readonly dismissedStop: number | null;
   /** The position at which playback pauses automatically to reveal a question's answer. */
   readonly playUntil: RunCursor | null;
 }
@@ -126,25 +117,24 @@ export interface UndoSnapshot {
   readonly source: ScenarioOrigin;
   readonly branches: readonly Branch[];
   readonly branchId: number;
+  /** The branch that is shown side by side with the current one. Read it with `getBesideBranch`. */
   readonly besideId: number | null;
   readonly cursor: RunCursor;
+  /** The text in the script editor, or null while that is closed. The run lags behind a half-typed line. */
+  readonly scriptDraft: string | null;
+  /** The line of a script that was chosen last. Several lines can share a step. Read it with `getScriptLine`. */
+  readonly chosenLine: { readonly line: number; readonly isAsked: boolean } | null;
+  /** The user's answers to the scene's questions. */
+  readonly guesses: GuessesByStop;
+  /**
+   * The index of the stop whose question has been answered and dismissed, or null. The headline then shows the text of
+   * the stop at which the answer was revealed.
+   */
+  readonly dismissedStop: number | null;
 }
 
 /** The app state rebuilt from a stored session. */
-export type RestoredSession = Pick<
-  AppState,
-  | 'scenario'
-  | 'source'
-  | 'view'
-  | 'branches'
-  | 'branchId'
-  | 'besideId'
-  | 'cursor'
-  | 'firstVisit'
-  | 'guesses'
-  | 'dismissedStop'
-  | 'scriptDraft'
->;
+export type RestoredSession = UndoSnapshot & Pick<AppState, 'view' | 'firstVisit'>;
 
 export interface AppActions {
   /** Opens a scenario at its start and pauses playback. A recorded run passes its own timeline. */
@@ -153,8 +143,8 @@ export interface AppActions {
   readonly openSession: (session: RestoredSession) => void;
   /** Replaces the scenario and all branches, and starts from the beginning. Undoable. `openVariant` keeps the run. */
   readonly changeScenario: (change: (scenario: Scenario) => Scenario) => void;
-  /** Changes scenario and branches as one undo step. With `amends`, it takes the place of the latest step. */
-  readonly reviseRun: (revise: (before: UndoSnapshot) => UndoSnapshot, amends: boolean) => void;
+  /** Changes scenario and branches as one undo step. With `amends`, it goes on with the latest step. */
+  readonly reviseRun: (revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot, amends: boolean) => void;
   readonly play: () => void;
   readonly pause: () => void;
   readonly setSpeed: (speed: number | null) => void;
@@ -172,10 +162,10 @@ export interface AppActions {
   readonly seekTime: (atUs: number) => void;
   /**
    * Applies actions to the cluster at the cursor, as one undo step. In the past, this creates a branch and keeps the
-   * old future. The branch has the later actions only if the cursor is the `insertionPoint`. In a script, the actions
-   * become lines if they can.
+   * old future. The branch has the later actions only if the cursor is the `insertionPoint`. Controls call
+   * `performActions` instead, which knows about scripts and tasks.
    */
-  readonly act: (...actions: readonly ClusterAction[]) => void;
+  readonly applyActions: (...actions: readonly ClusterAction[]) => void;
   /** Repeats an action at a fixed interval for the given duration, starting at the cursor. */
   readonly repeat: (action: ClusterAction, times: { readonly everyUs: number; readonly forUs: number }) => void;
   /**

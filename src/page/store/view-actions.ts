@@ -106,7 +106,29 @@ export function clearCommandDraft(): void {
   appStore.setState({ commandDraft: null });
 }
 
-/** Creates the action for a field that a tool has added to `ViewState`. The page's own fields are not accepted. */
-export function createToolFieldAction<F extends ToolViewField>(field: F): (value: ViewState[F]) => void {
+export type KeptToolFields = Partial<Pick<ViewState, ToolViewField>>;
+
+const keptFields = new Set<string>();
+
+/**
+ * Creates the action for a field that a tool has added to `ViewState`. The page's own fields are not accepted. A field
+ * that `isKept` must be plain data, and comes back after a reload and with Back and Forward.
+ */
+export function createToolFieldAction<F extends ToolViewField>(
+  field: F,
+  { isKept = false } = {},
+): (value: ViewState[F]) => void {
+  if (isKept) keptFields.add(field);
   return (value) => appStore.setState({ [field]: value });
+}
+
+export function getKeptToolFields(): KeptToolFields {
+  return Object.fromEntries(Object.entries(appStore.getState()).filter(([field]) => keptFields.has(field)));
+}
+
+export function restoreToolFields(stored: KeptToolFields = {}): void {
+  // A tool may declare its field in a chunk that has not loaded yet.
+  for (const field of Object.keys(stored)) keptFields.add(field);
+  const closed = Object.fromEntries([...keptFields].map((field) => [field, undefined]));
+  appStore.setState({ ...closed, ...stored });
 }

@@ -97,8 +97,6 @@ export interface OverlayState {
   readonly showsStory: boolean;
   /** Shows the script editor in the room, which otherwise hides it. */
   readonly showsEditor?: boolean;
-  /** The line of a script that was chosen last. Read it with `getScriptLine`. */
-  readonly scriptLine?: { readonly line: number; readonly isAsked: boolean };
   /** The active annotation tool. */
   readonly hand: 'none' | 'pointer' | 'pen';
   readonly pointer: OverlayPoint | null;

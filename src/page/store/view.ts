@@ -23,7 +23,7 @@ import type {
 
 /**
  * Everything that decides what the page shows of the run. It is part of the app's store. A tool adds its own fields by
- * augmenting this; they are optional, and kept nowhere.
+ * augmenting this; they are optional (see `createToolFieldAction`).
  */
 export interface ViewState {
   /** The options of the link that opened the page: mode, theme, playlist, and the panes of a frame. */
@@ -38,8 +38,6 @@ export interface ViewState {
   /** The tabs that were brought to the front, most recent first. Unknown names are ignored. */
   readonly tabs: readonly string[];
   readonly maximised: DebuggerArea | null;
-  /** The text in the script editor, or null while that is closed. The run lags behind a half-typed line. */
-  readonly scriptDraft: string | null;
 
   readonly preferences: Preferences;
   /** The panes that the user has left open, for the next scene and the next visit. */
@@ -98,7 +96,6 @@ const VIEW_FIELDS = {
   whyNot: { home: 'link', initial: null },
   panes: { home: 'link', initial: null, isPerScene: true },
   tabs: { home: 'link', initial: [], isPerScene: true },
-  scriptDraft: { home: 'link', initial: null, isPerScene: true },
   maximised: { home: 'link', initial: null, isPerScene: true },
 
   preferences: { home: 'storage', persisted: persistedPreferences },

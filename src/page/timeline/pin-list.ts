@@ -4,9 +4,8 @@ import { getActionTimeUs, listActionsInRunOrder } from '../../run/timeline/edit.
 import { isWithinScript } from '../../run/timeline/source-map.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { useLayout } from '../layout/use-layout.ts';
-import { findOriginalSceneBranch, isSceneDraft } from '../store/branching.ts';
+import { findOriginalSceneBranch, getCurrentRun, isSceneDraft } from '../store/current-run.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { hasStopList } from '../store/stop-list.ts';
 import { currentTimeline } from '../store/store.ts';
 
 /** What the user did at one moment: one action, or one change of a connection in both directions. */
@@ -49,7 +48,7 @@ export function usePins(untilUs: number): readonly Pin[] {
   const isScriptShown = useLayout().isDebugging;
   const scene = useAppState((state) => {
     if (isScriptShown || isSceneDraft(state) || state.scenario.view?.pins === true) return undefined;
-    return hasStopList(state.scenario) ? currentTimeline(state) : findOriginalSceneBranch(state)?.timeline;
+    return getCurrentRun(state).kind === 'scene' ? currentTimeline(state) : findOriginalSceneBranch(state)?.timeline;
   });
   return useMemo(() => {
     const { timeline } = run;

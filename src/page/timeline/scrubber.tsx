@@ -7,15 +7,15 @@ import { estimateTextWidth } from '../../picture/layout/text-metrics.ts';
 import { type StopJson, withStops } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
+import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-keys.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { useElementSize } from '../controls/use-size.ts';
 import { useWork } from '../controls/use-work.ts';
-import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../scene/step-buttons.ts';
-import { findOriginalSceneBranch } from '../store/branching.ts';
+import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { getStopFinder } from '../store/scene-stops.ts';
-import { findStopList, hasStopList } from '../store/stop-list.ts';
+import { findStopList } from '../store/stop-list.ts';
 import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../store/store.ts';
 import { formatStepPosition, useHostNamer, useText } from '../store/text.ts';
 import { usePins } from './pin-list.ts';
@@ -188,7 +188,7 @@ function onKey(event: KeyboardEvent): void {
     Home: () => store.seekStep(0),
     End: () => store.seekStep(Number.MAX_SAFE_INTEGER),
     // In a scene, leave PageUp and PageDown to the global shortcuts, because presentation clickers send them.
-    ...(!hasStopList(store.scenario) && {
+    ...(getCurrentRun(store).kind !== 'scene' && {
       PageUp: () => store.seekStep(step + PAGE_STEPS),
       PageDown: () => store.seekStep(Math.max(0, step - PAGE_STEPS)),
     }),

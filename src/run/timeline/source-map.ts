@@ -28,7 +28,7 @@ export function addChecksums(spec: ClusterSpec, lines: readonly LineEnd[]): Atta
 }
 
 /** Lists the lines that a run follows. A what-if keeps those before its first change. Empty without a script. */
-const listScriptLines = weakMemoize((spec: ClusterSpec): readonly LineEnd[] => {
+export const listScriptLines = weakMemoize((spec: ClusterSpec): AttachedScript['lines'] => {
   if (spec.script === undefined) return [];
 
   const { lines } = spec.script;

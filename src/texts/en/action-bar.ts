@@ -3,6 +3,11 @@ export const actionBar = {
   region: 'Actions',
   field: 'Command',
   send: 'Send command',
+  notACommand: (typed: string, forms: string) => `“${typed}” is not a command. Write one like these: ${forms}.`,
+  wordTooLong: (length: number, limit: number) =>
+    `A key or a value can have up to ${limit} characters. This one has ${length}.`,
+  wordCharacters: 'A key and a value are each one word of Latin letters and digits.',
+  pausedAfterSending: 'The run is paused. Your command waits until it plays.',
   sendShort: (command: string) => `Send ${command}`,
   sendTo: (leader: string) => `Send to ${leader}`,
   waitsForLeader: 'Send after election',

@@ -67,7 +67,7 @@ export const dialogs = {
     title: 'Cluster settings',
     about: 'Your actions are replayed with these settings, as a what-if. The current run is kept.',
     aboutScript:
-      'Changes to the rules are written into your script. If you change any other setting, a what-if starts instead.',
+      'The number of servers and the rules are written into your script. If you change any other setting, a what-if starts instead.',
     cluster: 'Cluster',
     servers: 'Servers',
     clients: 'Clients',

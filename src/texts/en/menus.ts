@@ -129,6 +129,7 @@ export const menus = {
   why: {
     recorded: 'a recorded run has no scenario to replay',
     task: 'this task does not allow it',
+    taskLoading: 'the task is still loading',
     nothingHappened: 'nothing has happened yet',
     nothingApplied: 'nothing has been applied since its last snapshot',
     down: 'it has crashed',

@@ -88,6 +88,7 @@ export const scenePlayback = {
   whatIf: 'What if',
   toRecord: 'Back to the recorded run',
   toScene: 'Back to the scene',
+  toScript: 'Back to the script',
   toOriginal: 'Back to the original',
   goOn: 'Continue',
   ahead: 'In this scene',

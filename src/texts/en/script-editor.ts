@@ -89,7 +89,7 @@ export const scriptEditor = {
   refused: 'This step fails, so the script stops here.',
   stops: 'The script stops here.',
   laterLineFails: 'After this change, the script stops at line {line}: “{text}”.',
-  leftScript: 'No line can say this, so it starts a what-if. From line {line} on, the script no longer applies.',
+  departed: 'The picture shows a what-if. From this line on, the script does not apply to it.',
   version: 'version {number}',
   predict: 'What will Raft do?',
   anyway: 'Do it anyway',

@@ -61,7 +61,7 @@ export const dialogs: Messages['dialogs'] = {
   settings: {
     title: '集群设置',
     about: '您的操作将按新设置重新推演，成为一个假设。现在这次运行仍然保留。',
-    aboutScript: '对规则的更改会写入您的脚本。如果更改了其他设置，则改为开始一个假设。',
+    aboutScript: '服务器数量和规则会写入您的脚本。如果更改了其他设置，则改为开始一个假设。',
     cluster: '集群',
     servers: '服务器',
     clients: '客户端',

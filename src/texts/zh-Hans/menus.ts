@@ -130,6 +130,7 @@ export const menus: Messages['menus'] = {
   why: {
     recorded: '所记录的运行没有可重放的场景文件',
     task: '这个任务不允许这样做',
+    taskLoading: '任务还在加载',
     nothingHappened: '还没有发生任何事件',
     nothingApplied: '上次快照之后没有应用过任何条目',
     down: '它已崩溃',

@@ -78,6 +78,7 @@ export const scenePlayback: Messages['scenePlayback'] = {
   whatIf: '假如',
   toRecord: '回到所记录的运行',
   toScene: '回到场景',
+  toScript: '回到脚本',
   toOriginal: '回到原来的运行',
   goOn: '继续',
   ahead: '本场景',

@@ -87,7 +87,7 @@ export const scriptEditor = {
   refused: '这一步没有发生，脚本在这里停止。',
   stops: '脚本在这里停止。',
   laterLineFails: '这样修改后，脚本会停在第 {line} 行：“{text}”。',
-  leftScript: '脚本写不出这个操作，所以它开始了一个“假如”。从第 {line} 行起，脚本不再适用。',
+  departed: '图中是一个“假如”。从这一行起，脚本不适用于它。',
   version: '版本 {number}',
   predict: 'Raft 会怎么做？',
   anyway: '强制执行',

@@ -102,7 +102,7 @@ it('starts with a rule that fails after one action, names the action, and contin
   labRulesFoundByUser.update(() => []);
   act(() => openNextLabExercise());
   expect(screen.getByText(lab.toTry.forgetVoteOnRestart)).toBeInTheDocument();
-  act(() => app().act({ do: 'restart', server: 5 }));
+  act(() => app().applyActions({ do: 'restart', server: 5 }));
   await guess('forgetVoteOnRestart');
   expect(await screen.findByRole('heading', { name: lab.ends.found })).toBeInTheDocument();
   act(() => openNextLabExercise());

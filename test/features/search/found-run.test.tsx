@@ -104,7 +104,7 @@ it('drops the stops at later events when the user branches off', async () => {
   const stops = appStore.getState().scenario.beats;
   expect(stops).toHaveLength(2);
   appStore.getState().seekStep(1);
-  appStore.getState().act({ do: 'crash', server: 1 });
+  appStore.getState().applyActions({ do: 'crash', server: 1 });
   expect(appStore.getState().scenario.beats).toBeUndefined();
   appStore.getState().switchBranch(1);
   expect(appStore.getState().scenario.beats).toEqual(stops);

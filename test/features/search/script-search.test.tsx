@@ -23,7 +23,7 @@ function Editor({ initial }: { readonly initial: string }) {
   return (
     <>
       <textarea value={text} onChange={({ target }) => setText(target.value)} />
-      <ScriptSearchSlot text={text} edit={(edit) => setText(edit.text)} />
+      <ScriptSearchSlot text={text} asksForOutcome={false} edit={(edit) => setText(edit.text)} />
     </>
   );
 }

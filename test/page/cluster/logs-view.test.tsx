@@ -88,7 +88,7 @@ it('shows removed entries as ghosts until the next row, and the comparison that 
   act(() => app().stepForward());
   expect(within(row('S3')).getByRole('gridcell', { name: /removed/ })).toBeInTheDocument();
   seekStep(app().cursor.step + 1);
-  act(() => app().act({ do: 'crash', server: 2 }));
+  act(() => app().applyActions({ do: 'crash', server: 2 }));
   expect(within(row('S3')).queryByRole('gridcell', { name: /removed/ })).toBeNull();
 });
 

@@ -8,9 +8,11 @@ import { practiseTool } from '../../../src/features/practise/tool.tsx';
 import { ActionBar } from '../../../src/page/commands/action-bar.tsx';
 import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
 import { selectAndOpenMenu } from '../../../src/page/controls/pointing.ts';
+import { showInLanguage } from '../../../src/page/store/page-actions.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { getScenarioTitle, useScenarioTitle } from '../../../src/page/store/text.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { getMessages, loadMessages } from '../../../src/texts/index.ts';
 import { anyOf, exactly } from '../../message-patterns.ts';
 import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs, select, timeline, world } from '../page.tsx';
 
@@ -48,8 +50,32 @@ it('explains a command that it cannot read, and keeps the text', async () => {
   openDefaultRun({}, 200);
   renderBar();
   await replaceFieldText(screen.getByRole('textbox'), 'put x{Enter}');
-  expect([lastAction(), app().notice?.text]).toEqual([undefined, expect.stringContaining('write one of: x=3')]);
+  expect(lastAction()).toBeUndefined();
+  expect(screen.getByRole('alert')).toHaveTextContent(en.actionBar.wordCharacters);
   expect(screen.getByRole('textbox')).toHaveValue('put x');
+});
+
+it('names the limit of a long value beside the field, in the language of the page', async () => {
+  openDefaultRun({}, 200);
+  await loadMessages('zh-Hans');
+  showInLanguage('zh-Hans');
+  renderBar();
+  await replaceFieldText(screen.getByRole('textbox'), `k=${'v'.repeat(40)}{Enter}`);
+
+  const alert = screen.getByRole('alert');
+  expect(alert).toHaveTextContent(getMessages('zh-Hans').actionBar.wordTooLong(40, 32));
+  expect(screen.getByRole('textbox').closest('form')).toContainElement(alert);
+});
+
+it('says that a command waits while the run is paused, and offers to play', async () => {
+  openDefaultRun({}, 200);
+  renderBar();
+  await replaceFieldText(screen.getByRole('textbox'), 'k=1{Enter}');
+  expect(app().notice?.text).toBe(en.actionBar.pausedAfterSending);
+
+  act(() => app().notice?.action?.run());
+  await replaceFieldText(screen.getByRole('textbox'), 'k=2{Enter}');
+  expect([app().playing, app().notice]).toEqual([true, null]);
 });
 
 it('promises to wait for a leader only if clients retry, and names its target with two leaders', async () => {
@@ -58,7 +84,7 @@ it('promises to wait for a leader only if clients retry, and names its target wi
   await press(en.actionBar.withoutLeader);
   openDefaultRun({ raft: { clientRetries: 10 } });
   await press(en.actionBar.waitsForLeader);
-  expect(app().notice).toBeNull();
+  expect(lastAction()).toMatchObject({ do: 'tell' });
   openDefaultRun({}, 200);
   await press(en.actionBar.partition);
   await choose(en.actionBar.minority(['S1', 'S2']));
@@ -169,9 +195,9 @@ it('withdraws the complaint about a command once it is edited', async () => {
   openDefaultRun({}, 200);
   renderBar();
   await replaceFieldText(screen.getByRole('textbox'), 'x{Enter}');
-  expect(app().notice).not.toBeNull();
+  expect(screen.getByRole('alert')).toBeInTheDocument();
   await userEvent.keyboard('=');
-  expect(app().notice).toBeNull();
+  expect(screen.queryByRole('alert')).toBeNull();
 });
 
 it('drops the title “Five servers” when a sixth joins', () => {
@@ -185,7 +211,7 @@ it('drops the title “Five servers” when a sixth joins', () => {
 
 it('does not send to a crashed server while there is no leader', async () => {
   openDefaultRun({}, 200);
-  act(() => app().act({ do: 'crash', server: 1 }));
+  act(() => app().applyActions({ do: 'crash', server: 1 }));
   renderBar();
   await press(en.actionBar.withoutLeader);
   expect(lastAction()).toMatchObject({ do: 'tell', order: { server: 2 } });

@@ -1,6 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import { COMMAND_FORMS } from '../../../src/engine/cluster/parse-command.ts';
 import { searchPaletteItems } from '../../../src/page/commands/palette-dialog.tsx';
 import { createCommand } from '../../../src/page/store/command.ts';
 import { openDialog } from '../../../src/page/store/open-dialog.ts';
@@ -23,7 +24,7 @@ it('sends a command, and reports an invalid one', async () => {
   await renderDialog({ kind: 'command', client: null, server: 1 }, en.dialogs.command.title);
   const field = screen.getByRole('textbox', { name: en.dialogs.command.text });
   await replaceFieldText(field, 'put x{Enter}');
-  expect(screen.getByRole('alert')).toHaveTextContent('"put x" is not a command: write one of: x=3, set x 3');
+  expect(screen.getByRole('alert')).toHaveTextContent(en.actionBar.notACommand('put x', `x=3, ${COMMAND_FORMS}`));
   await replaceFieldText(field, 'x = 7{Enter}');
   expect(screen.queryByRole('dialog')).not.toBeInTheDocument();
   seekToMs(500);
@@ -159,7 +160,7 @@ it('ranks exact name matches above matches inside other words', () => {
 });
 
 it('lists branches, renames them and goes back to the old future', async () => {
-  const { seekTime, act: doNow } = app();
+  const { seekTime, applyActions: doNow } = app();
   seekTime(200_000);
   doNow({ do: 'crash', server: 1 });
   const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);

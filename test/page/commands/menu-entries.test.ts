@@ -33,7 +33,9 @@ function expectShortAndComplete(): void {
     { kind: 'event', step: app().cursor.step, i: 0 },
   ];
   for (const target of targets) {
-    const ids = collectIds(buildMenuEntries(target, context(), { hasPlaces: true }));
+    // A phone has no button for the script editor, and its main menu has that entry on top of the twelve.
+    const entries = buildMenuEntries(target, context(), { hasPlaces: true });
+    const ids = collectIds(entries.filter(({ id }) => id !== 'scriptOnPhone'));
     if (isSelection(target) || target.kind === 'cluster')
       expect(small(target).length).toBeLessThanOrEqual(target.kind === 'event' ? 8 : 5);
     if (isSelection(target)) for (const { id } of listCommands(target, context())) expect(ids).toContain(id);

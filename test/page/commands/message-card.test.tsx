@@ -7,6 +7,7 @@ import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
 import { listMessageFields } from '../../../src/page/commands/message-fields.ts';
 import { openMenu } from '../../../src/page/store/open-menu.ts';
+import { changeOrigin } from '../../../src/page/store/scene-actions.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { Log } from '../../../src/raft/log.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -81,6 +82,7 @@ it('pages through the messages of a crowd, and acts on the one shown', async () 
 });
 
 it('disables what a task forbids, also for the keys, and says why', async () => {
+  act(() => changeOrigin({ kind: 'task', name: 'without-drops' }));
   const refuse = vi.spyOn(practiseTool, 'refuseAction');
   refuse.mockImplementation((action, { why }) => (action.do === 'drop' ? why.task : null));
   onTestFinished(() => refuse.mockRestore());

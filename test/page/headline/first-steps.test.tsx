@@ -69,7 +69,7 @@ it('keeps the keyboard focus in the row from the bet to the next step', async ()
 it('guides through a crash, a restart, a command and a cut, and explains each result', async () => {
   openFirst();
   expect(rowText()).toContain(fillTemplate(en.firstSteps.bet.question, { leader: 'S1' }));
-  act(() => app().act({ do: 'crash', server: 1 }));
+  act(() => app().applyActions({ do: 'crash', server: 1 }));
   expect(statusText()).toMatch(
     startingWith(consecutive(patternOf(en.story.faults.Crashed, { who: 'S1' }), en.leadership.none)),
   );
@@ -112,7 +112,7 @@ it('crashes the leader after a bet, and reports whether the bet was won', async 
 
 it('says that a leader without a majority still leads, and offers to restart a server', async () => {
   openFirst();
-  act(() => app().act({ do: 'crash', server: 2 }, { do: 'crash', server: 3 }, { do: 'crash', server: 4 }));
+  act(() => app().applyActions({ do: 'crash', server: 2 }, { do: 'crash', server: 3 }, { do: 'crash', server: 4 }));
   expect(statusText()).toMatch(
     startingWith(
       consecutive(
@@ -129,7 +129,7 @@ it('says that a leader without a majority still leads, and offers to restart a s
 it('says who still hears from a leader that is left with a minority', () => {
   openFirst();
   act(() =>
-    app().act({
+    app().applyActions({
       do: 'partition',
       groups: [
         [1, 2],
@@ -144,7 +144,7 @@ it('says who still hears from a leader that is left with a minority', () => {
 
 it('leads from an election back to its first event, in the debugger', async () => {
   openFirst();
-  act(() => app().act({ do: 'crash', server: 1 }));
+  act(() => app().applyActions({ do: 'crash', server: 1 }));
   await accept(exactly(en.firstSteps.seeVote));
   expect(factTypesAtCursor()).toContain('RoleChanged');
   expect([currentLeaderId(), app().firstVisit, persistedPanes.get().isDebuggerOpen]).toEqual([0, false, true]);
@@ -152,7 +152,7 @@ it('leads from an election back to its first event, in the debugger', async () =
 
 it('spares a newcomer the rule for entries of older terms', () => {
   openFirst();
-  act(() => app().act({ do: 'crash', server: 1 }));
+  act(() => app().applyActions({ do: 'crash', server: 1 }));
   act(() => app().seekTime(app().cursor.atUs + 700_000));
   expect(statusText()).toMatch(
     exactly(

@@ -4,10 +4,10 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { type ClusterAction, ELECTION_TIMER, type World } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { returnToOriginal } from '../../../src/page/commands/arrow-keys.ts';
 import { isLinkCut, listServerAddresses } from '../../../src/page/commands/topology.ts';
 import { buildHeadline, describeStep } from '../../../src/page/headline/headline-content.ts';
 import { describeSituation } from '../../../src/page/headline/situation.ts';
-import { returnToOriginalScene } from '../../../src/page/scene/presenting.ts';
 import { findAllSceneStops } from '../../../src/page/scene/quiz.ts';
 import { seekToCursor } from '../../../src/page/store/store.ts';
 import type { TextContext } from '../../../src/page/store/text.ts';
@@ -190,7 +190,7 @@ it.each(
     for (const stop of findAllSceneStops(app())) {
       seekToCursor(stop);
       const { cursor } = app();
-      for (let acts = dice.between(1, 2); acts > 0; acts--) app().act(sampleAction(dice, world()));
+      for (let acts = dice.between(1, 2); acts > 0; acts--) app().applyActions(sampleAction(dice, world()));
       const { step, atUs } = app().cursor;
       for (const later of momentsAfter(step, atUs)) {
         app().seekStep(later);
@@ -200,7 +200,7 @@ it.each(
         (applied) => applied.step > step && applied.action.do !== 'tell',
       );
       expect(planned, 'planned crashes and cuts').toEqual([]);
-      returnToOriginalScene();
+      returnToOriginal();
       expect([app().scenario.beats, app().cursor]).toEqual([stops, cursor]);
     }
     expect([...wrong]).toEqual([]);

@@ -1,10 +1,10 @@
 import { assert, beforeEach, expect, it } from 'vitest';
 import { messagesInFlight, toMessageRef } from '../../../src/engine/simulation/world.ts';
+import { performActions } from '../../../src/page/commands/action-command.ts';
 import { listEditCommands } from '../../../src/page/commands/edit-commands.ts';
 import { canDragStep } from '../../../src/page/debugger/use-story-drag.ts';
-import { applyEdit, moveToLine, openText } from '../../../src/page/script/editing.ts';
+import { applyEdit, findFirstDepartedLine, moveToLine, openText } from '../../../src/page/script/editing.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';
-import { scriptPlugin } from '../../../src/page/script/plugin.tsx';
 import { goToLine } from '../../../src/page/script/stepping.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
 import { getWorldAtCursor } from '../../../src/page/store/hooks.ts';
@@ -12,7 +12,6 @@ import { closeScriptEditor, getScriptLine, getStepAfterLine } from '../../../src
 import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
 import { appStore, currentBranch, currentTimeline } from '../../../src/page/store/store.ts';
-import { registerTools } from '../../../src/page/store/tool.ts';
 import { findReceivedAt } from '../../../src/run/timeline/move.ts';
 import { resetAppStore } from '../reset-store.ts';
 
@@ -25,7 +24,6 @@ const listSteps = (): string => getText().split('\n').slice(1).join(' / ');
 
 beforeEach(async () => {
   await scriptRuntime.load();
-  registerTools([scriptPlugin]);
   resetAppStore({ raftlight: 1, servers: 5 });
   appStore.playhead.reducedMotion = () => true;
   openText(STALE);
@@ -52,7 +50,7 @@ function runStoryCommand(step: number, id: string): void {
 it.each([true, false])('writes a crash as a line, and undoes it (editor open: %s)', (isOpen) => {
   goToLine(4);
   if (!isOpen) closeScriptEditor();
-  getState().act({ do: 'crash', server: 3 });
+  performActions({ do: 'crash', server: 3 });
 
   expect(getState().scriptDraft).toBe(STALE.replace('x=1', 'x=1\nC crashes'));
   expect(currentBranch(getState()).parent).toBeNull();
@@ -60,12 +58,12 @@ it.each([true, false])('writes a crash as a line, and undoes it (editor open: %s
   expect(getState().notice?.text).toContain('line 7: “B wins”');
 
   getState().undo();
-  expect([getState().scriptDraft, getText(), getState().branches.length]).toEqual([STALE, STALE, 1]);
+  expect([getState().scriptDraft, getText(), getState().branches.length]).toEqual([isOpen ? STALE : null, STALE, 1]);
 });
 
 it('writes the cut of one connection as just that', () => {
   goToLine(3);
-  getState().act({ do: 'cut', from: 1, to: 2 }, { do: 'cut', from: 2, to: 1 });
+  performActions({ do: 'cut', from: 1, to: 2 }, { do: 'cut', from: 2, to: 1 });
   expect(getText()).toContain('A wins\nA is cut off from B\n');
 });
 
@@ -103,7 +101,7 @@ it('writes the arrival of a delayed message', () => {
   goToLine(4);
   const held = messagesInFlight(getWorldAtCursor(getState())).find((envelope) => envelope.held);
   assert(held !== undefined);
-  getState().act({ do: 'release', message: toMessageRef(held) });
+  performActions({ do: 'release', message: toMessageRef(held) });
   expect(getDraft(getText()).script?.lines.at(-2)).toMatchObject({
     text: 'the delayed message from A arrives at B',
     status: 'done',
@@ -117,14 +115,14 @@ it('moves and deletes a line from the menu of its row', () => {
   expect(getText()).toBe(STALE.replace('A is isolated\n', ''));
 });
 
-it('starts a what-if for an action that no line can say, and says so', async () => {
+it('starts a what-if for an action that no line can say, and tells from which line on it departs', () => {
   goToLine(4);
   const step = findArrival('AppendEntriesRequest 1 2');
   expect(canDragStep(currentTimeline(getState()), step)).toBe(true);
 
-  getState().act({ do: 'setClock', server: 1, ratePpm: 500_000 });
+  performActions({ do: 'setClock', server: 1, ratePpm: 500_000 });
   expect([getText(), currentBranch(getState()).parent]).toEqual([STALE, 1]);
-  await expect.poll(() => getState().notice?.text).toContain('From line 5 on');
+  expect(findFirstDepartedLine(STALE, getState())).toBe(5);
   expect(canDragStep(currentTimeline(getState()), step)).toBe(false);
 });
 
@@ -149,7 +147,7 @@ it('keeps one earlier version for a typed change, and shows the text of the vers
 });
 
 it('keeps no version for a continued script, and only a few for many edits', () => {
-  getState().act({ do: 'crash', server: 3 });
+  performActions({ do: 'crash', server: 3 });
   expect(getState().branches).toHaveLength(1);
 
   for (let value = 3; value < 10; value++) typeLine(4, [`A commits x=${value}`]);

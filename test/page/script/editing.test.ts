@@ -102,7 +102,7 @@ it('offers no completions over the verdict of a finished line', () => {
 
 it('lets the election timers run in a what-if that leaves the script', () => {
   goToLine(2);
-  getState().act({ do: 'crash', server: 1 });
+  getState().applyActions({ do: 'crash', server: 1 });
   const { hosts } = getWorldAtCursor(getState());
   expect(hosts[0]?.up).toBe(false);
   expect(hosts.flatMap(({ frozen }) => frozen)).not.toContain(true);
@@ -150,7 +150,7 @@ it('opens the example after an untouched first visit, and the run once the user 
   openFirstVisitRun();
   expect(await getOrigin()).toBe('elsewhere');
 
-  getState().act({ do: 'crash', server: 2 });
+  getState().applyActions({ do: 'crash', server: 2 });
   expect(await getOrigin()).toBe('run');
 });
 

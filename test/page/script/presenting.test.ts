@@ -1,23 +1,21 @@
 import { beforeEach, expect, it } from 'vitest';
+import { performActions } from '../../../src/page/commands/action-command.ts';
 import { buildHeadline } from '../../../src/page/headline/headline-content.ts';
 import { getLayout } from '../../../src/page/layout/use-layout.ts';
 import { openText } from '../../../src/page/script/editing.ts';
 import { scriptRuntime, toggleScriptEditor } from '../../../src/page/script/open.ts';
-import { scriptPlugin } from '../../../src/page/script/plugin.tsx';
 import { goToLine, stepByLine } from '../../../src/page/script/stepping.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
 import { getWorldAtCursor } from '../../../src/page/store/hooks.ts';
 import { enterViewMode } from '../../../src/page/store/page-actions.ts';
 import { isEditorShown } from '../../../src/page/store/script.ts';
 import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
-import { registerTools } from '../../../src/page/store/tool.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const { getState } = appStore;
 
 beforeEach(async () => {
   await scriptRuntime.load();
-  registerTools([scriptPlugin]);
   resetAppStore({ raftlight: 1, servers: 5 });
   appStore.playhead.reducedMotion = () => true;
 });
@@ -71,10 +69,10 @@ it('shows the answers of the lines after a violation', () => {
   expect(readHeadline()).toMatch(/^who is leader\? \| .*S3/);
 });
 
-it('hides the editor until the lecturer asks for it, also when an action writes a line', () => {
+it('hides the editor until the lecturer asks for it, and keeps its text after an action', () => {
   present('S1 wins');
-  getState().act({ do: 'crash', server: 3 });
-  expect([isEditorShown(getState()), readHeadline()]).toEqual([false, 'S3 crashes | ']);
+  performActions({ do: 'crash', server: 3 });
+  expect([isEditorShown(getState()), getState().scriptDraft]).toEqual([false, 'S1 wins']);
   toggleScriptEditor();
   expect(isEditorShown(getState())).toBe(true);
 });

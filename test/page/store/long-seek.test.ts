@@ -51,7 +51,7 @@ it('a session stores the actions of a scenario once, and restores each branch’
   state().openScenario({ ...state().scenario, actions }, { kind: 'custom' });
   state().seekTime(900_000);
   state().seekStep(5);
-  state().act({ do: 'crash', server: 1 });
+  state().applyActions({ do: 'crash', server: 1 });
   const kept = serializeSession(state(), state().cursor);
   expect(JSON.stringify(kept).match(/"at":777\b/g)).toHaveLength(1);
   const actionsIn = (branches: readonly Branch[] = []) => branches.map(({ timeline }) => timeline.spec.actions);

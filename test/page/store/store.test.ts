@@ -46,7 +46,7 @@ beforeEach(() => {
 });
 
 describe('branches', () => {
-  const act = (): void => state().act({ do: 'crash', server: 1 });
+  const act = (): void => state().applyActions({ do: 'crash', server: 1 });
 
   it('opens an edited run beside the old one, at the same time and simulated as far, and undo reverts it', () => {
     state().seekStep(60);
@@ -90,7 +90,7 @@ describe('another branch', () => {
   it('is shown at its previous cursor position', () => {
     state().seekStep(60);
     state().seekStep(40);
-    state().act({ do: 'crash', server: 1 });
+    state().applyActions({ do: 'crash', server: 1 });
     state().seekStep(43);
     state().switchBranch(1);
     state().seekStep(7);
@@ -299,7 +299,7 @@ describe('applying an action', () => {
   it('at the live end needs no branch, and undo reverts it', () => {
     state().seekStep(40);
     const before = stateHash(currentTimeline(state()).worldAt(40));
-    state().act({ do: 'crash', server: 1 });
+    state().applyActions({ do: 'crash', server: 1 });
     expect(state().branches).toHaveLength(1);
     expect(factsAt(41)).toContain('Crashed');
     state().undo();
@@ -313,7 +313,7 @@ describe('applying an action', () => {
     state().seekStep(200);
     const future = stateHash(currentTimeline(state()).worldAt(200));
     state().seekStep(90);
-    state().act({ do: 'pause', server: 2 });
+    state().applyActions({ do: 'pause', server: 2 });
     expect(state().branches).toHaveLength(2);
     expect(currentBranch(state()).forkStep).toBe(90);
     state().switchBranch(1);
@@ -328,14 +328,14 @@ describe('applying an action', () => {
     timeline.extendTo({ steps: 31 });
     const between = Math.floor((timeline.index.atUs(30) + timeline.index.atUs(31)) / 2);
     state().seekTime(between);
-    state().act({ do: 'crash', server: 3 });
+    state().applyActions({ do: 'crash', server: 3 });
     expect(currentTimeline(state()).worldAt(31).nowUs).toBe(between);
     expect(factsAt(31)).toContain('Crashed');
   });
 
   it('with several actions at once is a single undo step', () => {
     state().seekStep(30);
-    state().act({ do: 'cut', from: 1, to: 2 }, { do: 'cut', from: 1, to: 3 });
+    state().applyActions({ do: 'cut', from: 1, to: 2 }, { do: 'cut', from: 1, to: 3 });
     expect(state().cursor.step).toBe(32);
     expect([factsAt(31)[0], factsAt(32)[0]]).toEqual(['LinkCut', 'LinkCut']);
     state().undo();
@@ -345,8 +345,8 @@ describe('applying an action', () => {
 
   it('twice at one moment keeps both, in order', () => {
     state().seekStep(30);
-    state().act({ do: 'crash', server: 3 });
-    state().act({ do: 'crash', server: 4 });
+    state().applyActions({ do: 'crash', server: 3 });
+    state().applyActions({ do: 'crash', server: 4 });
     expect([factsAt(31)[0], factsAt(32)[0]]).toEqual(['Crashed', 'Crashed']);
     expect(currentTimeline(state()).eventsOf(32)[0]?.server).toBe(4);
   });
@@ -356,7 +356,7 @@ describe('a session', () => {
   it('is restored with all branches, the cursor and the same states', () => {
     state().seekStep(120);
     state().seekStep(60);
-    state().act({ do: 'crash', server: 1 });
+    state().applyActions({ do: 'crash', server: 1 });
     state().seekStep(150);
     const kept: unknown = JSON.parse(JSON.stringify(serializeSession(state(), state().cursor)));
     const hash = stateHash(currentTimeline(state()).worldAt(150));

@@ -2,7 +2,7 @@ import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { SceneBranchActions } from '../../../src/page/headline/headline-actions.tsx';
+import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
 import { toggleDebugger } from '../../../src/page/layout/panes.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
@@ -122,7 +122,7 @@ it('goes to a pin on a click, and removes it with its button', async () => {
 
 it('offers the original run and a comparison after an action in the past', async () => {
   show([crashAt(300), command], 250);
-  render(<SceneBranchActions />);
+  render(<WhatIfActions />);
   expect(screen.queryByRole('button', { name: en.branches.compare })).toBeNull();
   applyActions({ do: 'crash', server: 2 });
   expect(pinLabels()).toEqual([fillTemplate(en.actions.crash.sentence, { server: 'S2' })]);

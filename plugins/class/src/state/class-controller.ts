@@ -3,7 +3,7 @@ import {
   type AppState,
   appStore,
   currentTimeline,
-  hasStopList,
+  getCurrentRun,
   isAudienceWindow,
   isPresentationMode,
   notifyToolsChanged,
@@ -56,7 +56,7 @@ function handleArrowKey(direction: 1 | -1): boolean {
     return true;
   }
 
-  if (hasStopList(state.scenario)) return false;
+  if (getCurrentRun(state).kind === 'scene') return false;
   // In a scenario without stops, the arrow key would otherwise step event by event and skip the decisions.
   state.play();
   return true;

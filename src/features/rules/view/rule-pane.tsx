@@ -3,7 +3,13 @@ import './rules.css';
 import { type ReactNode, type SubmitEvent, useId, useMemo, useState } from 'react';
 import { CUSTOM_RULES, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';
 import { useFollowUp } from '../../../page/api/scene.ts';
-import { isAudienceWindow, isPresentationMode, useAppState, useToolTexts } from '../../../page/api/state.ts';
+import {
+  getCurrentRun,
+  isAudienceWindow,
+  isPresentationMode,
+  useAppState,
+  useToolTexts,
+} from '../../../page/api/state.ts';
 import { Button, QueryEditor, useDisplayedStep } from '../../../page/api/ui.ts';
 import { getRuleCompletions, type ParsedRule, parseRule } from '../../../run/query/rule.ts';
 import { findCustomDeviation } from '../../../run/story/custom-rules.ts';
@@ -186,7 +192,7 @@ interface RuleFormProps extends InputTableProps {
 function RuleForm({ id, editor, asked, children }: RuleFormProps) {
   const { rules } = useToolTexts(getRuleTexts);
   const { name, source, isExercise, lecture } = editor;
-  const isRecorded = useAppState(({ branches }) => branches[0]?.timeline.spec.recorded !== undefined);
+  const isRecorded = useAppState((state) => getCurrentRun(state).base === 'recording');
   const parsed = useMemo(() => parseRule(name, source), [name, source]);
   const isSolved = editor.trial?.verdict?.kind === 'sameAsRaft' && editor.trial.source === source;
 

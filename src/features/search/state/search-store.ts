@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { isDeepEqual } from '../../../base/deep-equal.ts';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import {
   type AppState,
@@ -53,7 +54,7 @@ declare module '../../../page/api/state.ts' {
 }
 
 /** Shows a search on the search page, or none. */
-export const requestSearch = createToolFieldAction('searchRequest');
+export const requestSearch = createToolFieldAction('searchRequest', { isKept: true });
 
 appStore.subscribe(({ route }, before) => {
   if (route !== before.route) requestSearch(undefined);
@@ -141,6 +142,14 @@ export function stopSearch(): void {
   void runWork(writeFoundScript(now.task, found), { signal: controller.signal }).then((script) => {
     if (script !== undefined) searchSessionStore.setState({ now: { ...now, state: 'ended', script } });
   });
+}
+
+/** Shows the result of the latest search again if that had this task, as after Back. Otherwise begins the search. */
+export function resumeOrBeginSearch(task: SearchTask): void {
+  const { now } = searchSessionStore.getState();
+  const hasResult = now !== null && findBestFoundScenario(now.reports) !== null;
+  // Searching again changes the seed.
+  if (!hasResult || !isDeepEqual({ ...now.task, seed: task.seed }, task)) beginSearch(task, getDefaultTimeLimit(task));
 }
 
 export function clearSearch(): void {

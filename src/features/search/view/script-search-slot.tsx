@@ -13,6 +13,10 @@ export function ScriptSearchSlot(props: ToolSlotProps['scriptEnd']) {
   const request = useAppState((state) => state.scriptSearch);
   const isRoom = useAppState(isPresentationMode);
   useEffect(() => closeScriptSearch, []);
+  const { text, asksForOutcome } = props;
+  useEffect(() => {
+    if (asksForOutcome) requestScriptSearch({ text, addsLines: true });
+  }, [text, asksForOutcome]);
 
   if (request !== undefined)
     return <ScriptSearch key={request.text} {...props} request={request} onClose={closeScriptSearch} />;

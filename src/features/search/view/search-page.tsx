@@ -33,6 +33,7 @@ import {
   isSearching,
   listBrokenRules,
   requestSearch,
+  resumeOrBeginSearch,
   SEARCH_TIME_LIMITS_SECONDS,
   type SearchPageRequest,
   type SearchSession,
@@ -136,8 +137,9 @@ function SearchPanel({ aim, breaking }: SearchPageRequest) {
   const why = breaking !== undefined && preservesLiveness(breaking) ? messages.whyRecovers[breaking] : null;
   const isNeeded = !isReached && why === null;
   useEffect(() => {
-    if (isNeeded) beginSearch(task, getDefaultTimeLimit(task));
-    return clearSearch;
+    if (isNeeded) resumeOrBeginSearch(task);
+    else clearSearch();
+    return stopSearch;
   }, [task, isNeeded]);
   const session = useSearchSession();
 

@@ -1,3 +1,4 @@
+import { formatAddress } from '../../../engine/cluster/names.ts';
 import {
   DEFAULT_SWITCHES,
   pickSwitches,
@@ -7,11 +8,12 @@ import {
 } from '../../../raft/switches.ts';
 import { formatOnOneLine } from '../../query/tokens.ts';
 import type { Scenario } from '../../scenario/types.ts';
-import { parseSetupLine } from '../setup/lines.ts';
+import { parseSetupLine, type SetupLine } from '../setup/lines.ts';
+import type { ScriptServers } from '../setup/servers.ts';
 import { splitLines } from '../source-lines.ts';
 import { removeLine, replaceLine } from './edit-lines.ts';
 
-/** Writes the setup lines that choose the rules of a cluster: `with:`, `break:` and `rule`. */
+/** Writes the setup lines that choose the size and the rules of a cluster: `servers:`, `with:`, `break:` and `rule`. */
 
 export type ClusterRules = Pick<Scenario, 'raft' | 'broken' | 'rules'>;
 
@@ -56,10 +58,41 @@ export function rewriteRuleLines(text: string, before: ClusterRules, after: Clus
   return rewritten;
 }
 
+/** Continues letters with letters and numbers with numbers. Any other cluster gets names such as S4. */
+function nameNewServer(last: string, position: number, taken: readonly string[]): string {
+  const isFree = (name: string): boolean => !taken.some((other) => other.toLowerCase() === name.toLowerCase());
+  const [, prefix, number] = /^(\D*)(\d+)$/.exec(last) ?? [];
+
+  const candidates: string[] = [];
+  if (prefix !== undefined) candidates.push(`${prefix}${Number(number) + 1}`);
+  // The letters from x on name entries.
+  if (/^[a-v]$/i.test(last)) candidates.push(String.fromCharCode(last.charCodeAt(0) + 1));
+  return candidates.find(isFree) ?? formatAddress(position);
+}
+
+/** Sets the number of servers. Those that stay keep their names, and the starting logs of the others go. */
+export function resizeCluster(text: string, servers: ScriptServers | null, count: number): string {
+  const { writtenNames = [], memberCount = 0 } = servers ?? {};
+  const names = writtenNames.slice(0, Math.min(memberCount, count));
+  while (names.length < count)
+    names.push(nameNewServer(names.at(-1) ?? '', names.length + 1, [...writtenNames.slice(0, memberCount), ...names]));
+
+  const removed = (servers?.names ?? []).slice(count, memberCount).map((name) => name.toLowerCase());
+  const logs = listSetupLines(text).filter(({ kind, name }) => kind === 'log' && removed.includes(name.toLowerCase()));
+  const rest = logs.reduceRight((shortened, { line }) => removeLine(shortened, line).text, text);
+
+  const isNumbered = names.every((name, index) => name === formatAddress(index + 1));
+  return replaceLinesOfKind(rest, 'servers', [`servers: ${isNumbered ? count : names.join(' ')}`]);
+}
+
+function listSetupLines(text: string): SetupLine[] {
+  return splitLines(text).lines.flatMap((source) => parseSetupLine(source) ?? []);
+}
+
 /** Replaces all lines of one kind. If there are none, the new lines are inserted at the end of the setup. */
-function replaceLinesOfKind(text: string, kind: keyof RuleLines, replacement: readonly string[]): string {
+function replaceLinesOfKind(text: string, kind: SetupLine['kind'], replacement: readonly string[]): string {
   const sources = splitLines(text).lines;
-  const setup = sources.flatMap((source) => parseSetupLine(source) ?? []);
+  const setup = listSetupLines(text);
   const [first, ...others] = setup.filter((line) => line.kind === kind);
 
   if (first === undefined) {

@@ -15,14 +15,14 @@ import { listCompletions } from '../../run/script/writing/completion.ts';
 import { searchRuleLines } from '../../texts/describe/rule-search.ts';
 import type { Messages } from '../../texts/index.ts';
 import { useElementSize } from '../controls/use-size.ts';
+import { endTypedEdit } from '../script/editing.ts';
+import { getMoment } from '../script/inserting.ts';
+import { findChange, saveScript } from '../script/saved-scripts.ts';
+import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '../script/typing.ts';
 import { getScriptLine } from '../store/script.ts';
 import { appStore, isPresentationMode } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { type Annotations, annotate, annotationField, hasAnnotations } from './decorations.ts';
-import { endTypedEdit } from './editing.ts';
-import { getMoment } from './inserting.ts';
-import { findChange, saveScript } from './saved-scripts.ts';
-import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from './typing.ts';
 
 /** Receives the line that is being typed, or null once the caret has left it. */
 type TypingListener = (line: number | null) => void;

@@ -9,32 +9,40 @@ import { type DescribedLine, type DescribedScript, VERDICT_MARKS } from '../../t
 import { describeLineViolations } from '../../texts/describe/script-draft.ts';
 import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import { useAppStateShallow, useCurrentTimeline } from '../store/hooks.ts';
+import { editScript, findFirstDepartedLine, openStepsToLogs, returnToScript } from '../script/editing.ts';
+import { useAppState, useAppStateShallow, useCurrentTimeline } from '../store/hooks.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
 import { getDraft } from '../store/script-drafts.ts';
 import { currentTimeline } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
-import { getTools } from '../store/tool.ts';
 import type { LineNote, NoteAction } from './decorations.ts';
 
-import { editScript, openStepsToLogs } from './editing.ts';
-
-/** Returns what stands at the lines of a text: verdicts, answers and mistakes. */
-export function useNotes(text: string): readonly LineNote[] {
+/** Returns what stands at the lines of a text: mistakes, and the verdicts of the lines that the picture is running. */
+export function useNotes(text: string, onOutcomeAsked: OutcomeListener): readonly LineNote[] {
+  const departedLine = useAppState((state) => findFirstDepartedLine(text, state));
   const texts = useText();
   const { script } = getDraft(text);
   const overrides = useOverrides(text);
   const logNotes = useLogNotes(text, script);
   const violationNotes = useViolationNotes();
 
-  return [
+  const verdicts = (script?.lines ?? []).map((line) => toVerdictNote(line, overrides, texts, onOutcomeAsked));
+  const notes = [
     ...logNotes,
     ...(script?.notes ?? []).map(({ line, message }): LineNote => ({ line: line ?? 1, kind: 'answered', message })),
-    ...(script?.lines ?? []).map((line) => toVerdictNote(line, overrides, texts)),
+    ...verdicts,
     ...violationNotes,
-    ...listMistakeNotes(text, texts),
-  ];
+  ].filter(({ line }) => line < (departedLine ?? Infinity));
+
+  if (departedLine !== null) {
+    const actions = [{ label: texts.scenePlayback.toScript, key: 'back', run: returnToScript }];
+    notes.push({ line: departedLine, kind: 'departed', message: texts.scriptEditor.departed, actions });
+  }
+  return [...notes, ...listMistakeNotes(text, texts)];
 }
+
+/** Receives the text in which a broken rule lets the last line happen. */
+type OutcomeListener = (text: string) => void;
 
 /** The first mistake also says why the lines below it have no verdict. */
 function listMistakeNotes(text: string, { scriptEditor }: Messages): LineNote[] {
@@ -64,7 +72,12 @@ function listCorrectActions(text: string, line: number, label: string): NoteActi
   return [{ label, key: corrected, run: () => editScript({ text: corrected, line }) }];
 }
 
-function toVerdictNote(played: DescribedLine, overrides: readonly Override[], { scriptEditor }: Messages): LineNote {
+function toVerdictNote(
+  played: DescribedLine,
+  overrides: readonly Override[],
+  { scriptEditor }: Messages,
+  onOutcomeAsked: OutcomeListener,
+): LineNote {
   const { line, status, verdict } = played;
   const note: LineNote = { line, kind: status, mark: VERDICT_MARKS[status], message: verdict };
   if (status !== 'refused') return note;
@@ -72,7 +85,7 @@ function toVerdictNote(played: DescribedLine, overrides: readonly Override[], { 
   const actions = overrides.map(({ label, changed }) => ({
     label: scriptEditor[label],
     key: changed.text,
-    run: () => applyOverride({ label, changed }),
+    run: () => applyOverride({ label, changed }, onOutcomeAsked),
   }));
   return { ...note, title: scriptEditor.refused, actions };
 }
@@ -84,10 +97,10 @@ interface Override {
 }
 
 /** If nothing follows the line that a broken rule lets happen, a tool may show what comes of it. */
-function applyOverride({ label, changed }: Override): void {
+function applyOverride({ label, changed }: Override, onOutcomeAsked: OutcomeListener): void {
   editScript(changed);
   if (label !== 'whatIf' || splitLines(changed.text).lines.at(-1)?.line !== changed.line) return;
-  for (const { onScriptRuleBroken } of getTools()) onScriptRuleBroken?.(changed.text);
+  onOutcomeAsked(changed.text);
 }
 
 function* findOverrides(text: string, { compiled }: DescribedScript): Work<Override[]> {

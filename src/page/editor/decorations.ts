@@ -12,7 +12,7 @@ export interface NoteAction {
 /** A mark at the end of a line, and a message below it unless that is empty. */
 export interface LineNote {
   readonly line: number;
-  readonly kind: PlayedLine['status'] | 'mistake' | 'violation';
+  readonly kind: PlayedLine['status'] | 'mistake' | 'violation' | 'departed';
   readonly mark?: string;
   readonly title?: string;
   readonly message: string;
@@ -23,6 +23,8 @@ export interface Annotations {
   readonly notes: readonly LineNote[];
   readonly names: readonly string[];
   readonly currentLine: number | null;
+  /** This line and all below it are greyed, because the picture shows another run. */
+  readonly departedLine: number | null;
 }
 
 class NoteWidget extends WidgetType {
@@ -58,7 +60,7 @@ function classifyWord(word: string, names: readonly string[]): string | null {
   return names.includes(word) ? 'script-server' : null;
 }
 
-function decorate(doc: Text, { notes, names, currentLine }: Annotations): DecorationSet {
+function decorate(doc: Text, { notes, names, currentLine, departedLine }: Annotations): DecorationSet {
   const ranges: Range<Decoration>[] = [];
   for (const { 0: word, index } of doc.toString().matchAll(/#(?!\d).*|\w+(?:=\w+)?/g)) {
     const className = classifyWord(word, names);
@@ -71,6 +73,9 @@ function decorate(doc: Text, { notes, names, currentLine }: Annotations): Decora
     if (note.message !== '' || note.title !== undefined)
       ranges.push(Decoration.widget({ widget: new NoteWidget(note), block: true, side: 1 }).range(to));
   }
+
+  for (let line = departedLine ?? Infinity; line <= doc.lines; line++)
+    ranges.push(Decoration.line({ class: 'script-left' }).range(doc.line(line).from));
 
   if (currentLine !== null && currentLine >= 1 && currentLine <= doc.lines)
     ranges.push(Decoration.line({ class: 'script-current' }).range(doc.line(currentLine).from));
@@ -92,7 +97,7 @@ function followChanges(annotations: Annotations, { changes, startState, newDoc }
 }
 
 export const annotationField = StateField.define<Annotations & { readonly decorations: DecorationSet }>({
-  create: () => ({ notes: [], names: [], currentLine: null, decorations: Decoration.none }),
+  create: () => ({ notes: [], names: [], currentLine: null, departedLine: null, decorations: Decoration.none }),
   update: (previous, transaction) => {
     const given = transaction.effects.find((effect) => effect.is(annotate))?.value;
     if (given === undefined && !transaction.docChanged) return previous;
@@ -104,6 +109,7 @@ export const annotationField = StateField.define<Annotations & { readonly decora
 });
 
 export function hasAnnotations(state: EditorState, wanted: Annotations): boolean {
-  const serialize = ({ notes, names, currentLine }: Annotations): string => JSON.stringify([notes, names, currentLine]);
+  const serialize = ({ notes, names, currentLine, departedLine }: Annotations): string =>
+    JSON.stringify([notes, names, currentLine, departedLine]);
   return serialize(state.field(annotationField)) === serialize(wanted);
 }

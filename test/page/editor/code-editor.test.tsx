@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view';
 import { act, render } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { CodeEditor, EDITING_KEYS } from '../../../src/page/script/code-editor.tsx';
+import { CodeEditor, EDITING_KEYS } from '../../../src/page/editor/code-editor.tsx';
 import { appStore } from '../../../src/page/store/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
@@ -19,7 +19,7 @@ it.each([en.scriptEditor.completions, en.scriptEditor.selectionDeleted, en.scrip
     act(() => appStore.setState({ language: 'zh-Hans' }));
     onTestFinished(() => appStore.setState({ language: 'en' }));
     const { container } = render(
-      <CodeEditor text="" onTyping={() => undefined} currentLine={null} notes={[]} names={[]} />,
+      <CodeEditor text="" onTyping={() => undefined} currentLine={null} departedLine={null} notes={[]} names={[]} />,
     );
     expect(EditorView.findFromDOM(container)?.state.phrase(phrase)).toMatch(/^\p{Script=Han}+$/u);
   },

@@ -1,7 +1,7 @@
 import { writeStartingLogs } from '../../run/script/writing/from-run.ts';
+import { getRunScript, hidesAnswers } from '../script/log-answer-state.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { FIRST_SLICE_MS, getDraft, prepareDraft, tryGetDraft } from '../store/script-drafts.ts';
-import { getRunScript, hidesAnswers } from './log-answer-state.ts';
 import '../controls/side-pane.css';
 import './script.css';
 import { useEffect, useLayoutEffect, useMemo, useReducer, useState } from 'react';
@@ -14,17 +14,17 @@ import { runWork } from '../../scheduler/run-work.ts';
 import { Button } from '../controls/button.tsx';
 import { ToolSlot } from '../controls/tool-slot.tsx';
 import { startPresenting } from '../scene/presenting.ts';
+import { editScript, getExample, moveToLine, openText } from '../script/editing.ts';
+import { findInsertion, getMoment, insertAtCurrentLine } from '../script/inserting.ts';
+import { savedScripts } from '../script/saved-scripts.ts';
+import { goToLine } from '../script/stepping.ts';
+import { waitForPaint } from '../script/typing.ts';
 import { useAppState } from '../store/hooks.ts';
 import { closeScriptEditor, getScriptLine, isScriptLineAsked } from '../store/script.ts';
 import { appStore, isPresentationMode } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
 import { CodeEditor } from './code-editor.tsx';
-import { editScript, getExample, moveToLine, openText } from './editing.ts';
-import { findInsertion, getMoment, insertAtCurrentLine } from './inserting.ts';
-import { savedScripts } from './saved-scripts.ts';
-import { goToLine } from './stepping.ts';
-import { waitForPaint } from './typing.ts';
 import { useNotes } from './use-notes.ts';
 
 const SHEETS = ['examples', 'help'] as const;
@@ -81,11 +81,15 @@ function CompiledPane({ text }: { readonly text: string }) {
   const isSecret = (line: number): boolean =>
     line > lastRevealed ||
     (isExercise && script?.lines.some((played) => played.line === line && played.asksAboutLogs) === true);
-  const revealed = useNotes(text).filter(({ kind, line }) =>
+  const [textWithOutcome, askForOutcome] = useState<string | null>(null);
+  const revealed = useNotes(text, askForOutcome).filter(({ kind, line }) =>
     kind === 'mistake' ? line !== typedLine : !isSecret(line),
   );
   // In the room, the headline has the verdict.
-  const notes = revealed.map((note) => (isRoom && note.kind !== 'mistake' ? { ...note, message: '' } : note));
+  const notes = revealed.map((note) =>
+    isRoom && note.kind !== 'mistake' && note.kind !== 'departed' ? { ...note, message: '' } : note,
+  );
+  const departedLine = notes.find(({ kind }) => kind === 'departed')?.line ?? null;
   const spoken = revealed.findLast(({ line }) => line <= (currentLine ?? 0));
   const names = script?.names ?? [];
 
@@ -114,7 +118,14 @@ function CompiledPane({ text }: { readonly text: string }) {
       </header>
       {sheet === 'examples' && <Examples onChosen={() => setSheet(null)} />}
       {sheet === 'help' && <LineHelp names={getMoment(text, 0).writtenNames} />}
-      <CodeEditor text={text} notes={notes} names={names} currentLine={currentLine} onTyping={setTypedLine} />
+      <CodeEditor
+        text={text}
+        notes={notes}
+        names={names}
+        currentLine={currentLine}
+        departedLine={departedLine}
+        onTyping={setTypedLine}
+      />
       <p className="visually-hidden" role="status">
         {spoken &&
           [actionBar.lineOf(spoken.line, text.split('\n').length), spoken.title, spoken.message || labels.done].join(
@@ -124,7 +135,7 @@ function CompiledPane({ text }: { readonly text: string }) {
       {!isRoom && sheet === null && text === getExample('takeover') && <p className="script-hint">{labels.typeLogs}</p>}
       {!isExercise && (
         <>
-          <ToolSlot at="scriptEnd" text={text} edit={editScript} />
+          <ToolSlot at="scriptEnd" text={text} asksForOutcome={text === textWithOutcome} edit={editScript} />
           {!isRoom && <PossibleLines text={text} currentLine={currentLine ?? Infinity} />}
         </>
       )}

@@ -18,15 +18,15 @@ import { useElementSize } from '../controls/use-size.ts';
 import { useWork } from '../controls/use-work.ts';
 import { EndingCards } from '../debugger/ending-cards.tsx';
 import { useLayout } from '../layout/use-layout.ts';
+import { insertAtCurrentLine } from '../script/inserting.ts';
+import { getRunScript, hasUnreadLogs, isLogAnswerHidden, revealAnswers } from '../script/log-answer-state.ts';
+import { stepByLine } from '../script/stepping.ts';
+import { isShownToOthers } from '../store/current-run.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { getScriptLine, isScriptLineAsked } from '../store/script.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
-import { showsLineAsHeadline } from './headline.ts';
-import { insertAtCurrentLine } from './inserting.ts';
-import { getRunScript, hasUnreadLogs, isLogAnswerHidden, revealAnswers } from './log-answer-state.ts';
-import { stepByLine } from './stepping.ts';
 
 /** Work that takes longer than this is sliced, and the table appears when it is done. */
 const WORK_OPTIONS = { renderSliceMs: 20, isUrgent: true };
@@ -76,7 +76,7 @@ function Table() {
   const step = useAppState(({ cursor }) => cursor.step);
   const isHidden = useAppState(isLogAnswerHidden);
   const hasOnlyLogs = useAppState((state) => getRunScript(state)?.lines.length === 0);
-  const isQuestionTheHeadline = useAppState(showsLineAsHeadline) && hasHeadline && !hasOnlyLogs;
+  const isQuestionTheHeadline = useAppState(isShownToOthers) && hasHeadline && !hasOnlyLogs;
   const asked = useAppState(findAskedEntry);
   const [clicked, setClicked] = useState<{ readonly id: string; readonly instead: string | null } | null>(null);
   const [box, room] = useElementSize<HTMLDivElement>();

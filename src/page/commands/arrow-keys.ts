@@ -1,0 +1,63 @@
+import { lazyModule } from '../controls/lazy-module.ts';
+import { findStopAtOrBeforeCursor, stepByStop } from '../scene/presenting.ts';
+import { withScriptRuntime } from '../script/open.ts';
+import { getCurrentRun, getRunRules } from '../store/current-run.ts';
+import { updateOverlay } from '../store/presentation-overlay.ts';
+import { getSteppedLine } from '../store/script.ts';
+import { appStore, seekToCursor } from '../store/store.ts';
+import { getTools } from '../store/tool.ts';
+
+/** The keys that move through a run: the arrows, R, and the playback bar's buttons. */
+
+const rowStepping = lazyModule(() => import('../scene/row-stepping.ts'));
+
+function stepByRow(direction: 1 | -1): void {
+  const step = ({ goToAdjacentRow, isWhatIfSettled }: Awaited<ReturnType<typeof rowStepping.load>>): void => {
+    const state = appStore.getState();
+    const isOver = direction === 1 && getRunRules(state).arrows === 'detour' && isWhatIfSettled(state);
+    if (isOver) returnToOriginal();
+    else goToAdjacentRow(direction);
+  };
+
+  const loaded = rowStepping.peek();
+  if (loaded === null) void rowStepping.load().then(step);
+  else step(loaded);
+}
+
+/** A script has rows in place of lines while its text is not shown, and in the debugger. */
+function getArrowUnit(): 'rows' | 'lines' | 'stops' {
+  const state = appStore.getState();
+  const { arrows } = getRunRules(state);
+  if (arrows === 'lines') return getSteppedLine(state) === null ? 'rows' : 'lines';
+  return arrows === 'stops' ? 'stops' : 'rows';
+}
+
+export function navigateByArrowKey(direction: 1 | -1): void {
+  if (appStore.getState().overlay.blank) return updateOverlay({ blank: false });
+  if (getTools().some((tool) => tool.onArrowKey?.(direction))) return;
+
+  const unit = getArrowUnit();
+  if (unit === 'lines') withScriptRuntime(({ stepByLine }) => stepByLine(direction));
+  else if (unit === 'rows' || !stepByStop(direction)) stepByRow(direction);
+}
+
+/** Goes to the next stop or line or, in a run without those, to the next event. */
+export function goToNextStopOrEvent(): void {
+  if (getArrowUnit() === 'rows') appStore.getState().stepForward();
+  else navigateByArrowKey(1);
+}
+
+export function goToPreviousStopOrEvent(): void {
+  if (getArrowUnit() === 'rows') appStore.getState().stepBack();
+  else navigateByArrowKey(-1);
+}
+
+/** Returns from a what-if to the place that it left. In a scene, returns to the latest stop. */
+export function returnToOriginal(): void {
+  const state = appStore.getState();
+  const { kind, original } = getCurrentRun(state);
+
+  if (original !== null) state.switchBranch(original.id);
+  else if (kind === 'scene') seekToCursor(findStopAtOrBeforeCursor() ?? { step: 0, atUs: 0 });
+  else if (kind === 'whatIf') withScriptRuntime(({ returnToScript }) => returnToScript());
+}

@@ -1,0 +1,28 @@
+import { getMessages } from '../../texts/index.ts';
+import { continueOnNewBranch, schedulePause } from '../store/scene-actions.ts';
+import { getScriptLine, getStepAfterLine } from '../store/script.ts';
+import { currentTimeline } from '../store/store.ts';
+import type { AppState } from '../store/types.ts';
+
+export function pauseAfterLine(state: AppState, line: number): void {
+  const step = getStepAfterLine(state, line);
+  const timeline = currentTimeline(state);
+  timeline.extendTo({ steps: step });
+  schedulePause({ step, atUs: timeline.index.atUs(step) });
+}
+
+/** Playback pauses at the last line. From there, it goes on as a what-if. */
+export function followPlayback(state: AppState, before: AppState): void {
+  if (!state.playing || before.playing || before.scriptDraft === null || getScriptLine(before) === null) return;
+
+  const { cursor, branches, language } = state;
+  if (cursor.step < getStepAfterLine(state, Infinity)) return pauseAfterLine(state, Infinity);
+
+  const name = getMessages(language).shell.branchName(branches.length + 1);
+  continueOnNewBranch({
+    timeline: currentTimeline(state).branch(cursor.step, []),
+    forkStep: cursor.step,
+    name,
+    cursor,
+  });
+}

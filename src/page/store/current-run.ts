@@ -1,0 +1,110 @@
+import { at } from '../../base/assert.ts';
+import { findScriptEnd } from '../../run/timeline/source-map.ts';
+import { hasStopList } from './stop-list.ts';
+import type { AppState, Branch, UndoSnapshot } from './types.ts';
+
+/** The one place that works out what kind of run is open, and what the user's input means in it. */
+
+type BaseKind = 'free' | 'script' | 'scene' | 'task' | 'recording';
+type RunKind = BaseKind | 'whatIf';
+
+interface CurrentRun {
+  readonly kind: RunKind;
+  /** What a what-if has left. In any other run it is the same as `kind`. */
+  readonly base: BaseKind;
+  /** Where a what-if returns to. Null in other runs, and in a script's what-if that a link or a file has brought. */
+  readonly original: Branch | null;
+}
+
+type RunState = Pick<UndoSnapshot, 'scenario' | 'source' | 'branches' | 'branchId'>;
+
+export function getSnapshotBranch({ branches, branchId }: Pick<UndoSnapshot, 'branches' | 'branchId'>): Branch {
+  return branches.find(({ id }) => id === branchId) ?? at(branches, 0);
+}
+
+/** Returns the current branch, its parent and so on. The last one has no parent. */
+export function listLineage(state: RunState): readonly Branch[] {
+  const lineage = [getSnapshotBranch(state)];
+  // A branch is listed after its parent.
+  for (const branch of state.branches.toReversed()) if (branch.id === lineage.at(-1)?.parent) lineage.push(branch);
+  return lineage;
+}
+
+/** Returns whether the run is the user's own, and not one of the library or of a tool. */
+export function isOwnRun({ source }: Pick<RunState, 'source'>): boolean {
+  return ['first', 'link', 'file', 'custom'].includes(source.kind);
+}
+
+const plain = (kind: BaseKind): CurrentRun => ({ kind, base: kind, original: null });
+const whatIf = (base: BaseKind, original: Branch | null): CurrentRun => ({ kind: 'whatIf', base, original });
+
+export function getCurrentRun(state: RunState): CurrentRun {
+  const { scenario, source } = state;
+  // A scene that was made from a script has both, and its stops come first.
+  if (hasStopList(scenario)) return plain('scene');
+
+  const { spec } = getSnapshotBranch(state).timeline;
+  const ancestors = listLineage(state).slice(1);
+  const root = ancestors.at(-1);
+  if (spec.recorded !== undefined) return root === undefined ? plain('recording') : whatIf('recording', root);
+
+  const scene = ancestors.find(({ stops = [] }) => stops.length > 0);
+  if (scene !== undefined) return whatIf('scene', scene);
+  if (source.kind === 'task') return plain('task');
+
+  if (scenario.script !== undefined) {
+    if (findScriptEnd(root?.timeline.spec ?? spec) === null) return whatIf('script', null);
+    return root === undefined ? plain('script') : whatIf('script', root);
+  }
+
+  // The runs of tools have their own ways back.
+  const [parent] = ancestors;
+  return parent !== undefined && isOwnRun(state) ? whatIf('free', parent) : plain('free');
+}
+
+/** Returns the scene or recording that the user has changed, or null. Its headline and its repairs say so. */
+export function findOriginalSceneBranch(state: RunState): Branch | null {
+  const { base, original } = getCurrentRun(state);
+  return base === 'scene' || base === 'recording' ? original : null;
+}
+
+/** Returns whether the user is writing this scene, and has not saved it yet. */
+export function isSceneDraft({ source, scenario }: RunState): boolean {
+  return source.kind === 'custom' && source.isDraft === true && hasStopList(scenario);
+}
+
+interface RunRules {
+  /**
+   * `join`: it joins the run, or starts a what-if in the past. `line`: it is written into the script if a line can say
+   * it. `whatIf`: it leaves the run as it is. `move`: it joins the run, unless the task forbids it.
+   */
+  readonly action: 'join' | 'line' | 'whatIf' | 'move';
+  /** What the arrow keys go through. A `detour` goes through its rows, and then back to the original. */
+  readonly arrows: 'rows' | 'lines' | 'stops' | 'detour';
+  /** A task's goal comes from its tool, above the story. */
+  readonly headline: 'story' | 'line' | 'stop' | 'event';
+}
+
+const RULES: { readonly [Kind in RunKind]: RunRules } = {
+  free: { action: 'join', arrows: 'rows', headline: 'story' },
+  whatIf: { action: 'join', arrows: 'rows', headline: 'story' },
+  script: { action: 'line', arrows: 'lines', headline: 'story' },
+  scene: { action: 'whatIf', arrows: 'stops', headline: 'stop' },
+  task: { action: 'move', arrows: 'rows', headline: 'story' },
+  recording: { action: 'whatIf', arrows: 'rows', headline: 'event' },
+};
+
+/** Whether the run is shown to an audience, in a room or in a frame. Nothing may then change the author's work. */
+export function isShownToOthers({ view }: Pick<AppState, 'view'>): boolean {
+  return view.mode === 'presentation' || view.mode === 'speaker' || view.mode === 'embed';
+}
+
+export function getRunRules(state: RunState & Pick<AppState, 'view'>): RunRules {
+  const { kind, base, original } = getCurrentRun(state);
+  const rules = RULES[kind];
+  if (!isShownToOthers(state)) return isSceneDraft(state) ? { ...rules, action: 'join' } : rules;
+
+  if (kind === 'script') return { ...rules, action: 'whatIf', headline: 'line' };
+  const interruptsLecture = original !== null && (base === 'scene' || base === 'script') && state.view.mode !== 'embed';
+  return interruptsLecture ? { ...rules, arrows: 'detour' } : rules;
+}
