@@ -73,15 +73,10 @@ function separateSetup(
 
   readEachLine(sources, problems, (source) => {
     const [firstStep] = stepSources;
-    const next = allLines.find(({ line }) => line > source.line);
     // The rows below such a header have no mistakes of their own.
     if (isNamelessLog(source) && problems.some(({ key }) => key === 'serversAsColumns')) return;
-    if (firstStep === undefined) rejectServersAsColumns(source, next);
-    rejectOwnTerm(source);
 
-    let line = parseIndexRow(source, allLines) ?? parseWordHeader(source, next);
-    if (line === null) rejectNamelessLog(source, allLines);
-    line ??= parseSetupLine(source);
+    let line = parseSetupOrHeader(source, allLines, firstStep === undefined);
     if (firstStep === undefined) line ??= parseEmptyRow(source, setup);
 
     // Among the steps, "wait 5" is no attempt at a log.
@@ -104,6 +99,23 @@ function separateSetup(
     setup.push(line);
   });
   return { setup, stepSources };
+}
+
+/** Returns null for a step. Throws for a row that is meant as part of a table, but cannot be read as one. */
+function parseSetupOrHeader(
+  source: SourceLine,
+  allLines: readonly SourceLine[],
+  isBeforeSteps: boolean,
+): SetupLine | null {
+  const next = allLines.find(({ line }) => line > source.line);
+  if (isBeforeSteps) rejectServersAsColumns(source, next);
+  rejectOwnTerm(source);
+
+  const header = parseIndexRow(source, allLines) ?? parseWordHeader(source, next);
+  if (header !== null) return header;
+
+  rejectNamelessLog(source, allLines);
+  return parseSetupLine(source);
 }
 
 /** In a table of logs without colons, a server with an empty log is only a name. */

@@ -73,7 +73,7 @@ export function isCommitRefused(step: StoryStep): boolean {
   const fact = findFact(step, 'CommitDecided');
   if (fact?.decision.rule !== 'commitRule' || fact.to !== fact.from || getLeaderCommit(step) !== null) return false;
   const { stored, voters } = fact.decision.values;
-  return findFact(step, 'MatchAdvanced') !== undefined && stored === majorityOf(Number(voters));
+  return findFact(step, 'MatchAdvanced') !== undefined && stored === majorityOf(voters);
 }
 
 /** A server receives a client's request, or answers one. */

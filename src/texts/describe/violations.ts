@@ -17,7 +17,7 @@ export function describeViolationDetails(violation: Violation, name: HostNamer, 
 }
 
 /** Describes what violates the invariant. */
-export function describeViolationFinding(violation: Violation, name: HostNamer, texts: TextTemplates): string {
+function describeViolationFinding(violation: Violation, name: HostNamer, texts: TextTemplates): string {
   return fillTemplateUnchecked(texts.findings[getFindingKey(violation)], getValues(violation, name, texts));
 }
 

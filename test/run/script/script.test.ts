@@ -60,7 +60,8 @@ test.each([
 ])('a file in %s is read, with a note that names the encoding', (encoding, bytes, title, labels) => {
   const { scenario, notes } = parseScenario(new Uint8Array(Buffer.from(bytes, 'latin1')));
   expect(scenario).toMatchObject({ title, servers: labels.map((label) => ({ label })) });
-  expect(notes).toMatchObject([{ line: 1, message: expect.stringContaining(encoding) }]);
+  expect(notes).toMatchObject([{ line: 1 }]);
+  expect(notes[0]?.message).toContain(encoding);
 });
 
 test.each(['"P","1","2"\n"Q","1",""', 'P;1;2;\nQ;1;;'])('a CSV file without spaces is a script: %j', (text) => {

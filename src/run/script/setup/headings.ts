@@ -51,12 +51,16 @@ function isParameter({ name, value, line }: SetupLine, siblings: readonly SetupL
 /** "backup: 1" beside "n1: 1 1" is a log, because it is empty or begins like another. "replicas: 5" is none. */
 function isShortLog(line: SetupLine, logs: readonly SetupLine[]): boolean {
   const isQuantity = listStems(line.name.toLowerCase()).some((stem) => QUANTITIES.includes(stem));
-  if (isQuantity || line.value === '') return false;
+  if (getFamily(line.name) !== 'word' || isQuantity || line.value === '') return false;
 
   const [term] = splitItems(line.value);
   const isEmpty = term === undefined || EMPTY_CELL.test(term);
   const firstTerms = logs.filter((other) => other !== line).map(({ value }) => splitItems(value)[0]);
   return isEmpty ? firstTerms.length > 0 : firstTerms.includes(term);
+}
+
+function isHeading(name: string): boolean {
+  return getFamily(name) === 'word' && listStems(name.toLowerCase()).some((stem) => HEADINGS.includes(stem));
 }
 
 function rejectMisspeltSetting(found: string): void {
@@ -71,13 +75,11 @@ export function requireServerLine(line: SetupLine, logs: readonly SetupLine[], o
   const found = line.name;
   if (line.asLeader !== undefined || isMentioned(found, others) || /^S[1-9]$/i.test(found)) return;
 
-  const word = found.toLowerCase();
   const family = getFamily(found);
   const isWord = family === 'word';
   if (isWord) rejectMisspeltSetting(found);
 
   const terms = splitItems(line.value);
-  const isHeading = isWord && listStems(word).some((stem) => HEADINGS.includes(stem));
   const hasColon = ({ text }: SourceLine): boolean => text.includes(':');
   const siblings = logs.filter((other) => other !== line && getFamily(other.name) === family);
   const hasSibling = siblings.some((other) => !isWord || (other.value !== '' && hasColon(other) === hasColon(line)));
@@ -87,6 +89,6 @@ export function requireServerLine(line: SetupLine, logs: readonly SetupLine[], o
   if (isParameter(line, siblings) || (!hasSibling && isIndexRow(line, logs)))
     throw new ScriptError({ key: 'notAServer', found });
 
-  const isLog = terms.length > 1 || hasSibling || isSymbol || (isWord && isShortLog(line, logs));
-  if (isHeading || !isLog) throw new ScriptError({ key: 'notAServer', found });
+  const isLog = terms.length > 1 || hasSibling || isSymbol || isShortLog(line, logs);
+  if (isHeading(found) || !isLog) throw new ScriptError({ key: 'notAServer', found });
 }
