@@ -38,13 +38,19 @@ const COMPARISONS: readonly Comparison[] = [
   },
 ];
 
+/** The mark before a note in a story. */
+const NOTE = '!';
+
 /**
  * Parses JSON without the ignored members. Sentences may be reworded, so each is reduced to the event number or time
- * that it begins with. A list of sentences thus keeps its length and says what each line stands for.
+ * that it begins with. A list of sentences thus keeps its length and says what each line stands for. The notes below
+ * a story's rows are left out, because older releases did not name every violated rule there.
  */
 function parseComparable(json: string, ignored: readonly string[]): Record<string, unknown> {
   return JSON.parse(json, (key, value: unknown) => {
     if (ignored.includes(key)) return undefined;
+    if (Array.isArray(value)) return value.filter((item) => item !== NOTE) as unknown;
+    if (typeof value === 'string' && value.startsWith(`${NOTE}  `)) return NOTE;
     if (typeof value !== 'string' || !/[A-Z].* /.test(value)) return value;
     return `${/^[\d.]+( ms)? {2}/.exec(value)?.[0] ?? ''}(sentence)`;
   }) as Record<string, unknown>;
