@@ -1,6 +1,11 @@
 import type { LogTable } from '../../run/driver/fate-types.ts';
 import type { EntryVerdict } from '../../run/logs/entry-verdict.ts';
-import { describeOutlook, describeTableVerdicts, describeTableWinners } from '../../texts/describe/log-table.ts';
+import {
+  describeOutlook,
+  describeTableVerdicts,
+  describeTableWinners,
+  getOutlookHeading,
+} from '../../texts/describe/log-table.ts';
 import { texts } from '../../texts/en/texts.ts';
 import type { HostNamer } from '../../texts/types.ts';
 
@@ -15,7 +20,7 @@ export function formatLogTable(table: LogTable, name: HostNamer): string[] {
   const last = Math.max(...table.rows.map(({ baseIndex, cells }) => baseIndex + cells.length));
   const indexes = Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
 
-  const grid = [['', ...indexes.map(String), ` ${logs.canWin}`, ` ${logs.votesFrom}`]];
+  const grid = [['', ...indexes.map(String), ` ${getOutlookHeading(table, context)}`, ` ${logs.votesFrom}`]];
   for (const row of table.rows) {
     const cells = indexes.map((index) => {
       const cell = row.cells[index - row.baseIndex - 1];

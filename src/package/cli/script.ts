@@ -84,14 +84,15 @@ export function formatPlayedLines(lines: readonly DescribedLine[]): string[] {
   );
 }
 
-/** Only a question about one entry has an `answer`. */
-function findAnswer({ status, remarks }: DescribedLine): string | undefined {
-  const answers: string[] = [];
+/** A question about one entry's fate has its verdict as the answer, even where it can be read as a yes-or-no question. */
+function findAnswer({ status, remarks, answer }: DescribedLine): string | undefined {
+  const aboutEntries: string[] = [];
   for (const remark of remarks) {
-    if (remark.key === 'fate') answers.push(remark.fate.verdict);
-    if (remark.key === 'commitment') answers.push(remark.answer);
+    if (remark.key === 'fate') aboutEntries.push(remark.fate.verdict);
+    if (remark.key === 'commitment') aboutEntries.push(remark.answer);
   }
-  return status === 'answered' && answers.length === 1 ? answers[0] : undefined;
+  if (status === 'answered' && aboutEntries.length === 1) return aboutEntries[0];
+  return answer ?? undefined;
 }
 
 export function playedLineToJson(played: DescribedLine): object {

@@ -4,7 +4,7 @@ import { runToCompletion } from '../../base/work.ts';
 import { formatCommand } from '../../engine/cluster/command-text.ts';
 import { listServerHosts } from '../../engine/cluster/hosts.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
-import { createCommitOracle } from '../../run/logs/entry-verdict.ts';
+import { judgeCommitment, surveyStartingLogs } from '../../run/logs/entry-verdict.ts';
 import type { Messages } from '../../texts/index.ts';
 import { Button } from '../controls/button.tsx';
 import { useDeferredIfRunIsLong, useDisplayedStep } from '../controls/displayed-step.ts';
@@ -101,7 +101,7 @@ function EntryPanel({ index, term }: { readonly index: number; readonly term: nu
 
   const { spec, commitments: history } = useCurrentTimeline();
   const moment = { spec, world, committed: history.getActualCommitPoint(spec, world) };
-  const findCommitment = runToCompletion(createCommitOracle(moment));
+  const commitment = judgeCommitment(moment, runToCompletion(surveyStartingLogs(spec)), { index, term });
   const commitments = { yes: inspector.committed, no: inspector.uncommitted, unknown: inspector.mayBeCommitted };
 
   const servers = listServerHosts(world);
@@ -114,7 +114,7 @@ function EntryPanel({ index, term }: { readonly index: number; readonly term: nu
         title={inspector.entry(index, term)}
         about={entry === undefined ? text.common.none : formatCommand(entry.command)}
       />
-      {!hidesAnswer && <p className="insp-why">{commitments[findCommitment({ index, term })]}</p>}
+      {!hidesAnswer && <p className="insp-why">{commitments[commitment]}</p>}
       <NameValueSection
         title={inspector.hasIt}
         end={inspector.storedBy(holders.length, servers.length)}

@@ -10,7 +10,12 @@ import type { EntryVerdict } from '../../run/logs/entry-verdict.ts';
 import { observeMoment } from '../../run/why-not/finding.ts';
 import { describeEntryFate, formatEnding } from '../../texts/describe/entry-fate.ts';
 import { formatListWithAnd } from '../../texts/describe/event-context.ts';
-import { describeOutlook, describeTableVerdicts, describeTableWinners } from '../../texts/describe/log-table.ts';
+import {
+  describeOutlook,
+  describeTableVerdicts,
+  describeTableWinners,
+  getOutlookHeading,
+} from '../../texts/describe/log-table.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { Button } from '../controls/button.tsx';
@@ -161,6 +166,7 @@ function Summary({ table }: { readonly table: LogTable | null }) {
   const answer = [describeTableWinners(table, context), safe].join(texts.betweenSentences);
   const marks = (['doomed', 'unknown'] as const).filter((verdict) => hasVerdict(table, verdict));
   const details: string[] = marks.map((verdict) => texts.scriptEditor.logs[verdict]);
+  if (table.assumesFixedMembers) details.push(texts.scriptTexts.remarks.assumesFixedMembers);
   if (isUnreachable) details.unshift(fillTemplate(texts.scriptEditor.logs.ifReached, { answer }));
 
   return (
@@ -193,7 +199,7 @@ function SpokenTable({ table, isHidden }: { readonly table: LogTable; readonly i
           {table.rows.map((row) => (
             <tr key={row.server}>
               <th scope="row">{name(row.server)}</th>
-              {!isHidden && <td>{`${logs.canWin} ${describeOutlook(row, { texts })}`}</td>}
+              {!isHidden && <td>{`${getOutlookHeading(table, { texts })} ${describeOutlook(row, { texts })}`}</td>}
               {!isHidden && <td>{`${logs.votesFrom} ${row.votes.map(name).join(texts.betweenNames)}`}</td>}
               {row.cells.map((cell) => (
                 <td key={cell.index}>{describeCell(cell)}</td>

@@ -1,7 +1,7 @@
 import { clamp } from '../../base/clamp.ts';
 import type { LogTable, LogTableRow } from '../../run/driver/fate-types.ts';
 import type { EntryId } from '../../run/logs/entry-copies.ts';
-import { describeOutlook } from '../../texts/describe/log-table.ts';
+import { describeOutlook, getOutlookHeading } from '../../texts/describe/log-table.ts';
 import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -66,7 +66,8 @@ function getMinCellWidth(rows: readonly LogTableRow[]): number {
   return Math.max(MIN_CELL, ...unknown.map(({ term }) => measureCell(term, UNKNOWN_MARK) + CELL_GAP));
 }
 
-function layOut({ rows }: LogTable, { name, text, room }: VerdictTableOptions): Grid {
+function layOut(table: LogTable, { name, text, room }: VerdictTableOptions): Grid {
+  const { rows } = table;
   const { logs } = text.scriptTexts;
   const measure = (texts: readonly string[]): number =>
     Math.max(...texts.map((each) => estimateMaxTextWidth(each, FontSize.body)));
@@ -77,7 +78,10 @@ function layOut({ rows }: LogTable, { name, text, room }: VerdictTableOptions): 
     ? estimateMaxTextWidth(logs.crashed, FontSize.caption) + 4
     : 0;
   const left = measure(rows.map(({ server }) => name(server))) + crashedWidth + 8;
-  const outlookWidth = measure([logs.canWin, ...rows.map((row) => describeOutlook(row, { texts: text }))]);
+  const outlookWidth = Math.max(
+    estimateMaxTextWidth(getOutlookHeading(table, { texts: text }), FontSize.caption),
+    measure([logs.canWin, ...rows.map((row) => describeOutlook(row, { texts: text }))]),
+  );
   const votersWidth = measure([logs.votesFrom, ...rows.map(({ votes }) => votes.map(name).join(text.betweenNames))]);
 
   const free = room.width - left - COLUMN_GAP / 2 - outlookWidth;
@@ -125,7 +129,10 @@ export function buildVerdictTable(table: LogTable, options: VerdictTableOptions)
     marks.push(groupAt({ x: 0, y: HEADER_HEIGHT + position * grid.rowHeight }, drawRow(row, grid, options, shown)));
 
   if (!isHidden) {
-    marks.push(captionAt(grid.outlookX, HEADER_HEIGHT / 2, logs.canWin), ...drawBrackets(table, grid, text));
+    marks.push(
+      captionAt(grid.outlookX, HEADER_HEIGHT / 2, getOutlookHeading(table, { texts: text })),
+      ...drawBrackets(table, grid, text),
+    );
     if (grid.votersX !== null) marks.push(captionAt(grid.votersX, HEADER_HEIGHT / 2, logs.votesFrom));
   }
 

@@ -1,4 +1,5 @@
 import { assert, at } from '../../base/assert.ts';
+import type { Work } from '../../base/work.ts';
 import type { ClusterEngine } from '../../engine/cluster/cluster.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '../../engine/cluster/hosts.ts';
 import {
@@ -13,32 +14,51 @@ import { isSameMessage } from '../../engine/simulation/choice.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import { toMessageRef } from '../../engine/simulation/world.ts';
 import type { ServerId } from '../../raft/configuration.ts';
+import type { Log } from '../../raft/log.ts';
+import { findVoteObjection } from '../../raft/rules/votes.ts';
 import type { Leader, Server } from '../../raft/server.ts';
-import type { LogMoment } from '../logs/entry-copies.ts';
+import { hasEntry, type LogMoment } from '../logs/entry-copies.ts';
+import type { LogSurvey } from '../logs/entry-verdict.ts';
 import { bidirectionalLinkConditions, serverRunningCondition } from '../preconditions/condition.ts';
 import { LIMITS } from '../scenario/schema.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
 import { CommitHistory } from '../timeline/commitments.ts';
-import { KnownEntries } from './entries.ts';
-import { Refusal, type Remark } from './remarks.ts';
+import { KnownEntries, type KnownEntry } from './entries.ts';
+import { type Answer, Refusal, type Remark } from './remarks.ts';
 import { RunDriver } from './run-driver.ts';
 import { StepError } from './step-error.ts';
 import type { CampaignStage } from './steps.ts';
+import { TrialBudget } from './trial-budget.ts';
 
 /** How a voter has answered a candidate's latest request. */
 export interface Ballot {
   readonly term: number;
   readonly isPreVote: boolean;
   readonly isGranted: boolean;
+  /** Whether it was refused only because the voter has just heard from a leader. */
+  readonly isLoyal: boolean;
   readonly event: TraceEvent;
 }
 
-const BALLOT_EVENTS = ['VoteDecided', 'PreVoteDecided', 'VoteWithheld', 'CandidateIgnored', 'StaleRequestRefused'];
+export const BALLOT_EVENTS = [
+  'VoteDecided',
+  'PreVoteDecided',
+  'VoteWithheld',
+  'CandidateIgnored',
+  'StaleRequestRefused',
+];
 const TOTAL_LOSS_PPM = 1_000_000;
 
-/** Counts the events that questions play in copies of a run. A driver shares it with its copies. */
-export interface TrialCounter {
-  events: number;
+export function isRefusalForLeader({ fact }: TraceEvent): boolean {
+  if (fact.type === 'PreVoteDecided') return findVoteObjection(fact.decision.values) === null;
+  return fact.type === 'CandidateIgnored';
+}
+
+/** A rise of one server's commit index. */
+interface Commit {
+  readonly log: Log;
+  readonly after: number;
+  readonly upTo: number;
 }
 
 /** The state of a script that is being played, and the operations that its procedures share. */
@@ -47,7 +67,7 @@ export class ScriptDriver extends RunDriver {
   readonly names: readonly string[];
   readonly entries: KnownEntries;
   readonly commitments: CommitHistory;
-  readonly trials: TrialCounter;
+  readonly trials: TrialBudget;
   private readonly isTrial: boolean;
   /** The messages that a line has delayed, oldest first. */
   readonly delayed: ClusterEnvelope[] = [];
@@ -60,10 +80,19 @@ export class ScriptDriver extends RunDriver {
   events: TraceEvent[] = [];
   /** What the verdict of the current line says so far. */
   remarks: Remark[] = [];
-  /** Whether a line has overruled Raft, or a term has had two leaders. Raft's guarantees then prove nothing. */
+  /** The answers to the yes-or-no questions of the current line so far. */
+  answers: Answer[] = [];
+  /** The servers without a leader whose elections `time passes` has left out. */
+  readonly skippedCandidates = new Set<ServerId>();
+  /**
+   * Whether a line has overruled Raft, a disk has been lost, a term has had two leaders, or a new leader has lacked a
+   * committed entry. Raft's guarantees then prove nothing.
+   */
   hasLeftRaft = false;
   /** Called directly before a request is delivered. */
   beforeRequest: ((request: ClusterEnvelope) => void) | null = null;
+  private lastSurvey: LogSurvey | null = null;
+  private commits: Commit[] = [];
   private readonly ledTerms = new Set<number>();
   private readonly ballots = new Map<string, Ballot>();
   private readonly frozen = new Set<ServerId>();
@@ -74,14 +103,14 @@ export class ScriptDriver extends RunDriver {
     names: readonly string[],
     entries: KnownEntries,
     commitments: CommitHistory,
-    parentTrials: TrialCounter | null = null,
+    parentTrials: TrialBudget | null = null,
   ) {
     super(engine.open(world, true));
     this.engine = engine;
     this.names = names;
     this.entries = entries;
     this.commitments = commitments;
-    this.trials = parentTrials ?? { events: 0 };
+    this.trials = parentTrials ?? new TrialBudget();
     this.isTrial = parentTrials !== null;
     this.since = world.step;
     for (const { role, currentTerm, log } of listRaftStates(world)) {
@@ -91,15 +120,9 @@ export class ScriptDriver extends RunDriver {
   }
 
   /** Returns a driver for a trial election from this moment. It knows no entries. */
-  fork(): ScriptDriver {
-    return new ScriptDriver(
-      this.engine,
-      this.run.world(),
-      this.names,
-      new KnownEntries([]),
-      new CommitHistory(),
-      this.trials,
-    );
+  fork(trials = this.trials): ScriptDriver {
+    const { engine, run, names } = this;
+    return new ScriptDriver(engine, run.world(), names, new KnownEntries([]), new CommitHistory(), trials);
   }
 
   /** Returns a driver in which any line has the same result as in this one. */
@@ -108,6 +131,8 @@ export class ScriptDriver extends RunDriver {
     const copy = new ScriptDriver(engine, run.world(), names, entries.copy(), commitments.upTo(run.step), this.trials);
     copy.hasLeftRaft = this.hasLeftRaft;
     copy.delayed.push(...this.delayed);
+    copy.commits = [...this.commits];
+    for (const server of this.skippedCandidates) copy.skippedCandidates.add(server);
     for (const term of this.ledTerms) copy.ledTerms.add(term);
     for (const [server, campaign] of this.campaigns) copy.campaigns.set(server, campaign);
     for (const [pair, ballot] of this.ballots) copy.ballots.set(pair, ballot);
@@ -137,11 +162,6 @@ export class ScriptDriver extends RunDriver {
       throw new StepError({ key: 'tooManyActions', expected: LIMITS.actions });
   }
 
-  requireTrialBudget(): void {
-    if (this.trials.events > LIMITS.trialEvents)
-      throw new StepError({ key: 'tooManyTrials', expected: LIMITS.trialEvents });
-  }
-
   /** An election timer runs from a pause until it is reset. It is then frozen at once, with a whole timeout left. */
   override perform(action: ClusterAction): void {
     super.perform(action);
@@ -159,18 +179,42 @@ export class ScriptDriver extends RunDriver {
     const { record, events } = this.run;
     this.entries.observe(record);
     this.commitments.observe(record);
+    this.recordCommit();
     for (const event of events) {
       if (event.fact.type === 'ActionIgnored') throw new Refusal({ key: 'event', event });
       if (record.envelope !== null && BALLOT_EVENTS.includes(event.fact.type))
         this.recordBallot(record.envelope, event);
-      if (event.fact.type === 'RoleChanged' && event.fact.to === 'leader') this.recordLeader(event.fact.term);
+      if (event.fact.type === 'RoleChanged' && event.fact.to === 'leader') this.recordLeader(event);
+      if (event.fact.type === 'DiskWiped') this.hasLeftRaft = true;
       this.events.push(event);
     }
   }
 
-  private recordLeader(term: number): void {
+  private recordLeader({ server }: TraceEvent): void {
+    const { currentTerm: term, log } = this.state(server ?? 0);
     if (this.ledTerms.has(term)) this.hasLeftRaft = true;
+
+    // Old votes can still elect a leader for a term before that of a commit.
+    const committed = this.commitments.at(this.run.step);
+    if (committed !== null && term > Math.max(...this.ledTerms)) {
+      const entry = { index: committed.index, term: committed.log.termAt(committed.index) ?? 0 };
+      if (!hasEntry(log, entry)) this.hasLeftRaft = true;
+    }
     this.ledTerms.add(term);
+  }
+
+  private recordCommit(): void {
+    const before = getRaftState(this.run.record.before);
+    const after = getRaftState(this.run.record.after);
+    if (before !== null && after !== null && after.commitIndex > before.commitIndex)
+      this.commits.push({ log: after.log, after: before.commitIndex, upTo: after.commitIndex });
+  }
+
+  /** Whether any server has committed the entry. Outside Raft's guarantees, that can hold for two at one index. */
+  hasCommitted(entry: KnownEntry): boolean {
+    return this.commits.some(
+      ({ log, after, upTo }) => after < entry.index && entry.index <= upTo && this.entries.isIn(log, entry),
+    );
   }
 
   private recordBallot({ from, to, message }: ClusterEnvelope, event: TraceEvent): void {
@@ -180,6 +224,7 @@ export class ScriptDriver extends RunDriver {
       term: message.term,
       isPreVote: message.type === 'PreVoteRequest',
       isGranted,
+      isLoyal: !isGranted && isRefusalForLeader(event),
       event,
     });
   }
@@ -202,6 +247,12 @@ export class ScriptDriver extends RunDriver {
   moment(): LogMoment {
     const { spec } = this.engine;
     return { spec, world: this.run.world(), committed: this.commitments.getActualCommitPoint(spec, this.run) };
+  }
+
+  *survey(): Work<LogSurvey> {
+    if (this.lastSurvey?.moment.world.step !== this.run.step)
+      this.lastSurvey = yield* this.trials.survey(this.moment(), this.hasLeftRaft);
+    return this.lastSurvey;
   }
 
   view(): ClusterView {

@@ -6,7 +6,6 @@ import { type FutureLeader, type LogMove, type LogState, listWillingVoters } fro
 import type { LogPrefix } from '../logs/log-prefix.ts';
 import type { ScriptDriver } from './driver.ts';
 import type { Ending } from './fate-types.ts';
-import { listCutLinks } from './procedures/faults.ts';
 import type { EntryReference, PlannedStep } from './steps.ts';
 
 /** Turns the paths of the search for future leaders into lines. Only playing them shows whether they work. */
@@ -71,7 +70,7 @@ class EndingPlanner {
     this.effort = effort;
   }
 
-  /** Without a state, the server just tries to win. Returns null if a move depends on a message or an open election. */
+  /** Without a state, the server just tries to win. Returns null if a move depends on an open election. */
   plan(server: ServerId, state: LogState | null): Ending | null {
     const { driver } = this;
     if (this.effort === 'restart') for (const other of driver.servers) this.connect(server, other);
@@ -80,7 +79,7 @@ class EndingPlanner {
     for (let step = state; step !== null; step = step.parent) path.unshift(step);
     for (const { parent, move } of path) {
       if (parent === null || move === null) continue;
-      if (move.kind !== 'crash' && (move.sender?.kind ?? 'leader') !== 'leader') return null;
+      if (move.kind !== 'crash' && move.sender?.kind === 'candidate') return null;
       this.addMove(move, parent.logs);
     }
 
@@ -107,6 +106,12 @@ class EndingPlanner {
     const server = move.by;
     if (move.kind === 'crash') {
       this.addRestart(server);
+      return;
+    }
+
+    if (move.kind === 'copy' && move.sender?.kind === 'message') {
+      this.connect(move.to, move.to);
+      this.lines.push([{ kind: 'arrive', from: server, to: move.to, direction: 'request', isPlural: true }]);
       return;
     }
 
@@ -167,10 +172,8 @@ class EndingPlanner {
   }
 
   private isLinked(server: ServerId, other: ServerId): boolean {
-    return (
-      this.heals ||
-      !listCutLinks(this.driver).some((link) => link.includes(server) && link.includes(other) && server !== other)
-    );
+    const { driver } = this;
+    return this.heals || server === other || (driver.isOpen(server, other) && driver.isOpen(other, server));
   }
 
   private connect(server: ServerId, other: ServerId): void {

@@ -1,6 +1,7 @@
 import type { Work } from '../../base/work.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
+import { getActionPlan, listTakenActionsUnexpanded } from '../../engine/simulation/plan.ts';
 import {
   type EntryCopies,
   type EntryId,
@@ -10,21 +11,34 @@ import {
   isStoredIn,
   type LogMoment,
 } from '../logs/entry-copies.ts';
-import { type EntryVerdict, findRefusals, judgeEntry, type LogSurvey, surveyLogs } from '../logs/entry-verdict.ts';
-import { getElectionOutlook } from '../logs/winners.ts';
+import {
+  type EntryVerdict,
+  findMembershipAssumption,
+  findRefusals,
+  judgeEntry,
+  type LogSurvey,
+  surveyLogs,
+} from '../logs/entry-verdict.ts';
 import type { ScriptDriver } from './driver.ts';
 import { findEndings } from './endings.ts';
 import type { EntryFate, LogTable, LogTableRow } from './fate-types.ts';
+import { needsRepairs } from './procedures/faults.ts';
+import { findOutlook } from './procedures/winners.ts';
 import { startDriver } from './start.ts';
 
 /** Adds evidence to the verdicts of `src/run/logs`, and settles by playing what reasoning has left unknown. */
 
 export function* findEntryFateAt(moment: LogMoment, id: EntryId, isViolated: boolean): Work<EntryFate> {
-  return yield* findEntryFate(startDriver(moment), yield* surveyLogs(moment, isViolated), id);
+  return yield* findEntryFate(startDriver(moment), yield* surveyLogs(moment, isViolated || hasLostDisk(moment)), id);
 }
 
 export function* buildLogTableAt(moment: LogMoment, isViolated: boolean): Work<LogTable> {
-  return yield* buildLogTable(startDriver(moment), yield* surveyLogs(moment, isViolated));
+  return yield* buildLogTable(startDriver(moment), yield* surveyLogs(moment, isViolated || hasLostDisk(moment)));
+}
+
+function hasLostDisk({ spec, world }: LogMoment): boolean {
+  const taken = listTakenActionsUnexpanded(getActionPlan(spec.actions), world.actionsDone);
+  return taken.some(({ action }) => action.do === 'wipe');
 }
 
 /** `driver` is at the moment of the survey. Only its copies are played. */
@@ -32,20 +46,23 @@ export function* findEntryFate(driver: ScriptDriver, survey: LogSurvey, id: Entr
   const { moment, view } = survey;
   const entry = findEntryCopies(moment, id);
   const verdict = judgeEntry(survey, id);
+  const assumption = findMembershipAssumption(survey, id);
 
   switch (verdict) {
     case 'lost':
       return { verdict, entry };
     case 'safe': {
       const lacking = view.serverIds.filter((server) => !entry.holders.includes(server));
-      return { verdict, entry, isCommitted: isCommitted(moment, id), ...findRefusals(survey, lacking) };
+      return { verdict, entry, assumption, isCommitted: isCommitted(moment, id), ...findRefusals(survey, lacking) };
     }
     case 'doomed':
-      return { verdict, entry, rival: findRival(survey, entry), ...findRefusals(survey, entry.holders) };
+      return { verdict, entry, assumption, rival: findRival(survey, entry), ...findRefusals(survey, entry.holders) };
     case 'open':
     case 'unknown': {
       const endings = yield* findEndings(driver, survey, id);
-      return { verdict: endings.kept !== null && endings.lost !== null ? 'open' : verdict, entry, endings };
+      const isOpen = verdict === 'open' || (endings.kept !== null && endings.lost !== null);
+      if (isOpen) return { verdict: 'open', entry, endings };
+      return { verdict: 'unknown', entry, endings, isUnprovable: !survey.followsRaft };
     }
   }
 }
@@ -83,6 +100,7 @@ export function* buildLogTable(driver: ScriptDriver, survey: LogSurvey): Work<Lo
 
   const rows: LogTableRow[] = [];
   let safeIndex = 0;
+  let assumesFixedMembers = false;
   for (const server of servers) {
     yield;
     const { baseIndex, baseTerm } = server.log;
@@ -94,9 +112,11 @@ export function* buildLogTable(driver: ScriptDriver, survey: LogSurvey): Work<Lo
       const index = baseIndex + offset + 1;
       const verdict = yield* getVerdict({ index, term });
       if (verdict === 'safe') safeIndex = Math.max(safeIndex, index);
+      if (verdict === 'safe' || verdict === 'doomed')
+        assumesFixedMembers ||= findMembershipAssumption(survey, { index, term }) !== null;
       cells.push({ index, term, label: command.kind === 'client' ? formatCommandLabel(command) : null, verdict });
     }
-    rows.push({ ...getElectionOutlook(view, server), isRunning: view.isRunning(server.id), baseIndex, cells });
+    rows.push({ ...findOutlook(driver, view, server.id), isRunning: view.isRunning(server.id), baseIndex, cells });
   }
-  return { rows, safeIndex };
+  return { rows, safeIndex, assumesRepairs: needsRepairs(driver), assumesFixedMembers };
 }

@@ -1,7 +1,7 @@
 import type { TaggedUnion } from '../../base/variants.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { EntryCopies } from '../logs/entry-copies.ts';
-import type { EntryVerdict } from '../logs/entry-verdict.ts';
+import type { EntryVerdict, MembershipAssumption } from '../logs/entry-verdict.ts';
 import type { ElectionOutlook } from '../logs/winners.ts';
 import type { PlannedStep } from './steps.ts';
 
@@ -22,18 +22,23 @@ export interface Refusals {
   readonly refused: readonly ServerId[];
 }
 
+interface Proof extends Refusals {
+  /** Null if the verdict holds whatever happens to the members. */
+  readonly assumption: MembershipAssumption | null;
+}
+
 /** The verdict on an entry, with its evidence. */
 export type EntryFate = { readonly entry: EntryCopies } & TaggedUnion<
   'verdict',
   {
     /** The refusals are those of the voters without it. */
-    safe: Refusals & { readonly isCommitted: boolean };
+    safe: Proof & { readonly isCommitted: boolean };
     open: { readonly endings: EntryEndings };
     /** The refusals are those of its holders. `rival` is a safe entry that conflicts with it. */
-    doomed: Refusals & { readonly rival: EntryCopies | null };
+    doomed: Proof & { readonly rival: EntryCopies | null };
     lost: object;
-    /** With `isUntried`, no ending was played. */
-    unknown: { readonly endings: EntryEndings; readonly isUntried?: boolean };
+    /** With `isUntried`, no ending was played. With `isUnprovable`, Raft's guarantees do not apply to the run. */
+    unknown: { readonly endings: EntryEndings; readonly isUntried?: boolean; readonly isUnprovable?: boolean };
   }
 >;
 
@@ -50,4 +55,8 @@ export interface LogTable {
   readonly rows: readonly LogTableRow[];
   /** The safe entries are one for each index up to this. */
   readonly safeIndex: number;
+  /** Whether a server is stopped or a connection is cut, so that the rows differ from who can win now. */
+  readonly assumesRepairs: boolean;
+  /** Whether a safe or doomed entry is so only while the members do not change. */
+  readonly assumesFixedMembers: boolean;
 }

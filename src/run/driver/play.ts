@@ -2,9 +2,11 @@ import type { Work } from '../../base/work.ts';
 import type { ClusterPlacedAction, World } from '../../engine/cluster/types.ts';
 import type { ScriptDriver } from './driver.ts';
 import { resolvePlaceholders } from './placeholders.ts';
-import { isAction, playAction } from './procedures/actions.ts';
+import { isAction } from './procedures/actions.ts';
+import { playAndExplain } from './procedures/assumptions.ts';
+import { answerForecast, answerWhoWillWin } from './procedures/forecast.ts';
 import { answerQuestion } from './procedures/questions.ts';
-import type { Remark } from './remarks.ts';
+import type { Answer, Remark } from './remarks.ts';
 import { type DriverStart, startDriver } from './start.ts';
 import { StepError } from './step-error.ts';
 import type { Clause, Step } from './steps.ts';
@@ -16,6 +18,8 @@ export interface Verdict {
   /** `tried`: Raft has refused what a server only tries to do, so the run goes on. */
   readonly status: 'done' | 'answered' | 'tried' | 'refused';
   readonly remarks: readonly Remark[];
+  /** Null unless the line asks a yes-or-no question. */
+  readonly answer: Answer | null;
   /** The moment after the line. */
   readonly world: World;
 }
@@ -50,7 +54,8 @@ export function* playLines(start: DriverStart, lines: readonly Line[]): Work<Pla
     try {
       const status = yield* playLine(driver, line);
       driver.requireRoomToFinish();
-      verdicts.push({ status, remarks: driver.remarks, world: driver.run.world() });
+      const answer = status === 'answered' ? combineAnswers(driver.answers) : null;
+      verdicts.push({ status, remarks: driver.remarks, answer, world: driver.run.world() });
       if (status === 'refused') break;
     } catch (thrown) {
       if (!(thrown instanceof StepError)) throw thrown;
@@ -71,29 +76,64 @@ export function* playLines(start: DriverStart, lines: readonly Line[]): Work<Pla
   return { verdicts: [...verdicts, { ...last, world }], actions, losses: driver.losses, world, error, resume };
 }
 
+/** A question about several servers or entries asks whether it holds for all of them. */
+function combineAnswers(answers: readonly Answer[]): Answer | null {
+  return (['no', 'unknown', 'depends', 'yes'] as const).find((answer) => answers.includes(answer)) ?? null;
+}
+
 function* playLine(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
   driver.remarks = [];
+  driver.answers = [];
   if (line[0]?.mood !== 'trial') return yield* playClauses(driver, line);
 
-  const { instead } = line[0];
+  const { instead, isForecast } = line[0];
+  if (isForecast === true && (yield* answerForecast(driver, line))) return 'answered';
   if (line.length === 1 && instead?.entries.every((entry) => driver.entries.list(entry).length > 0) === true)
     return yield* playClauses(driver, [{ steps: [instead], mood: 'question', isAttempt: false }]);
 
   const trial = driver.copy();
   const works = (yield* playClauses(trial, line)) === 'answered';
-  driver.remarks.push({ key: works ? 'trialWorks' : 'trialFails' }, ...trial.remarks);
+  if (works && isForecast === true && !line.every(isClientRequest)) {
+    driver.remarks.push({ key: 'needsLine' }, ...trial.remarks);
+    driver.answers.push('depends');
+  } else {
+    driver.remarks.push({ key: works ? 'trialWorks' : 'trialFails' }, ...trial.remarks);
+    driver.answers.push(works ? 'yes' : 'no');
+  }
   driver.entries.mentionIfKnown(trial.entries.lastMentioned);
   return 'answered';
+}
+
+/** "Will A read x?" takes for granted that a client asks. */
+function isClientRequest({ steps }: Clause): boolean {
+  return steps.every(({ kind }) => kind === 'read' || kind === 'append');
+}
+
+/** Returns why the step is refused or the check is false, or else null. */
+function* playStep(driver: ScriptDriver, step: Step, clause: Clause): Work<readonly Remark[] | null> {
+  if (isAction(step)) return yield* playAndExplain(driver, step);
+
+  const isAboutWinners = step.kind === 'canWin' || step.kind === 'whoCanWin';
+  if (clause.isForecast !== true || !isAboutWinners) return yield* answerQuestion(driver, step);
+
+  if (step.kind === 'whoCanWin') yield* answerWhoWillWin(driver);
+  else yield* answerForecast(driver, toLine([{ kind: 'elect', server: step.server, others: [], term: null }]));
+  return null;
 }
 
 function* playClauses(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
   let status: Verdict['status'] = line.at(-1)?.mood === 'statement' ? 'done' : 'answered';
 
-  for (const { steps, isAttempt, mustFail } of line) {
+  for (const clause of line) {
+    const { steps, isAttempt, mustFail, mood } = clause;
+    const { answers } = driver;
+    // A check beside a question is no part of its answer.
+    if (mood === 'statement') driver.answers = [];
+
     for (const step of resolvePlaceholders(driver, steps)) {
       yield;
-      const refusal = isAction(step) ? playAction(driver, step) : yield* answerQuestion(driver, step);
-      driver.requireTrialBudget();
+      const refusal = yield* playStep(driver, step, clause);
+      driver.trials.check();
       if (refusal === null && mustFail === true) throw new StepError({ key: 'attemptWorks' });
       if (refusal === null) continue;
 
@@ -105,6 +145,7 @@ function* playClauses(driver: ScriptDriver, line: Line): Work<Verdict['status']>
       if (!isAttempt) return 'refused';
       status = 'tried';
     }
+    driver.answers = answers;
   }
 
   // A check that cannot be decided gets no tick.

@@ -112,7 +112,37 @@ type RemarkKey =
   | 'nobodyCanWin'
   | 'canWinLater'
   | 'cannotWinLater'
-  | 'nobodyCanWinLater';
+  | 'nobodyCanWinLater'
+  | 'needsLaterTerm'
+  | 'mustLeaveOffice'
+  | 'untilRequestArrives'
+  | 'newerLeader'
+  | 'missedHeartbeats'
+  | 'howToStartAsLeader'
+  | 'howToRepeat'
+  | 'committedTwice'
+  | 'assumesFixedMembers'
+  | 'skipsElections'
+  | 'keepsAskingPreVotes'
+  | 'skipsRequests'
+  | 'skipsTimeout'
+  | 'wouldBeDeposed'
+  | 'wouldLead'
+  | 'wouldDisrupt'
+  | 'unsettled'
+  | 'hasHappened'
+  | 'willHappen'
+  | 'willNotHappen'
+  | 'mayHappen'
+  | 'futureUnknown'
+  | 'needsLine'
+  | 'delayedArrive'
+  | 'nobodyWillWin'
+  | 'willWin'
+  | 'mayWin';
+
+/** The answer to a yes-or-no question. `depends` means that both can happen. */
+export type Answer = 'yes' | 'no' | 'depends' | 'unknown';
 
 /** One sentence of a verdict: a reason for a refusal, or an answer. */
 export type Remark =

@@ -4,6 +4,8 @@ export interface StepProblem {
   readonly key:
     | 'tooManyActions'
     | 'tooManyTrials'
+    | 'tooManyFreeRuns'
+    | 'tooManySearches'
     | 'attemptWorks'
     | 'nobodyLeft'
     | 'whoSends'

@@ -83,8 +83,11 @@ interface Check {
 
 /** The arguments of each kind of step that changes the run. */
 export interface ActionArguments {
-  /** `ifLeading` says what a server does that leads already. By default it has nothing to do. */
-  elect: WithOthers & InTerm & { readonly ifLeading?: 'stay' | 'refuse' | 'restart' };
+  /**
+   * `ifLeading` says what a server does that leads already. By default it has nothing to do. With `readsAsState`, the
+   * words could also describe a state, as in "A is the leader".
+   */
+  elect: WithOthers & InTerm & { readonly ifLeading?: 'stay' | 'refuse' | 'restart'; readonly readsAsState?: boolean };
   campaign: ByServer & InTerm & { readonly stage: CampaignStage };
   requestVotes: WithOthers;
   vote: Vote & InTerm;
@@ -140,9 +143,10 @@ export interface ActionArguments {
 export interface QuestionArguments {
   isCommitted: AboutEntries & Check;
   hasEntry: ByServer & AboutEntries & Check;
-  isLost: AboutEntries & Check;
+  /** With `asksWho`, it is no yes-or-no question. */
+  isLost: AboutEntries & Check & { readonly asksWho?: boolean };
   hasRole: ByServer & InTerm & Check & { readonly role: Role | null };
-  whoLeads: object;
+  whoLeads: { readonly asksIfAny: boolean };
   hasTerm: ByServer & InTerm & Check;
   showLog: ByServer;
   showCommitIndex: ByServer;
@@ -150,7 +154,8 @@ export interface QuestionArguments {
   listSafe: object;
   listCommitted: object;
   whoCanWin: object;
-  canWin: ByServer;
+  /** With `meansOpenElection`, a candidate must win its present term. */
+  canWin: ByServer & { readonly meansOpenElection?: boolean };
   /** With `asksIfLost`, the answer begins with whether the entry is lost already. */
   canBeLost: AboutEntries & { readonly asksIfLost: boolean };
 }
@@ -168,6 +173,8 @@ export interface Clause {
   readonly steps: readonly Step[];
   /** A trial is a question that plays its steps in a copy of the run. */
   readonly mood: 'statement' | 'question' | 'trial';
+  /** Whether it asks with "will" what the cluster does by itself. */
+  readonly isForecast?: boolean;
   /** Whether the run goes on if Raft refuses. */
   readonly isAttempt: boolean;
   /** Whether the line goes on as if the attempt had failed, as in "A tries to commit x=1, but crashes". */

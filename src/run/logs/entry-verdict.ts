@@ -8,17 +8,17 @@ import type { Log } from '../../raft/log.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
 import { hasOverruledRaft } from '../timeline/source-map.ts';
 import { type EntryId, findEntryCopies, findTermAt, isCommitted, isStoredIn, type LogMoment } from './entry-copies.ts';
-import { type FutureLeaders, findFutureLeaders } from './future-leaders.ts';
+import { FutureLeaderFinder, type FutureLeaders } from './future-leaders.ts';
 import { countSharedEntries, type LogPrefix } from './log-prefix.ts';
 import { couldWinElection, wouldVoteFor } from './winners.ts';
 
 /** What becomes of an entry, as far as reasoning can tell (docs/reference/limits.md). */
 
 /**
- * - `safe`: every future leader has it.
+ * - `safe`: the winner of every election that starts later has it.
  * - `open`: one future commits it, and another commits a different entry at its index.
- * - `doomed`: it is still in a log, and can never be committed.
- * - `lost`: no server has it.
+ * - `doomed`: it is still in a log or a message, and can never be committed.
+ * - `lost`: no server has it, and nothing can bring it back.
  * - `unknown`: none of these was shown.
  */
 export type EntryVerdict = 'safe' | 'open' | 'doomed' | 'lost' | 'unknown';
@@ -36,15 +36,15 @@ export function isCommitSafe({ rules, broken }: ClusterSpec): boolean {
   return rules === undefined && broken.every((name) => getBrokenRule(name).falls === undefined);
 }
 
-/** Once a safety rule `isViolated`, Raft's guarantees prove nothing. */
-export function* surveyLogs(moment: LogMoment, isViolated = false): Work<LogSurvey> {
+/** Once a safety rule `isViolated` or a disk is lost, Raft's guarantees prove nothing. */
+export function* surveyLogs(moment: LogMoment, isViolated = false, finder = new FutureLeaderFinder()): Work<LogSurvey> {
   const { spec, world } = moment;
   const view = new ClusterView(spec, world);
   const isForced = world.hosts.some(({ state }) => state.kind === 'server' && (state.forced?.length ?? 0) > 0);
   const hasLeftRaft = isViolated || isForced || hasOverruledRaft(spec, world.step);
   const followsRaft = isCommitSafe(spec) && spec.recorded === undefined && !hasLeftRaft;
 
-  const leaders = yield* findFutureLeaders(view);
+  const leaders = yield* finder.find(view);
   // A winner that appends a no-op at once cannot vote afterwards as the search assumes.
   const isPlain = spec.broken.length === 0 && !view.serverIds.some((id) => view.config(id).noOpOnElection);
   return { ...leaders, isCertain: leaders.isCertain && isPlain, moment, view, followsRaft };
@@ -57,20 +57,47 @@ export function isInPrefix({ moment }: LogSurvey, prefix: LogPrefix, entry: Entr
 /** Where this says `unknown`, two endings that are played on the engine may still show that the entry is open. */
 export function judgeEntry(survey: LogSurvey, entry: EntryId): EntryVerdict {
   const { moment, found, isComplete, isCertain, sharedIndex, followsRaft } = survey;
-  const holder = listRaftStates(moment.world).find(({ log }) => isStoredIn(moment, log, entry));
-  if (holder === undefined) return 'lost';
+  const log = findLogWith(survey, entry);
+  if (log === undefined) return 'lost';
 
-  const isOnlyAssumed = findTermAt(moment, holder.log, entry.index) === undefined && entry.term < holder.log.baseTerm;
+  const isOnlyAssumed = findTermAt(moment, log, entry.index) === undefined && entry.term < log.baseTerm;
   if (!followsRaft || isOnlyAssumed) return 'unknown';
 
-  const keeping = found.filter(({ log }) => isInPrefix(survey, log, entry)).length;
+  const keeping = found.filter((leader) => isInPrefix(survey, leader.log, entry)).length;
   if (keeping > 0 && keeping < found.length) return isCertain ? 'open' : 'unknown';
   if (isComplete && found.length > 0) return keeping > 0 ? 'safe' : 'doomed';
   if (entry.index <= sharedIndex) return 'safe';
 
   // Leader Completeness holds across configuration changes too. Only a lost disk lets a winner contradict it.
   if (keeping === found.length && isCommitted(moment, entry)) return 'safe';
-  return keeping === 0 && conflictsWithCommitted(moment, holder.log, entry) ? 'doomed' : 'unknown';
+  return keeping === 0 && conflictsWithCommitted(moment, log, entry) ? 'doomed' : 'unknown';
+}
+
+/** Returns a server's log that has the entry, or else a log that can still bring it back. */
+function findLogWith(survey: LogSurvey, entry: EntryId): Log | undefined {
+  const { moment, pendingLogs } = survey;
+  const holder = listRaftStates(moment.world).find(({ log }) => isStoredIn(moment, log, entry));
+  return holder?.log ?? pendingLogs.find((log) => isInPrefix(survey, log, entry))?.source.log;
+}
+
+/**
+ * What `safe` or `doomed` assumes about the members.
+ *
+ * - `fixedMembers`: that no further change is made.
+ * - `commitBeforeChange`: the same, although the entry is committed. Only that switch would protect it.
+ */
+export type MembershipAssumption = 'fixedMembers' | 'commitBeforeChange';
+
+/** Returns null if no change of the members can affect the verdict. */
+export function findMembershipAssumption({ view, moment }: LogSurvey, entry: EntryId): MembershipAssumption | null {
+  const configs = view.serverIds.map((id) => view.config(id));
+  if (configs.every(({ membership }) => membership === 'off')) return null;
+  if (!isCommitted(moment, entry)) return 'fixedMembers';
+
+  const isProtected = configs.every(
+    ({ membership, commitBeforeChange }) => membership === 'joint' || commitBeforeChange,
+  );
+  return isProtected ? null : 'commitBeforeChange';
 }
 
 function conflictsWithCommitted({ committed }: LogMoment, log: Log, entry: EntryId): boolean {
@@ -113,21 +140,22 @@ export function computeSafeLogIndex(moment: LogMoment, id: ServerId): number {
   return safe;
 }
 
+/** Returns null for a recorded run, which has no scenario to start from. */
+export function* surveyStartingLogs(spec: ClusterSpec, finder = new FutureLeaderFinder()): Work<LogSurvey | null> {
+  if (spec.recorded !== undefined) return null;
+  return yield* surveyLogs({ spec, world: openClusterRun(spec).world(), committed: null }, false, finder);
+}
+
 /**
- * Returns a function that says whether an entry is committed. A run knows its own past, but starting logs do not say
- * theirs: an entry that was safe and on a majority from the start may have been committed before.
+ * Says whether an entry is committed. A run knows its own past, but starting logs do not say theirs: an entry that was
+ * safe and on a majority at the `start` may have been committed before.
  */
-export function* createCommitOracle(moment: LogMoment): Work<(entry: EntryId) => 'yes' | 'no' | 'unknown'> {
-  const { spec } = moment;
-  if (spec.recorded !== undefined) return (entry) => (isCommitted(moment, entry) ? 'yes' : 'no');
+export function judgeCommitment(moment: LogMoment, start: LogSurvey | null, entry: EntryId): 'yes' | 'no' | 'unknown' {
+  if (isCommitted(moment, entry)) return 'yes';
+  if (start === null) return 'no';
 
-  const start = yield* surveyLogs({ spec, world: openClusterRun(spec).world(), committed: null });
-
-  return (entry) => {
-    if (isCommitted(moment, entry)) return 'yes';
-    const wasSafe = start.found.length > 0 && start.found.every(({ log }) => isInPrefix(start, log, entry));
-    // Half of an even cluster can protect an entry, but cannot commit it.
-    const { holders } = findEntryCopies(start.moment, entry);
-    return wasSafe && start.found.every(({ log }) => isQuorum(log.configuration, holders)) ? 'unknown' : 'no';
-  };
+  const wasSafe = start.found.length > 0 && start.found.every(({ log }) => isInPrefix(start, log, entry));
+  // Half of an even cluster can protect an entry, but cannot commit it.
+  const { holders } = findEntryCopies(start.moment, entry);
+  return wasSafe && start.found.every(({ log }) => isQuorum(log.configuration, holders)) ? 'unknown' : 'no';
 }

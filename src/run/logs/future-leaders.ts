@@ -56,6 +56,8 @@ export interface FutureLeaders {
   readonly isCertain: boolean;
   /** Up to this index all logs agree, so every future leader has those entries, whether it was found or not. */
   readonly sharedIndex: number;
+  /** The logs that a message in flight or a crash can still give to a server. */
+  readonly pendingLogs: readonly LogPrefix[];
 }
 
 /** Tables of nine servers need a few thousand. Beyond this, an entry that is not decided yet is unknown. */
@@ -84,10 +86,40 @@ function countCommon(logs: readonly LogPrefix[]): number {
   return Math.min(...logs.map((log) => countSharedByPrefixes(at(logs, 0), log) ?? -1));
 }
 
-export function findFutureLeaders(view: ClusterView): Work<FutureLeaders> {
-  const prefixes = new PrefixTable();
-  const start = listRaftStates(view.world).map((server) => prefixes.get(server));
-  return new FutureLeaderSearch(prefixes, start, listSenders(view, prefixes), listUnwrittenLogs(view, prefixes)).run();
+/** Identifies a log by the term of each entry, which is all that the search looks at. */
+function formatLogKey({ source: { log }, lastIndex, configuration, hasConfigurationEntry }: LogPrefix): string {
+  const parts: unknown[] = [configuration, hasConfigurationEntry, log.baseIndex, log.baseTerm];
+  for (let index = lastIndex; index > log.baseIndex; index = log.firstIndexOfTermAt(index) - 1)
+    parts.push(index, log.termAt(index));
+  return JSON.stringify(parts);
+}
+
+/** Runs the search, and caches its results for moments that have the same logs and senders. */
+export class FutureLeaderFinder {
+  /** The states that all searches so far have generated. */
+  stateCount = 0;
+  private readonly results = new Map<string, FutureLeaders>();
+
+  *find(view: ClusterView): Work<FutureLeaders> {
+    const prefixes = new PrefixTable();
+    const start = listRaftStates(view.world).map((server) => prefixes.get(server));
+    const senders = listSenders(view, prefixes);
+    const unwritten = listUnwrittenLogs(view, prefixes);
+
+    const key = JSON.stringify([
+      start.map(formatLogKey),
+      senders.map(({ kind, server, term, log, recipients }) => [kind, server, term, formatLogKey(log), recipients]),
+      unwritten.map(({ server, log }) => [server, formatLogKey(log)]),
+    ]);
+    const cached = this.results.get(key);
+    if (cached !== undefined) return cached;
+
+    const search = new FutureLeaderSearch(prefixes, start, senders, unwritten);
+    const result = yield* search.run();
+    this.stateCount += search.stateCount;
+    this.results.set(key, result);
+    return result;
+  }
 }
 
 /** Returns how many of a server's entries are safe, in a quiet cluster whose logs have these terms. */
@@ -104,6 +136,8 @@ export function countSafeEntries(logs: readonly (readonly number[])[], server: S
 }
 
 class FutureLeaderSearch {
+  /** The states generated so far, duplicates included, since each costs the same. */
+  stateCount = 0;
   private readonly prefixes: PrefixTable;
   private readonly start: readonly LogPrefix[];
   private readonly senders: readonly Sender[];
@@ -164,6 +198,7 @@ class FutureLeaderSearch {
       isComplete: hasOneConfiguration && (isDecided || this.queue.length <= MAX_LOG_STATES),
       isCertain: hasOneConfiguration && hasOnlyLeaders && !hasRemovedServer,
       sharedIndex: hasOneConfiguration ? this.countInEveryLog() : 0,
+      pendingLogs: this.pendingLogs,
     };
   }
 
@@ -173,6 +208,7 @@ class FutureLeaderSearch {
   }
 
   private add(state: LogState): void {
+    this.stateCount++;
     const { logs, turn } = state;
     const parts = logs.map((log, index) => `${this.getClass(index + 1, turn)}:${log.id}`);
     const key = `${turn} ${parts.sort().join()}`;
@@ -239,11 +275,15 @@ class FutureLeaderSearch {
     const inEveryLog = this.countInEveryLog();
     const isKept = (log: LogPrefix): boolean =>
       winners.some((winner) => countSharedByPrefixes(log, winner) === log.lastIndex);
-    return inEveryLog >= 0 && countCommon(winners) <= inEveryLog && this.start.every(isKept);
+    return inEveryLog >= 0 && countCommon(winners) <= inEveryLog && [...this.start, ...this.pendingLogs].every(isKept);
   }
 
   private countInEveryLog(): number {
-    return countCommon([...this.start, ...this.unwritten.map(({ log }) => log), ...this.senders.map(({ log }) => log)]);
+    return countCommon([...this.start, ...this.pendingLogs]);
+  }
+
+  private get pendingLogs(): LogPrefix[] {
+    return [...this.unwritten, ...this.senders].map(({ log }) => log);
   }
 
   private hasOneConfiguration(): boolean {

@@ -190,6 +190,10 @@ export const LIMITS = {
   scriptLength: 501_000,
   /** The events that all questions of a script may play in copies of the run. */
   trialEvents: 50_000,
+  /** The events of the copies that run by themselves, for `will` and `time passes`. */
+  freeRunEvents: 1_000_000,
+  /** No further search for the verdicts on entries starts once they have generated this many states. */
+  searchStates: 250_000,
   seed: 0xffffffff,
   term: 1_000_000_000,
 } as const;

@@ -103,7 +103,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
       },
       {
         spellings: [`{subject} be [a] [new] leader (${TERM} ${VOTERS}|${VOTERS} ${TERM})`],
-        toSteps: toElections,
+        toSteps: (captures) => toElections(captures).map((step) => ({ ...step, readsAsState: true })),
         // "Only A is leader" is about the other servers too.
         adverbs: ['first', 'later'],
       },
@@ -177,7 +177,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
   stepDown: {
     examples: ['A steps down'],
     meaning:
-      'A must end up as a follower. If it is still the leader, it sends a heartbeat to a reachable server with a newer term.',
+      'A must end up as a follower. If it is still the leader, it sends a heartbeat to a reachable server with a newer term. With `checkQuorum`, it can also wait in vain for a majority.',
     forms: [
       {
         spellings: [

@@ -64,9 +64,16 @@ export function qualifyClauses(matched: readonly MatchedClause[], line: Tokenize
     const instead = clause.form.toQuestion?.(captures);
     const qualified: Mutable<Clause> = { steps: clause.form.toSteps(captures), mood, isAttempt, mustFail };
     if (instead !== undefined) qualified.instead = instead;
+    if (mood !== 'statement' && asksAboutFuture(clause, line.tokens)) qualified.isForecast = true;
     for (let count = 0; count < clause.repetitions; count++) clauses.push(qualified);
   }
   return clauses;
+}
+
+/** The first word of a trial applies to all its clauses. */
+function asksAboutFuture({ captures, start }: MatchedClause, tokens: readonly Token[]): boolean {
+  const opening = captures.mood === 'trial' ? tokens.slice(0, 1) : tokens.slice(start, start + 3);
+  return opening.some(({ word }) => word === 'will');
 }
 
 /** In "A replicates to B, but B is down", the fault may come first. In "…, but A crashes" it cannot. */

@@ -61,9 +61,12 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
         spellings: [
           `[expect] {entries} (be ${GONE}|${IS_NOT} ${GONE} <not>)`,
           `(nobody|no (server|node)) ${HAVE} {entries}`,
-          `${WHO} ${HAVE} {entries} <question>`,
         ],
         toSteps: (captures) => [{ kind: 'isLost', entries: captures.entries, claim: getClaim(captures) }],
+      },
+      {
+        spellings: [`${WHO} ${HAVE} {entries} <question>`],
+        toSteps: ({ entries }) => [{ kind: 'isLost', entries, claim: null, asksWho: true }],
       },
     ],
   },
@@ -93,9 +96,10 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
     meaning: 'Names every running leader, with its term.',
     forms: [
       {
-        spellings: [`((${WHO} be|who's) [current] leader|who lead|be there a leader) <question>`],
-        toSteps: () => [{ kind: 'whoLeads' }],
+        spellings: [`((${WHO} be|who's) [current] leader|who lead) <question>`],
+        toSteps: () => [{ kind: 'whoLeads', asksIfAny: false }],
       },
+      { spellings: ['be there a leader <question>'], toSteps: () => [{ kind: 'whoLeads', asksIfAny: true }] },
     ],
   },
   hasTerm: {
@@ -175,9 +179,14 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
       {
         spellings: [
           `(can|could) {server} ${CAN_WIN} <question>`,
-          `(will|would|does) {server} ([still] ${WIN_NEXT}|${BE_NEXT_LEADER}) <question>`,
+          `(will|would) {server} ([still] ${WIN_NEXT}|${BE_NEXT_LEADER}) <question>`,
         ],
         toSteps: forEachSubject((server) => ({ kind: 'canWin', server })),
+        adverbs: ['later'],
+      },
+      {
+        spellings: [`does {server} ([still] ${WIN_NEXT}|${BE_NEXT_LEADER}) <question>`],
+        toSteps: forEachSubject((server) => ({ kind: 'canWin', server, meansOpenElection: true })),
         adverbs: ['later'],
       },
     ],

@@ -44,11 +44,14 @@ export function describeCommitment(
 export function describeEntryFate(found: EntryFate, context: FormatContext): string[] {
   const { fate } = context.texts.whyAnswers;
   const entry = nameEntry(found.entry, context, found.verdict === 'unknown');
-  const verdict = fillTemplateUnchecked(fate.verdicts[found.verdict], {
-    entry,
-    holders: describeHolders(found.entry, context),
-  });
-  return [verdict, ...describeEvidence(found, context)];
+  const holders = found.entry.holders.length === 0 ? fate.inFlight : describeHolders(found.entry, context);
+  const isConditional = 'assumption' in found && found.assumption !== null;
+  const template = isConditional ? fate.conditionalVerdicts[found.verdict] : fate.verdicts[found.verdict];
+
+  const sentences = [fillTemplateUnchecked(template, { entry, holders }), ...describeEvidence(found, context)];
+  if (isConditional && found.assumption === 'commitBeforeChange') sentences.push(fate.needsCommitBeforeChange);
+  if (found.verdict === 'unknown' && found.isUnprovable === true) sentences.push(fate.unprovable);
+  return sentences;
 }
 
 function describeEvidence(found: EntryFate, context: FormatContext): string[] {
@@ -84,12 +87,15 @@ function describeRefusals(template: string, { refusing, refused }: Refusals, con
   });
 }
 
-/** Says in one sentence what can become of an entry that is not committed. Null if nothing is known. */
+/** Says briefly what can become of an entry that is not committed. Null if nothing is known. */
 export function describeProspect(found: EntryFate, context: FormatContext): string | null {
   const { fate } = context.texts.whyAnswers;
-  if (found.verdict === 'safe') return fate.safeProspect;
-  if (found.verdict === 'doomed') return fate.doomedProspect;
-  return found.verdict === 'lost' ? null : describeEndings(found.endings, context);
+  if (found.verdict === 'lost') return null;
+  if ('endings' in found) return describeEndings(found.endings, context);
+
+  const sentences: string[] = [found.verdict === 'safe' ? fate.safeProspect : fate.doomedProspect];
+  if (found.assumption !== null) sentences.push(context.texts.scriptTexts.remarks.assumesFixedMembers);
+  return sentences.join(context.texts.betweenSentences);
 }
 
 function describeEndings({ kept, lost }: EntryEndings, { name, texts }: FormatContext): string | null {

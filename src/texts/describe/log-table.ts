@@ -74,16 +74,20 @@ function listRuns({ rows }: LogTable, verdict: EntryVerdict): EntryRun[] {
   return runs;
 }
 
-export function describeTableWinners({ rows }: LogTable, context: Context): string {
+export function describeTableWinners({ rows, assumesRepairs }: LogTable, context: Context): string {
   const { logs } = context.texts.scriptTexts;
   const winners = rows.filter(({ canWin }) => canWin).map(({ server }) => server);
   if (winners.length === 0) return logs.noWinner;
 
   const names = formatHostList(winners, context);
   const { canWinLater } = context.texts.scriptTexts.remarks;
-  return rows.every(({ isRunning }) => isRunning)
-    ? fillTemplate(logs.winners, { names })
-    : fillTemplate(canWinLater, { others: names });
+  return assumesRepairs ? fillTemplate(canWinLater, { others: names }) : fillTemplate(logs.winners, { names });
+}
+
+/** Returns the heading of the column that says who can win. */
+export function getOutlookHeading({ assumesRepairs }: LogTable, { texts }: Pick<Context, 'texts'>): string {
+  const { logs } = texts.scriptTexts;
+  return assumesRepairs ? logs.canWinLater : logs.canWin;
 }
 
 /** Returns a sentence for each verdict that the table has. The first is about the safe entries, unless that is unknown. */
@@ -99,6 +103,7 @@ export function describeTableVerdicts(table: LogTable, context: Context): string
     const runs = listRuns(table, verdict);
     if (runs.length > 0) sentences.push(describeRuns(logs.verdicts[verdict], runs, context));
   }
+  if (table.assumesFixedMembers) sentences.push(context.texts.scriptTexts.remarks.assumesFixedMembers);
   return sentences;
 }
 

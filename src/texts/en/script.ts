@@ -35,7 +35,8 @@ export const scriptTexts = {
     steppedDown: '{server} steps down.',
     alreadyCommitted: '{server} has already committed {value}.',
     committed: '{value} is committed.',
-    safeAnyway: 'It is safe all the same: every future leader will have it, and will commit it along with a new entry.',
+    safeAnyway:
+      'It is safe all the same: the winner of any new term will have it, and will commit it along with a new entry.',
     votesFrom: '{others} would vote for it.',
     canWinInSilence: '{others} can win once {server} has been silent for an election timeout.',
     refusesAsLeader: '{server} refuses: it is still the leader.',
@@ -114,8 +115,7 @@ export const scriptTexts = {
     committedUpTo: '{server} has committed up to index {value}.',
     lacksQuorum: '{server} cannot reach a majority, so it cannot commit anything new.',
     needsOwnEntry: '{server} can commit its remaining entries only along with one from its own term.',
-    disrupts:
-      'The cluster need not settle: {others} {count:gets|get} no heartbeats, and can force new elections again and again.',
+    disrupts: 'The cluster need not settle: {others} {count:gets|get} no heartbeats, and can force new elections.',
     withoutMajority: '{others} {count:stays|stay} without a leader, because {count:it|they} cannot reach a majority.',
     withoutVotes:
       '{others} {count:stays|stay} without a leader, because too few servers would vote for {count:it|them}.',
@@ -126,6 +126,36 @@ export const scriptTexts = {
     canWinLater: 'With all servers back, {others} can win.',
     cannotWinLater: 'Even with all servers back, {others} would not win.',
     nobodyCanWinLater: 'With all servers back, none would win.',
+    needsLaterTerm: '{server} has lost term {value}, and can win a later one.',
+    mustLeaveOffice: 'It is the leader, so it would have to restart or step down first.',
+    untilRequestArrives: 'That holds until {server}’s vote request for term {value} arrives.',
+    newerLeader: 'It does not know that {server} has won term {value}.',
+    missedHeartbeats: 'For this, {others} first had to miss {server}’s heartbeats for an election timeout.',
+    howToStartAsLeader: 'To start with {server} as the leader of term {value}, write “leader: {server}” instead.',
+    howToRepeat: 'To write it again, use “a client sets {value} at {server}”.',
+    committedTwice: 'Another entry has been committed at index {value} too, which Raft must never allow.',
+    assumesFixedMembers: 'This assumes that the members do not change.',
+    skipsElections:
+      'This leaves out that {others} would keep starting elections, each in a higher term. To play one, write “{server} times out”.',
+    keepsAskingPreVotes: '{others} would keep asking for pre-votes, and start no election.',
+    skipsRequests: 'This leaves out the vote requests that {others} had already sent.',
+    skipsTimeout: 'This leaves out that {server} can time out before it hears from a leader.',
+    wouldBeDeposed: 'If the cluster runs by itself instead, {server} can be deposed.',
+    wouldLead: 'If the cluster runs by itself instead, {others} can end up leading.',
+    wouldDisrupt:
+      'While time passed, {others} would have kept starting elections, and {count:its newer term|their newer terms} would now depose {server}. To play such an election, write “{value} times out” before this line.',
+    unsettled: 'The cluster need not stay like this: it changed its leader in a trial run.',
+    hasHappened: 'Yes, that has happened already.',
+    willHappen: 'Yes. It happened in every trial run in which the cluster ran by itself.',
+    willNotHappen: 'No. It happened in no trial run in which the cluster ran by itself.',
+    mayHappen:
+      'That depends on whose election timer runs out first. It happened in some trial runs, and not in others.',
+    futureUnknown: 'That is unknown: the cluster did not settle in the trial runs.',
+    needsLine: 'That depends on what you do next. If a line asks for it, it works.',
+    delayedArrive: 'This assumes that the delayed messages arrive now.',
+    nobodyWillWin: 'No server won an election in the trial runs in which the cluster ran by itself.',
+    willWin: '{others} won in every trial run in which the cluster ran by itself.',
+    mayWin: 'That depends on whose election timer runs out first. {others} won in some of the trial runs.',
   },
   logs: {
     /** A range of indexes. */
@@ -158,6 +188,7 @@ export const scriptTexts = {
     crashed: 'crashed',
     title: 'The logs, who can win, and which entries are safe',
     canWin: 'Can it win?',
+    canWinLater: 'Can win if all are back',
     votesFrom: 'Votes from',
     yes: 'Yes, {votes} of {voters}',
     no: 'No, {votes} of {voters}',
@@ -209,6 +240,10 @@ export const scriptTexts = {
     aboutEvents: '“expect” checks the state, so it cannot use “event” or “broken”. Safety rules are always checked.',
     tooManyTrials:
       'The questions up to this line reach the limit of {expected} events in trial runs. Ask fewer questions.',
+    tooManyFreeRuns:
+      'The lines with “will” or “time passes” up to here reach the limit of {expected} events in trial runs. Use fewer of them.',
+    tooManySearches:
+      'The questions about entries up to this line reach the limit of {expected} searched states. Ask fewer questions.',
     whichOrder: '“{found}” leaves the order unclear. Write the steps in the order in which they happen, one per line.',
     onlyNow:
       'A check is about the present, so “{found}” has no meaning here. Move the check to the moment that you mean.',

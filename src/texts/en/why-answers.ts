@@ -73,13 +73,22 @@ const fate = {
     lost: '{entry} is lost: no server has it.',
     unknown: 'What becomes of {entry} is unknown: {holders}.',
   },
+  /** Where the members can change. */
+  conditionalVerdicts: {
+    safe: '{entry} is safe as long as the members do not change: {holders}.',
+    doomed: '{entry} is doomed unless the members change: {holders}.',
+  },
+  needsCommitBeforeChange:
+    'Without commitBeforeChange, two single-server changes by different leaders can lose even a committed entry.',
+  unprovable: 'Nothing can be proved here, because a disk was lost or a rule of Raft does not hold.',
+  inFlight: 'no log has it, but a message in flight or a disk does',
   alreadyCommitted: 'It is committed already.',
-  everywhere: 'Whoever is elected will have it.',
-  refusedWithout: '{refusing} would refuse to vote for {refused}, and no server without it can ever win.',
-  refusedWith: '{refusing} would refuse to vote for {refused}, and no server with it can ever win.',
+  everywhere: 'Whoever wins a new term will have it.',
+  refusedWithout: '{refusing} would refuse to vote for {refused}, and no server without it can win a new term.',
+  refusedWith: '{refusing} would refuse to vote for {refused}, and no server with it can win a new term.',
   rival: 'It conflicts with {rival}, which is safe.',
   safeProspect: 'It is safe, so the next leader will commit it along with its own first entry.',
-  doomedProspect: 'It can never be committed, because no server that has it can ever win.',
+  doomedProspect: 'It can never be committed, because no server that has it can win a new term.',
   eitherWay: 'It survives after “{kept}”, and is lost after “{lost}”.',
   onlyKept: 'It survives after “{kept}”.',
   onlyLost: 'It is lost after “{lost}”.',
@@ -89,7 +98,7 @@ const fate = {
   commitment: {
     yes: '{entry} is committed.',
     no: '{entry} is not committed.',
-    unknown: '{entry} is safe: it can never be lost. The setup does not say whether a leader has committed it.',
+    unknown: '{entry} is safe. The setup does not say whether a leader has committed it.',
   },
   /** As a name inside a sentence. */
   unnamedInside: 'entry {index} from term {term}',

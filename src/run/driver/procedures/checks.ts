@@ -20,6 +20,10 @@ function report(driver: ScriptDriver, claim: boolean | null, holds: boolean, act
   driver.remarks.push(actual);
 }
 
+function recordAnswer(driver: ScriptDriver, holds: boolean): void {
+  driver.answers.push(holds ? 'yes' : 'no');
+}
+
 export function explainRole(driver: ScriptDriver, server: ServerId): Remark {
   const state = driver.serverAt(server);
   if (state === null) return { key: 'isDown', server };
@@ -32,17 +36,43 @@ export function checkRole(driver: ScriptDriver, { server, role, term, claim }: S
   const state = driver.serverAt(server);
   const holds = state !== null && state.role === role && (term === null || term === state.currentTerm);
   report(driver, claim, holds, explainRole(driver, server));
+  if (role !== null) recordAnswer(driver, holds);
+  if (state?.role !== 'leader') return;
+
+  const newer = listLeaders(driver).find((other) => driver.state(other).currentTerm > state.currentTerm);
+  if (newer === undefined) driver.remarks.push(...explainDeposingRequest(driver, server));
+  else driver.remarks.push({ key: 'newerLeader', server: newer, value: driver.state(newer).currentTerm });
 }
 
-export function answerWhoLeads(driver: ScriptDriver): void {
-  const leaders = driver.servers.filter((server) => driver.serverAt(server)?.role === 'leader');
-  driver.remarks.push(...leaders.map((server) => explainRole(driver, server)));
+function listLeaders(driver: ScriptDriver): ServerId[] {
+  return driver.servers.filter((server) => driver.serverAt(server)?.role === 'leader');
+}
+
+/** Names a vote request in flight that makes this leader step down when it is delivered in a copy of the run. */
+function explainDeposingRequest(driver: ScriptDriver, leader: ServerId): Remark[] {
+  for (const request of driver.listDeliverable()) {
+    if (request.to !== leader || request.message.type !== 'RequestVoteRequest') continue;
+
+    const trial = driver.fork();
+    trial.deliver(request);
+    if (trial.state(leader).role !== 'leader')
+      return [{ key: 'untilRequestArrives', server: request.from, value: request.message.term }];
+  }
+  return [];
+}
+
+export function answerWhoLeads(driver: ScriptDriver, { asksIfAny }: StepArguments['whoLeads']): void {
+  const leaders = listLeaders(driver);
+  for (const server of leaders)
+    driver.remarks.push(explainRole(driver, server), ...explainDeposingRequest(driver, server));
   if (leaders.length === 0) driver.remarks.push({ key: 'nobodyLeads' });
+  if (asksIfAny) recordAnswer(driver, leaders.length > 0);
 }
 
 export function checkTerm(driver: ScriptDriver, { server, term, claim }: StepArguments['hasTerm']): void {
   const { currentTerm } = driver.state(server);
   report(driver, claim, currentTerm === term, { key: 'termIs', server, value: currentTerm });
+  if (term !== null) recordAnswer(driver, currentTerm === term);
 }
 
 export function checkHasEntry(driver: ScriptDriver, { server, entries, claim }: StepArguments['hasEntry']): void {
@@ -53,15 +83,17 @@ export function checkHasEntry(driver: ScriptDriver, { server, entries, claim }: 
     const place = entry.index > log.baseIndex ? 'inLog' : 'inSnapshot';
     const value = holds ? formatEntry(entry) : formatMissingEntry(entry, log);
     report(driver, claim, holds, { key: holds ? place : 'lacksEntry', server, value });
+    recordAnswer(driver, holds);
   }
 }
 
-export function checkWhoHasEntry(driver: ScriptDriver, { entries, claim }: StepArguments['isLost']): void {
+export function checkWhoHasEntry(driver: ScriptDriver, { entries, claim, asksWho }: StepArguments['isLost']): void {
   for (const reference of entries) {
     const entry = driver.entries.resolve(reference, null);
     const others = driver.servers.filter((server) => driver.entries.isStoredOn(driver.state(server), entry));
     const isLost = others.length === 0;
     report(driver, claim, isLost, { key: isLost ? 'nobodyHas' : 'storedOn', others, value: formatEntry(entry) });
+    if (asksWho !== true) recordAnswer(driver, isLost);
   }
 }
 

@@ -196,8 +196,19 @@ export function commit(driver: ScriptDriver, step: StepArguments['commit']): voi
     const entry = requireEntry(driver, server, reference);
     if (step.isExclusive === true) requireNothingEarlier(driver, server, entry.index - 1, step);
     if (driver.state(server).commitIndex < entry.index || others.length > 0) commitEntry(driver, server, others, entry);
-    else driver.remarks.push({ key: 'alreadyCommitted', server, value: formatEntry(entry) });
+    else driver.remarks.push(...explainAlreadyCommitted(driver, server, entry));
   }
+}
+
+/** After other entries, a line that names an old write may be meant to repeat it. */
+function explainAlreadyCommitted(driver: ScriptDriver, server: ServerId, entry: KnownEntry): Remark[] {
+  const { command, index } = entry;
+  const value = formatEntry(entry);
+  const remarks: Remark[] = [{ key: 'alreadyCommitted', server, value }];
+
+  const isWrite = command.kind === 'client' && command.operation.kind === 'set';
+  if (isWrite && index < driver.state(server).log.lastIndex) remarks.push({ key: 'howToRepeat', server, value });
+  return remarks;
 }
 
 export function hasCommitted(driver: ScriptDriver, step: { readonly server: ServerId }): boolean {

@@ -9,7 +9,7 @@ import { getChoiceTime } from '../../../engine/simulation/choice.ts';
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
 import { findVoteObjection } from '../../../raft/rules/votes.ts';
 import { peersOf } from '../../../raft/server.ts';
-import type { Ballot, ScriptDriver } from '../driver.ts';
+import { type Ballot, isRefusalForLeader, type ScriptDriver } from '../driver.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { StepError } from '../step-error.ts';
 import type { CampaignStage, StepArguments } from '../steps.ts';
@@ -63,13 +63,36 @@ export function stepDown(driver: ScriptDriver, { server }: StepArguments['stepDo
   if (!leads(driver, server)) throw new Refusal(explainRole(driver, server));
 
   const { currentTerm, configuration } = driver.state(server);
-  if (!listReachablePeers(driver, server).some((other) => driver.state(other).currentTerm > currentTerm)) {
-    const isLeaving = !configuration.voters.includes(server);
-    const advice = isLeaving ? adviseCommittingChange(driver, server) : [];
-    throw new Refusal({ key: 'noNewerTerm', server, value: currentTerm }, ...advice);
+  if (listReachablePeers(driver, server).some((other) => driver.state(other).currentTerm > currentTerm)) {
+    leaveOffice(driver, server, []);
+    driver.remarks.push({ key: 'learnsTerm', server, value: driver.state(server).currentTerm });
+    return;
   }
-  leaveOffice(driver, server, []);
-  driver.remarks.push({ key: 'learnsTerm', server, value: driver.state(server).currentTerm });
+
+  if (waitForQuorum(driver.fork(), server)) {
+    waitForQuorum(driver, server);
+    driver.remarks.push({ key: 'losesQuorum', server });
+    return;
+  }
+
+  const isLeaving = !configuration.voters.includes(server);
+  const advice = isLeaving ? adviseCommittingChange(driver, server) : [];
+  throw new Refusal({ key: 'noNewerTerm', server, value: currentTerm }, ...advice);
+}
+
+/** Lets a leader that reaches no majority send heartbeats for an election timeout. Returns whether it steps down. */
+function waitForQuorum(driver: ScriptDriver, server: ServerId): boolean {
+  const { checkQuorum, electionTimeoutUs } = driver.view().config(server);
+  const reachable = listReachablePeers(driver, server);
+  if (!checkQuorum || isQuorum(driver.state(server).configuration, [server, ...reachable])) return false;
+
+  const untilUs = driver.run.nowUs + electionTimeoutUs;
+  while (leads(driver, server) && driver.run.nowUs <= untilUs) {
+    driver.perform({ do: 'takeTimer', server, timer: HEARTBEAT_TIMER });
+    runTransfer(driver, { leader: server, upTo: null, fate: null }, reachable);
+    driver.dropLeftovers();
+  }
+  return !leads(driver, server);
 }
 
 /** Says why a server has no vote in a candidate's election, if that is so. */
@@ -101,10 +124,21 @@ function hasAnswered(driver: ScriptDriver, voter: ServerId, candidate: ServerId)
 }
 
 /**
- * Delivers a candidate's requests to these voters, and their replies. With `needsAll`, no vote comes back if one of
- * them refuses, so that the candidate does not win without it.
+ * The order in which replies reach a candidate.
+ *
+ * - `refusalsFirst`: a refusal with a newer term would otherwise depose a candidate that has just won.
+ * - `allOrNone`: the same, but no vote comes back if a voter refuses, so that the candidate does not win without it.
+ * - `grantsFirst`: a refusal from the term that a pre-candidate is about to start comes after the grants.
  */
-function poll(driver: ScriptDriver, server: ServerId, voters: readonly ServerId[], needsAll = false): void {
+type ReplyOrder = 'refusalsFirst' | 'allOrNone' | 'grantsFirst';
+
+/** Delivers a candidate's requests to these voters, and their replies. */
+function poll(
+  driver: ScriptDriver,
+  server: ServerId,
+  voters: readonly ServerId[],
+  order: ReplyOrder = 'refusalsFirst',
+): void {
   const open = voters.filter((voter) => !hasAnswered(driver, voter, server));
   const listRequests = (): ClusterEnvelope[] => {
     const requests = driver
@@ -119,10 +153,14 @@ function poll(driver: ScriptDriver, server: ServerId, voters: readonly ServerId[
 
   const replies = listRequests().flatMap((request) => driver.deliverRequest(request) ?? []);
   const grants = replies.filter(({ message }) => 'voteGranted' in message && message.voteGranted);
-  // Refusals come first, because one with a newer term would depose a candidate that has just won.
-  for (const reply of replies) if (!grants.includes(reply)) driver.deliver(reply);
-  if (needsAll && grants.length < open.length) return;
-  for (const reply of grants) driver.deliver(reply);
+  const refusals = replies.filter((reply) => !grants.includes(reply));
+  const nextTerm = driver.state(server).currentTerm + 1;
+  const isFromNextTerm = ({ message }: ClusterEnvelope): boolean => 'term' in message && message.term === nextTerm;
+  const late = order === 'grantsFirst' ? refusals.filter(isFromNextTerm) : [];
+
+  for (const reply of refusals) if (!late.includes(reply)) driver.deliver(reply);
+  if (order === 'allOrNone' && grants.length < open.length) return;
+  for (const reply of [...grants, ...late]) driver.deliver(reply);
 }
 
 /** Lists the refusals that a candidate has got since a step, or in its current term. */
@@ -148,10 +186,8 @@ export function explainRefusal(driver: ScriptDriver, event: TraceEvent): Remark 
   if (fact.type === 'VoteWithheld' && driver.state(server).mayVote === 'onceCaughtUp')
     return { key: 'mustCatchUp', server };
 
-  const isLoyal =
-    fact.type === 'CandidateIgnored' ||
-    (fact.type === 'PreVoteDecided' && findVoteObjection(fact.decision.values) === null);
-  if (isLoyal) return { key: leads(driver, server) ? 'refusesAsLeader' : 'refusesAsFollower', server };
+  if (isRefusalForLeader(event))
+    return { key: leads(driver, server) ? 'refusesAsLeader' : 'refusesAsFollower', server };
   return { key: 'event', event };
 }
 
@@ -178,10 +214,15 @@ function explainDefeat(driver: ScriptDriver, { server, others, term }: Election)
 }
 
 /** Lets elections pass unanswered until the server is a candidate in `term`, or fails to get the pre-votes for that. */
-function advanceToTerm(driver: ScriptDriver, { server, others, term }: Election, waits: boolean): void {
+function advanceToTerm(
+  driver: ScriptDriver,
+  { server, others, term }: Election,
+  waits: boolean,
+  preVoteOrder: ReplyOrder,
+): void {
   const voters = others.length > 0 ? others : listReachablePeers(driver, server);
   for (let lastTerm = -1; ; ) {
-    if (driver.state(server).role === 'pre-candidate') poll(driver, server, voters);
+    if (driver.state(server).role === 'pre-candidate') poll(driver, server, voters, preVoteOrder);
 
     const { role, currentTerm } = driver.state(server);
     if (role !== 'candidate' || term === null || currentTerm >= term || currentTerm === lastTerm) return;
@@ -196,8 +237,9 @@ function campaign(driver: ScriptDriver, election: Election): void {
   const { server, others, term } = election;
   const voters = others.length > 0 ? others : listReachablePeers(driver, server);
   const tryToWin = (): boolean => {
-    advanceToTerm(driver, election, true);
-    if (driver.state(server).role === 'candidate') poll(driver, server, voters, others.length > 0);
+    advanceToTerm(driver, election, true, 'refusalsFirst');
+    if (driver.state(server).role === 'candidate')
+      poll(driver, server, voters, others.length > 0 ? 'allOrNone' : 'refusalsFirst');
     return leads(driver, server);
   };
 
@@ -283,7 +325,7 @@ export function becomeCandidate(driver: ScriptDriver, step: StepArguments['campa
     if (term !== null && currentTerm >= term) throw new Refusal({ key: 'otherTerm', server, value: currentTerm });
     timeOut(driver, server, waits);
   }
-  if (!stopsAtTimeout(stage)) advanceToTerm(driver, election, waits);
+  if (!stopsAtTimeout(stage)) advanceToTerm(driver, election, waits, 'grantsFirst');
   if (!isCandidate(driver, step)) throw new Refusal(...explainDefeat(driver, election));
 
   const state = driver.state(server);
@@ -315,7 +357,7 @@ function explainMissingRequest(driver: ScriptDriver, voter: ServerId, candidate:
 
 export function passPreVote(driver: ScriptDriver, candidate: ServerId): void {
   const election: Election = { server: candidate, others: [], term: null };
-  advanceToTerm(driver, election, false);
+  advanceToTerm(driver, election, false, 'grantsFirst');
   if (driver.state(candidate).role === 'pre-candidate') throw new Refusal(...explainDefeat(driver, election));
 }
 

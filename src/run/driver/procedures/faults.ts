@@ -16,6 +16,10 @@ export function listCutLinks(driver: ScriptDriver): Link[] {
   return listLinks(driver).filter((link) => !driver.isOpen(...link));
 }
 
+export function needsRepairs(driver: ScriptDriver): boolean {
+  return driver.servers.some((server) => !driver.isRunning(server)) || listCutLinks(driver).length > 0;
+}
+
 export function crash(driver: ScriptDriver, { server, mayBeDown }: StepArguments['crash']): void {
   if (mayBeDown === true && !driver.run.host(server).up) return;
   if (!driver.run.host(server).paused) driver.requireRunning(server);

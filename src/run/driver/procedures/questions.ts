@@ -1,16 +1,16 @@
 import type { Work } from '../../../base/work.ts';
 import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import { findEntryCopies, findTermAt, isCommitted } from '../../logs/entry-copies.ts';
-import { createCommitOracle, judgeEntry, surveyLogs } from '../../logs/entry-verdict.ts';
+import { findMembershipAssumption, judgeCommitment, judgeEntry, type LogSurvey } from '../../logs/entry-verdict.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
 import { buildLogTable, findEntryFate } from '../entry-fate.ts';
 import type { EntryFate } from '../fate-types.ts';
-import { Refusal, type Remark } from '../remarks.ts';
+import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import type { QuestionArguments, Step } from '../steps.ts';
 import * as checks from './checks.ts';
 import { explainUncommitted } from './commands.ts';
-import { explainCanWin, explainWhoCanWin } from './winners.ts';
+import { answerCanWin, explainWhoCanWin } from './winners.ts';
 
 /** Answers a question or a check in `driver.remarks`. Returns why a check is false, or else null. */
 export function* answerQuestion(
@@ -22,7 +22,7 @@ export function* answerQuestion(
     else if (step.kind === 'canBeLost') yield* answerFate(driver, step);
     else if (step.kind === 'listCommitted') yield* answerCommittedEntries(driver);
     else if (step.kind === 'listSafe') {
-      const survey = yield* surveyLogs(driver.moment(), driver.hasLeftRaft);
+      const survey = yield* driver.survey();
       driver.remarks.push({ key: 'safeEntries', table: yield* buildLogTable(driver, survey) });
     } else answerAtOnce(driver, step);
     return null;
@@ -44,7 +44,7 @@ const QUICK_ANSWERS: { readonly [Kind in QuickKind]: (driver: ScriptDriver, step
   showCommitIndex: checks.answerCommitIndex,
   expect: checks.checkCondition,
   whoCanWin: (driver) => driver.remarks.push(...explainWhoCanWin(driver)),
-  canWin: (driver, { server }) => driver.remarks.push(...explainCanWin(driver, server)),
+  canWin: answerCanWin,
 };
 
 function answerAtOnce<Kind extends QuickKind>(
@@ -56,17 +56,19 @@ function answerAtOnce<Kind extends QuickKind>(
 
 function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArguments['isCommitted']): Work {
   const moment = driver.moment();
-  const findAnswer = yield* createCommitOracle(moment);
+  const start = yield* driver.trials.surveyStart(driver.engine.spec);
   const leader = findCurrentLeader(driver.run)?.raft;
   const meant = entries.flatMap((reference) =>
     claim === null ? driver.entries.resolveAll(reference) : driver.entries.resolve(reference, null),
   );
 
+  const answers: Answer[] = [];
   for (const entry of meant) {
     // Under a broken rule, the committed entry with this index and term may have another command.
     const isNamesake = moment.committed !== null && !driver.entries.isIn(moment.committed.log, entry);
-    const found = findAnswer(entry);
-    const answer = found === 'yes' && isNamesake ? 'no' : found;
+    const found = judgeCommitment(moment, start, entry);
+    let answer = found === 'yes' && isNamesake ? 'no' : found;
+    if (driver.hasCommitted(entry)) answer = 'yes';
     const copies = {
       ...findEntryCopies(moment, entry),
       label: entry.command.kind === 'client' ? formatEntry(entry) : null,
@@ -75,25 +77,47 @@ function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArgum
     const remarks: Remark[] = [{ key: 'commitment', entry: copies, answer }];
     if (answer === 'no' && claim !== false) {
       if (leader !== undefined) remarks.push(...explainUncommitted(driver, leader, entry));
-      if (judgeEntry(yield* surveyLogs(moment, driver.hasLeftRaft), entry) === 'safe')
-        remarks.push({ key: 'safeAnyway' });
+      const survey = yield* driver.survey();
+      if (judgeEntry(survey, entry) === 'safe')
+        remarks.push({ key: 'safeAnyway' }, ...explainMembershipAssumption(survey, entry));
     }
+    if (answer === 'unknown' && start !== null) remarks.push(...explainMembershipAssumption(start, entry));
+    if (answer === 'yes' && hasCommittedRival(driver, entry))
+      remarks.push({ key: 'committedTwice', value: entry.index });
 
     if (claim === null || answer === 'unknown') driver.remarks.push(...remarks);
     else if (claim !== (answer === 'yes')) throw new Refusal(...remarks);
+    answers.push(answer);
   }
+
+  // "Entry 3" can mean several entries, of which one is enough.
+  const isAmbiguous = answers.length > entries.length;
+  if (!isAmbiguous) driver.answers.push(...answers);
+  else if (answers.includes('yes')) driver.answers.push('yes');
+  else driver.answers.push(answers.includes('unknown') ? 'unknown' : 'no');
+}
+
+function explainMembershipAssumption(survey: LogSurvey, entry: KnownEntry): Remark[] {
+  return findMembershipAssumption(survey, entry) === null ? [] : [{ key: 'assumesFixedMembers' }];
+}
+
+function hasCommittedRival(driver: ScriptDriver, entry: KnownEntry): boolean {
+  const atIndex = driver.entries.list({ by: 'index', index: entry.index, term: null });
+  const differs = (other: KnownEntry): boolean =>
+    other.term !== entry.term || formatEntry(other) !== formatEntry(entry);
+  return atIndex.some((other) => differs(other) && driver.hasCommitted(other));
 }
 
 function* answerCommittedEntries(driver: ScriptDriver): Work {
   const moment = driver.moment();
-  const findAnswer = yield* createCommitOracle(moment);
+  const start = yield* driver.trials.surveyStart(driver.engine.spec);
   const committedIndex = moment.committed?.index ?? 0;
 
   let possibleIndex = committedIndex;
   const mayBeCommitted = (index: number): boolean =>
     driver.servers.some((server) => {
       const term = findTermAt(moment, driver.state(server).log, index);
-      return term !== undefined && findAnswer({ index, term }) === 'unknown';
+      return term !== undefined && judgeCommitment(moment, start, { index, term }) === 'unknown';
     });
   while (mayBeCommitted(possibleIndex + 1)) possibleIndex++;
   driver.remarks.push({ key: 'committedEntries', committedIndex, possibleIndex });
@@ -108,16 +132,19 @@ function getNamesakeFate(driver: ScriptDriver, known: KnownEntry): EntryFate {
 }
 
 function* answerFate(driver: ScriptDriver, { entries, asksIfLost }: QuestionArguments['canBeLost']): Work {
-  const survey = yield* surveyLogs(driver.moment(), driver.hasLeftRaft);
+  const survey = yield* driver.survey();
 
   for (const entry of entries.flatMap((reference) => driver.entries.resolveAll(reference))) {
     const hasNamesake = driver.entries.hasNamesake(entry);
-    const fate = hasNamesake ? getNamesakeFate(driver, entry) : yield* findEntryFate(driver, survey, entry);
+    const found = hasNamesake ? getNamesakeFate(driver, entry) : yield* findEntryFate(driver, survey, entry);
+    // Only the script knows the command of an entry that no log has.
+    const label = entry.command.kind === 'client' ? formatEntry(entry) : null;
+    const fate = { ...found, entry: { ...found.entry, label } };
     if (asksIfLost) driver.remarks.push({ key: fate.verdict === 'lost' ? 'lost' : 'notLost' });
     driver.remarks.push({ key: 'fate', fate });
-    const isAtRisk = fate.verdict !== 'safe' && fate.verdict !== 'unknown';
+    const isAtRisk = fate.verdict === 'unknown' ? fate.endings.lost !== null : fate.verdict !== 'safe';
     if (hasNamesake) driver.remarks.push({ key: 'hasNamesake' });
-    else if (isAtRisk && isCommitted(survey.moment, entry)) driver.remarks.push({ key: 'wasCommitted' });
-    driver.requireTrialBudget();
+    else if (isAtRisk && (isCommitted(survey.moment, entry) || driver.hasCommitted(entry)))
+      driver.remarks.push({ key: 'wasCommitted' });
   }
 }

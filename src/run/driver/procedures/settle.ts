@@ -1,29 +1,31 @@
 import { HEARTBEAT_TIMER } from '../../../engine/cluster/types.ts';
-import { isQuorum, isVoter, membersOf, type ServerId } from '../../../raft/configuration.ts';
-import type { Log } from '../../../raft/log.ts';
+import { isQuorum, isVoter, type ServerId } from '../../../raft/configuration.ts';
 import { followersOf, type Leader, peersOf } from '../../../raft/server.ts';
-import { decideMayStartElection } from '../../logs/winners.ts';
 import type { ScriptDriver } from '../driver.ts';
-import { Refusal, type Remark } from '../remarks.ts';
+import { Refusal } from '../remarks.ts';
 import { elect } from './elections.ts';
-import { explainLostEntries, runTransfer } from './replication.ts';
+import { runTransfer } from './replication.ts';
 
 /** `time passes`: the cluster settles by fixed rules, so the result does not depend on random timeouts. */
 
 /** Each round deposes a leader, elects one, or completes a phase of a configuration change. */
 const MAX_ROUNDS = 20;
 
-function listLeaders(driver: ScriptDriver): Leader[] {
+export function listLeaders(driver: ScriptDriver): Leader[] {
   const running = driver.servers.filter((server) => driver.isRunning(server)).map((server) => driver.state(server));
   return running.filter((state) => state.role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm);
 }
 
-function listReachableFollowers(driver: ScriptDriver, leader: Leader): ServerId[] {
+export function listReachableFollowers(driver: ScriptDriver, leader: Leader): ServerId[] {
   return followersOf(leader).filter((other) => driver.reaches(leader.id, other));
 }
 
+export function isInNewerTerm(driver: ScriptDriver, server: ServerId, leader: Leader): boolean {
+  return driver.state(server).currentTerm > leader.currentTerm;
+}
+
 function reachesNewerTerm(driver: ScriptDriver, leader: Leader): boolean {
-  return listReachableFollowers(driver, leader).some((other) => driver.state(other).currentTerm > leader.currentTerm);
+  return listReachableFollowers(driver, leader).some((other) => isInNewerTerm(driver, other, leader));
 }
 
 function hasQuorum(driver: ScriptDriver, leader: Leader): boolean {
@@ -66,10 +68,15 @@ function replicateLog(driver: ScriptDriver, server: ServerId, waits: boolean): v
 
   let followers = listReachableFollowers(driver, leader);
   // A stale leader learns of the newer term before it changes any log.
-  const newer = followers.filter((other) => driver.state(other).currentTerm > leader.currentTerm);
+  const newer = followers.filter((other) => isInNewerTerm(driver, other, leader));
   if (newer.length > 0) followers = newer;
 
   if (waits) driver.perform({ do: 'takeTimer', server, timer: HEARTBEAT_TIMER });
+  replicateTo(driver, leader, followers);
+}
+
+function replicateTo(driver: ScriptDriver, leader: Leader, followers: readonly ServerId[]): void {
+  const server = leader.id;
   runTransfer(driver, { leader: server, upTo: leader.log.lastIndex, fate: null }, followers);
   driver.answerClients();
   driver.dropLeftovers();
@@ -145,78 +152,18 @@ export function settle(driver: ScriptDriver): void {
     for (const { id } of listLeaders(driver)) replicateLog(driver, id, false);
   }
 
-  for (const leader of listLeaders(driver)) driver.remarks.push(...describeLeader(driver, leader));
-  driver.remarks.push(...describeLeaderless(driver));
+  // Under a broken rule, a leader may never learn of a follower's newer term. It then goes on with the others.
+  for (const leader of listLeaders(driver)) {
+    if (!reachesNewerTerm(driver, leader)) continue;
+    const followers = listReachableFollowers(driver, leader).filter((other) => !isInNewerTerm(driver, other, leader));
+
+    // The second round spreads the commit index.
+    for (let round = 0; round < 2; round++) replicateTo(driver, leader, followers);
+  }
 }
 
 export function isSettled(driver: ScriptDriver): boolean {
-  const isFollowed = (leader: Leader): boolean =>
-    listReachableFollowers(driver, leader).every((other) => driver.state(other).currentTerm === leader.currentTerm);
-  const mayStay = (leader: Leader): boolean => !driver.engine.spec.raft.checkQuorum || hasQuorum(driver, leader);
-  return listLeaders(driver).every((leader) => isFollowed(leader) && mayStay(leader));
-}
-
-/** Compares commands too, because with two leaders in a term, equal terms do not mean equal entries. */
-function hasAllEntries(driver: ScriptDriver, server: ServerId, wanted: Log): boolean {
-  const { log } = driver.state(server);
-  for (let index = Math.max(1, wanted.baseIndex); index <= wanted.lastIndex; index++) {
-    const entry = driver.entries.findAt(wanted, index);
-    if (entry !== null && !driver.entries.isIn(log, entry)) return false;
-  }
-  return log.lastIndex >= wanted.lastIndex;
-}
-
-function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
-  const { id: server, log, commitIndex, currentTerm } = leader;
-  const followers = listReachableFollowers(driver, leader);
-  const hasLog = (other: ServerId): boolean => hasAllEntries(driver, other, log);
-  const upToDate = followers.filter(hasLog);
-  const behind = followers.filter((other) => !hasLog(other));
-
-  const remarks: Remark[] = [];
-  const isNew = driver.remarks.some((remark) => remark.key === 'wins' && remark.server === server);
-  if (!isNew) remarks.push({ key: 'staysLeader', server, value: currentTerm });
-  if (upToDate.length > 0 && log.lastIndex > 0) remarks.push({ key: 'haveLog', server, others: upToDate });
-  if (behind.length > 0)
-    remarks.push({ key: 'stayBehind', server, others: behind }, ...explainLostEntries(driver, leader, behind));
-
-  if (commitIndex > 0) remarks.push({ key: 'committedUpTo', server, value: commitIndex });
-  if (!hasQuorum(driver, leader)) remarks.push({ key: 'lacksQuorum', server });
-  else if (commitIndex < log.lastIndex && log.lastTerm < currentTerm) remarks.push({ key: 'needsOwnEntry', server });
-  return remarks;
-}
-
-/** Whether the elections of a server without a leader would raise the term of a leader or its followers. */
-function canDisrupt(driver: ScriptDriver, server: ServerId, led: readonly ServerId[]): boolean {
-  const { preVote, stickiness } = driver.engine.spec.raft;
-  if (preVote || stickiness) return canWin(driver, server);
-
-  const state = driver.state(server);
-  const reachesLed = peersOf(state).some((other) => led.includes(other) && driver.reaches(server, other));
-  return reachesLed && decideMayStartElection(driver.view(), state).outcome;
-}
-
-function describeLeaderless(driver: ScriptDriver): Remark[] {
-  const led = listLedServers(driver);
-  const reasons = new Map<'disrupts' | 'withoutMajority' | 'withoutVotes' | 'withoutVote', ServerId[]>();
-
-  for (const server of listGroups(driver)
-    .flat()
-    .sort((a, b) => a - b)) {
-    const state = driver.state(server);
-    const { configuration } = state;
-    // A server that waits to be added has nothing to settle.
-    if (led.includes(server) || !membersOf(configuration).includes(server)) continue;
-
-    const reachable = peersOf(state).filter((other) => driver.reaches(server, other));
-    let reason: Parameters<typeof reasons.get>[0] = 'withoutVotes';
-    if (canDisrupt(driver, server, led)) reason = 'disrupts';
-    else if (!isVoter(configuration, server) || state.mayVote === 'onceCaughtUp') reason = 'withoutVote';
-    else if (!isQuorum(configuration, [server, ...reachable])) reason = 'withoutMajority';
-    reasons.set(reason, [...(reasons.get(reason) ?? []), server]);
-  }
-
-  const remarks = [...reasons].map(([key, others]): Remark => ({ key, others }));
-  if (remarks.length === 0 && led.length === 0) remarks.push({ key: 'nobodyRuns' });
-  return remarks;
+  const isHeard = (leader: Leader): boolean =>
+    listReachableFollowers(driver, leader).every((other) => driver.state(other).currentTerm >= leader.currentTerm);
+  return listLeaders(driver).every(isHeard);
 }

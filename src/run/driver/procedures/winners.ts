@@ -1,45 +1,103 @@
+import { ELECTION_TIMER } from '../../../engine/cluster/types.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
-import { couldWinElection, getElectionOutlook } from '../../logs/winners.ts';
+import { type ElectionOutlook, getElectionOutlook } from '../../logs/winners.ts';
+import type { ClusterView } from '../../timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { Refusal, type Remark } from '../remarks.ts';
+import type { StepArguments } from '../steps.ts';
 import { playAction } from './actions.ts';
-import { elect } from './elections.ts';
-import { listCutLinks } from './faults.ts';
+import { elect, hasVoted } from './elections.ts';
+import { heal, needsRepairs, restart } from './faults.ts';
 
 /** Who can win as things stand, which is tried, and who could with all servers back, which the logs decide. */
 
-/** Plays an election in a copy of the run. Returns why the server loses it, or null if it wins. */
-export function explainDefeat(driver: ScriptDriver, server: ServerId): readonly Remark[] | null {
+interface TrialElection {
+  /** Why the server loses. Null if it wins. */
+  readonly defeat: readonly Remark[] | null;
+  /** The others that have voted for it in its last election. */
+  readonly voters: readonly ServerId[];
+  /** The present term of a candidate that wins only a later one. */
+  readonly lostTerm: number | null;
+}
+
+/** Plays an election in a copy of the run. */
+function tryElection(driver: ScriptDriver, server: ServerId): TrialElection {
   const trial = driver.fork();
+  let defeat: readonly Remark[] | null = null;
   try {
     // The question is about the next election, in which a leader would have to win again.
     elect(trial, { server, others: [], term: null, ifLeading: 'restart' });
-    return null;
   } catch (error) {
-    if (error instanceof Refusal) return [{ key: 'cannotWin', others: [server] }, ...error.remarks];
-    throw error;
+    if (!(error instanceof Refusal)) throw error;
+    defeat = error.remarks;
   }
+
+  const voters = trial.servers.filter((voter) => voter !== server && hasVoted(trial, voter, server));
+  const before = driver.state(server);
+  const isLater =
+    defeat === null && before.role === 'candidate' && before.currentTerm < trial.state(server).currentTerm;
+  return { defeat, voters, lostTerm: isLater ? before.currentTerm : null };
 }
 
-/** With pre-votes or stickiness, servers refuse a candidate as long as they hear from a leader. */
-function findBlockingLeader(driver: ScriptDriver, server: ServerId): ServerId | null {
+/**
+ * Says whether a server can win a new term with all servers back. Under Raft the logs decide that, which is fast enough
+ * for every keystroke. A broken rule can make anything matter, so the whole election is played.
+ */
+export function findOutlook(driver: ScriptDriver, view: ClusterView, server: ServerId): ElectionOutlook {
+  const outlook = getElectionOutlook(view, driver.state(server));
+  if (view.spec.broken.length === 0 || view.spec.recorded !== undefined) return outlook;
+
+  const repaired = driver.fork();
+  heal(repaired);
+  for (const other of repaired.servers)
+    if (!repaired.isRunning(other)) restart(repaired, { server: other, crashesFirst: false });
+  if (repaired.state(server).role === 'candidate') repaired.fireTimer(server, ELECTION_TIMER);
+
+  const { defeat, voters } = tryElection(repaired, server);
+  const canWin = defeat === null;
+  if (canWin === outlook.canWin) return outlook;
+  return { ...outlook, canWin, votes: [server, ...voters].sort((a, b) => a - b) };
+}
+
+/** Returns why the server loses an election in a copy of the run, or null if it wins. */
+export function explainDefeat(driver: ScriptDriver, server: ServerId): readonly Remark[] | null {
+  const { defeat } = tryElection(driver, server);
+  return defeat === null ? null : [{ key: 'cannotWin', others: [server] }, ...defeat];
+}
+
+/**
+ * With pre-votes or stickiness, servers refuse a candidate as long as they hear from a leader. Returns that leader if it
+ * keeps the server from winning at once.
+ */
+export function findBlockingLeader(driver: ScriptDriver, server: ServerId, trials = driver.trials): ServerId | null {
   const { preVote, stickiness } = driver.engine.spec.raft;
-  const leader = driver.servers.findLast((other) => driver.isRunning(other) && driver.state(other).role === 'leader');
-  if (leader === undefined || leader === server || !(preVote || stickiness)) return null;
+  const leads = (other: ServerId): boolean => driver.isRunning(other) && driver.state(other).role === 'leader';
+  if (!(preVote || stickiness) || !driver.servers.some((other) => other !== server && leads(other))) return null;
 
-  const trial = driver.fork();
-  if (playAction(trial, { kind: 'campaign', server, term: null, stage: 'candidate' }) !== null) return leader;
+  const trial = driver.fork(trials);
   const others = driver.servers.filter((other) => other !== server && driver.reaches(server, other));
-  playAction(trial, { kind: 'requestVotes', server, others });
-  return trial.state(server).role === 'leader' ? null : leader;
+  // The first election may only teach the server the newest term.
+  for (let round = 0; round < 2 && trial.state(server).role !== 'leader'; round++) {
+    if (playAction(trial, { kind: 'campaign', server, term: null, stage: 'requests' }) === null)
+      playAction(trial, { kind: 'requestVotes', server, others });
+    if (trial.state(server).role === 'candidate')
+      playAction(trial, { kind: 'campaign', server, term: null, stage: 'timeout' });
+  }
+  if (trial.state(server).role === 'leader') return null;
+
+  const isLoyal = (voter: ServerId): boolean => trial.findBallot(voter, server)?.isLoyal === true;
+  const followed = others.filter(isLoyal).map((voter) => driver.state(voter).leaderId);
+  return followed.find((leader) => leader !== null && leader !== server && leads(leader)) ?? null;
 }
 
-function needsRepairs(driver: ScriptDriver): boolean {
-  return driver.servers.some((server) => !driver.isRunning(server)) || listCutLinks(driver).length > 0;
+function explainLostTerm(server: ServerId, { lostTerm }: TrialElection): Remark[] {
+  return lostTerm === null ? [] : [{ key: 'needsLaterTerm', server, value: lostTerm }];
 }
 
 export function explainWhoCanWin(driver: ScriptDriver): Remark[] {
-  const winners = driver.servers.filter((server) => driver.isRunning(server) && explainDefeat(driver, server) === null);
+  const running = driver.servers.filter((server) => driver.isRunning(server));
+  const elections = new Map(running.map((server) => [server, tryElection(driver, server)]));
+  const winners = running.filter((server) => elections.get(server)?.defeat === null);
   const leaders = winners.map((server) => findBlockingLeader(driver, server));
   const atOnce = winners.filter((_, index) => leaders[index] === null);
   const leader = leaders.find((other) => other !== null);
@@ -53,23 +111,35 @@ export function explainWhoCanWin(driver: ScriptDriver): Remark[] {
       server: leader,
       others: winners.filter((server) => !atOnce.includes(server)),
     });
+  for (const [server, election] of elections) remarks.push(...explainLostTerm(server, election));
   if (!needsRepairs(driver)) return remarks;
 
   const view = driver.view();
-  const later = driver.servers.filter((server) => couldWinElection(view, server));
+  const later = driver.servers.filter((server) => winners.includes(server) || findOutlook(driver, view, server).canWin);
   return [...remarks, { key: later.length > 0 ? 'canWinLater' : 'nobodyCanWinLater', others: later }];
 }
 
-export function explainCanWin(driver: ScriptDriver, server: ServerId): Remark[] {
+export function answerCanWin(driver: ScriptDriver, { server, meansOpenElection }: StepArguments['canWin']): void {
+  const { remarks, answers } = driver;
   const others = [server];
-  const { canWin, votes } = getElectionOutlook(driver.view(), driver.state(server));
-  const defeat = explainDefeat(driver, server);
-  if (defeat !== null)
-    return needsRepairs(driver) ? [...defeat, { key: canWin ? 'canWinLater' : 'cannotWinLater', others }] : [...defeat];
+  const election = tryElection(driver, server);
 
+  if (election.defeat !== null) {
+    answers.push('no');
+    remarks.push({ key: 'cannotWin', others }, ...election.defeat);
+    if (!needsRepairs(driver)) return;
+
+    const { canWin } = findOutlook(driver, driver.view(), server);
+    remarks.push({ key: canWin ? 'canWinLater' : 'cannotWinLater', others });
+    return;
+  }
+
+  answers.push(meansOpenElection === true && election.lostTerm !== null ? 'no' : 'yes');
   const leader = findBlockingLeader(driver, server);
-  const answer: Remark =
-    leader === null ? { key: 'canWin', others } : { key: 'canWinInSilence', server: leader, others };
-  const voters = votes.filter((voter) => voter !== server && driver.reaches(server, voter));
-  return voters.length === 0 ? [answer] : [answer, { key: 'votesFrom', others: voters }];
+  remarks.push(...explainLostTerm(server, election));
+  if (leader !== null) remarks.push({ key: 'canWinInSilence', server: leader, others });
+  else if (election.lostTerm === null) remarks.push({ key: 'canWin', others });
+
+  if (election.voters.length > 0) remarks.push({ key: 'votesFrom', others: election.voters });
+  if (driver.state(server).role === 'leader') remarks.push({ key: 'mustLeaveOffice', server });
 }

@@ -48,7 +48,7 @@ export const randomQuestions = {
       'You chose the last entry that a majority has. But copies alone do not make it safe: {candidate} lacks it, and can still win an election and replace it.',
     allOfLeader: 'You chose {leader}’s last entry. But another server can still win an election and replace it.',
     onAll:
-      'You chose the last entry that all servers have. But an entry is safe as soon as a majority has it and will not vote for a server without it.',
+      'You chose the last entry that all servers have. But an entry can be safe on fewer servers: it is enough that no server without it can win, in the next election or any later one.',
     longerLog: 'You compared only the lengths of the logs. But the terms of the last entries take priority.',
     lastTermOnly:
       'You compared only the terms of the last entries. If they are equal, the longer log is more up to date.',

@@ -1,0 +1,298 @@
+import type { Work } from '../../../base/work.ts';
+import { getRaftState, listRaftStates } from '../../../engine/cluster/hosts.ts';
+import type { ClusterRun, TraceEvent, WireMessage } from '../../../engine/cluster/types.ts';
+import { LEADER_PLACEHOLDER } from '../../../engine/simulation/types.ts';
+import { membersOf, type ServerId } from '../../../raft/configuration.ts';
+import type { Server } from '../../../raft/server.ts';
+import { BALLOT_EVENTS, type ScriptDriver } from '../driver.ts';
+import type { KnownEntry } from '../entries.ts';
+import { type FreeRun, type FreeRunObserver, hasFiredElectionTimer, runFreely } from '../free-run.ts';
+import { resolvePlaceholders } from '../placeholders.ts';
+import { type Answer, Refusal, type Remark } from '../remarks.ts';
+import type { Clause, Step } from '../steps.ts';
+import { playAction } from './actions.ts';
+import { appendOperation, isNew, toOperation } from './commands.ts';
+import { hasVoted, startElectionIfFollower } from './elections.ts';
+import { explainDefeat } from './winners.ts';
+
+/** Questions with "will", which are answered by letting copies of the cluster run by themselves. */
+
+const OPTIONS = { quietTimeouts: 8, releasesDelayed: true };
+
+/** Something that a free run is watched for. */
+interface Goal {
+  /** Whether it is so before the run starts. */
+  readonly isReached: boolean;
+  /** Whether the run's latest step has brought it about. */
+  readonly isReachedBy: (run: ClusterRun) => boolean;
+  /** Whether it also counts as reached by a run that ends like this. */
+  readonly holdsAtEnd?: (run: ClusterRun) => boolean;
+}
+
+/** Waits for each group of goals in turn. Those of one group may be reached in any order. */
+class GoalObserver implements FreeRunObserver {
+  groups: Goal[][];
+
+  constructor(groups: readonly (readonly Goal[])[]) {
+    this.groups = groups.map((goals) => goals.filter(({ isReached }) => !isReached)).filter(({ length }) => length > 0);
+  }
+
+  observe(run: ClusterRun): boolean {
+    const [first = [], ...later] = this.groups;
+    const open = first.filter(({ isReachedBy }) => !isReachedBy(run));
+    this.groups = open.length > 0 ? [open, ...later] : later;
+    return this.groups.length === 0;
+  }
+}
+
+/** Answers in `driver`. Returns false, and answers nothing, if the steps are not of a kind that happens by itself. */
+export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): Work<boolean> {
+  const start = driver.copy();
+  const groups = listGoalGroups(start, line);
+  if (groups === null) return false;
+  driver.entries.mentionIfKnown(start.entries.lastMentioned);
+
+  if (groups.flat().every(({ isReached }) => isReached)) {
+    driver.remarks.push({ key: 'hasHappened' }, ...start.remarks);
+    driver.answers.push('yes');
+    return true;
+  }
+
+  const runs = yield* runFreely(start, OPTIONS, () => new GoalObserver(groups));
+  const answer = summarizeRuns(runs);
+  const keys = { yes: 'willHappen', no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
+  driver.remarks.push({ key: keys[answer] }, ...start.remarks, ...explainDelayed(driver));
+  if (answer === 'no') driver.remarks.push(...explainObstacle(driver, line));
+  driver.answers.push(answer);
+  return true;
+}
+
+function explainDelayed(driver: ScriptDriver): Remark[] {
+  return driver.delayed.length > 0 ? [{ key: 'delayedArrive' }] : [];
+}
+
+function summarizeRuns(runs: readonly FreeRun<GoalObserver>[]): Answer {
+  const failed = runs.filter(({ observer, run, ending }) => {
+    const holdsAtEnd = (goal: Goal): boolean => ending === 'quiet' && goal.holdsAtEnd?.(run) === true;
+    return !observer.groups.flat().every(holdsAtEnd);
+  });
+
+  if (failed.length === 0) return 'yes';
+  if (failed.length === runs.length) return failed.every(({ ending }) => ending === 'quiet') ? 'no' : 'unknown';
+  return failed.some(({ ending }) => ending === 'quiet') ? 'depends' : 'unknown';
+}
+
+/** Gives the reason why a single step fails even if a line asks for it. */
+function explainObstacle(driver: ScriptDriver, line: readonly Clause[]): readonly Remark[] {
+  const [step, ...more] = line.flatMap(({ steps }) => steps);
+  if (step === undefined || more.length > 0 || !('server' in step) || step.server === LEADER_PLACEHOLDER) return [];
+
+  if (step.kind === 'elect') return explainDefeat(driver, step.server) ?? [];
+  const isByLeader = step.kind === 'commit' && driver.serverAt(step.server)?.role === 'leader';
+  if (step.kind !== 'vote' && step.kind !== 'refuse' && !isByLeader) return [];
+
+  const trial = driver.copy();
+  const [resolved] = resolvePlaceholders(trial, [step]) as Step<'vote' | 'refuse' | 'commit'>[];
+  return (resolved === undefined ? null : playAction(trial, resolved)) ?? [];
+}
+
+/** Plays in `start` what the question takes for granted, such as a client's new command. */
+function listGoalGroups(start: ScriptDriver, line: readonly Clause[]): Goal[][] | null {
+  const groups: Goal[][] = [];
+  try {
+    for (const { steps } of line) {
+      const goals: Goal[] = [];
+      for (const step of steps) {
+        const ofStep = listGoals(start, step);
+        if (ofStep === null) return null;
+        goals.push(...ofStep);
+      }
+      groups.push(goals);
+    }
+  } catch (error) {
+    if (error instanceof Refusal) return null;
+    throw error;
+  }
+  return groups;
+}
+
+function listGoals(start: ScriptDriver, written: Step): Goal[] | null {
+  // "Will x=1 be committed?" and "will B catch up?" do not care who leads by then.
+  const isByAnyLeader = 'server' in written && written.server === LEADER_PLACEHOLDER;
+  if (written.kind === 'commit' && isByAnyLeader && !written.entries.some((entry) => isNew(start, written, entry)))
+    return listCommitGoals(start, written);
+
+  const [step = written] = resolvePlaceholders(start, [written]);
+  if ('fate' in step && step.fate !== null) return null;
+
+  switch (step.kind) {
+    case 'elect':
+      return [createElectionGoal(step), ...step.others.map((voter) => createVoteGoal(start, voter, step.server))];
+    case 'campaign':
+      return [createCampaignGoal(step)];
+    case 'stepDown':
+      return [createStepDownGoal(start, step.server)];
+    case 'vote':
+      startElectionIfFollower(start, step.other);
+      return [createVoteGoal(start, step.server, step.other)];
+    case 'refuse':
+      startElectionIfFollower(start, step.other);
+      return [createRefusalGoal(step.server, step.other)];
+    case 'requestVotes':
+      return listDeliveryGoals(step, 'RequestVoteRequest');
+    case 'heartbeat':
+      return listDeliveryGoals(step, 'AppendEntriesRequest');
+    case 'sendSnapshot':
+      return step.others.map((other) => onEvent(other, (fact) => fact.type === 'SnapshotInstalled'));
+    case 'snapshot':
+      if (start.engine.spec.raft.snapshotEntries === 0) return null;
+      return [onEvent(step.server, (fact) => fact.type === 'SnapshotTaken')];
+    case 'replicate':
+      return listReplicationGoals(start, step, isByAnyLeader);
+    case 'commit':
+      return listCommitGoals(start, step);
+    default:
+      return null;
+  }
+}
+
+function onEvent(server: ServerId, matches: (fact: TraceEvent['fact'], run: ClusterRun) => boolean): Goal {
+  return {
+    isReached: false,
+    isReachedBy: (run) => run.events.some((event) => event.server === server && matches(event.fact, run)),
+  };
+}
+
+/** A server that leads already, and goes on leading, is "the leader" of that future too. */
+function createElectionGoal({ server, term }: Step<'elect'>): Goal {
+  const holdsAtEnd = (run: ClusterRun): boolean => {
+    const state = getRaftState(run.host(server));
+    return state?.role === 'leader' && !run.host(server).paused && state.currentTerm === (term ?? state.currentTerm);
+  };
+  const goal = onEvent(
+    server,
+    (fact) => fact.type === 'RoleChanged' && fact.to === 'leader' && fact.term === (term ?? fact.term),
+  );
+  return { ...goal, holdsAtEnd };
+}
+
+function createCampaignGoal({ server, term, stage }: Step<'campaign'>): Goal {
+  const needsTimeout = stage === 'timeout' || stage === 'preVote';
+  return onEvent(server, (fact, run) => {
+    if (fact.type !== 'RoleChanged') return false;
+    if (needsTimeout) return hasFiredElectionTimer(run);
+    return fact.to === 'candidate' && fact.term === (term ?? fact.term);
+  });
+}
+
+function createStepDownGoal(start: ScriptDriver, server: ServerId): Goal {
+  if (start.serverAt(server)?.role === 'follower') start.remarks.push({ key: 'alreadyFollows', server });
+  return onEvent(server, (fact) => fact.type === 'RoleChanged' && fact.to === 'follower');
+}
+
+function createVoteGoal(start: ScriptDriver, voter: ServerId, candidate: ServerId): Goal {
+  const goal = onEvent(voter, (fact) => fact.type === 'VoteDecided' && fact.candidate === candidate && fact.granted);
+  return { ...goal, isReached: hasVoted(start, voter, candidate) };
+}
+
+function createRefusalGoal(voter: ServerId, candidate: ServerId): Goal {
+  return onEvent(voter, (fact, { record: { envelope } }) => {
+    const type = envelope?.from === candidate ? envelope.message.type : null;
+    const isAsked = type === 'RequestVoteRequest' || type === 'PreVoteRequest';
+    return isAsked && BALLOT_EVENTS.includes(fact.type) && !('granted' in fact && fact.granted);
+  });
+}
+
+/** Without named recipients, any one will do. */
+function listDeliveryGoals({ server, others }: Step<'requestVotes' | 'heartbeat'>, type: WireMessage['type']): Goal[] {
+  const createGoal = (recipient: ServerId | null): Goal => ({
+    isReached: false,
+    isReachedBy: ({ record: { envelope, after } }) =>
+      after !== null &&
+      envelope?.from === server &&
+      envelope.message.type === type &&
+      envelope.to === (recipient ?? envelope.to),
+  });
+  return others.length > 0 ? others.map(createGoal) : [createGoal(null)];
+}
+
+function onState(start: ScriptDriver, holds: (state: Server) => boolean, sender: ServerId | null = null): Goal {
+  return {
+    isReached: listRaftStates(start.run.world()).some(holds),
+    isReachedBy: ({ record }) => {
+      const state = getRaftState(record.after);
+      return state !== null && (sender === null || record.envelope?.from === sender) && holds(state);
+    },
+  };
+}
+
+/** Returns the entries that a step names, or else the last one of the server's log. Null if that is empty. */
+function resolveEntries(start: ScriptDriver, step: Step<'replicate' | 'commit'>): KnownEntry[] | null {
+  const log = step.server === LEADER_PLACEHOLDER ? null : start.state(step.server).log;
+  if (step.entries.length === 0) {
+    const last = log === null ? null : start.entries.findAt(log, log.lastIndex);
+    return last === null ? null : [last];
+  }
+
+  return step.entries.map((reference) => {
+    if (step.kind !== 'commit' || !isNew(start, step, reference)) return start.entries.resolve(reference, log);
+    return appendOperation(start, step.server, toOperation(start, start.requireLeader(step.server), reference), false);
+  });
+}
+
+function listReplicationGoals(start: ScriptDriver, step: Step<'replicate'>, isByAnyLeader: boolean): Goal[] | null {
+  const { server, others } = step;
+  const entries = resolveEntries(start, step);
+  if (entries === null) return null;
+
+  const followers = membersOf(start.state(server).configuration).filter((other) => other !== server);
+  const recipients = others.length > 0 ? others : followers;
+  return recipients.map((recipient) => createCopyGoal(start, recipient, entries, isByAnyLeader ? null : server));
+}
+
+function createCopyGoal(
+  start: ScriptDriver,
+  recipient: ServerId,
+  entries: readonly KnownEntry[],
+  sender: ServerId | null,
+): Goal {
+  const hasEntries = ({ id, log }: Server): boolean =>
+    id === recipient && entries.every((entry) => start.entries.isIn(log, entry));
+  return onState(start, hasEntries, sender);
+}
+
+function listCommitGoals(start: ScriptDriver, step: Step<'commit'>): Goal[] | null {
+  const { server } = step;
+  const entries = resolveEntries(start, step);
+  if (entries === null) return null;
+
+  const goals = entries.map((entry): Goal => {
+    const isByAnyone = server === LEADER_PLACEHOLDER;
+    const goal = onState(
+      start,
+      ({ id, log, commitIndex }) =>
+        (isByAnyone || id === server) && commitIndex >= entry.index && start.entries.isIn(log, entry),
+    );
+    return { ...goal, isReached: goal.isReached || (isByAnyone && start.hasCommitted(entry)) };
+  });
+  return [...goals, ...step.others.map((other) => createCopyGoal(start, other, entries, null))];
+}
+
+class FirstWinnerObserver implements FreeRunObserver {
+  winner: ServerId | null = null;
+
+  observe({ events }: ClusterRun): boolean {
+    this.winner = events.find(({ fact }) => fact.type === 'RoleChanged' && fact.to === 'leader')?.server ?? null;
+    return this.winner !== null;
+  }
+}
+
+export function* answerWhoWillWin(driver: ScriptDriver): Work {
+  const runs = yield* runFreely(driver, OPTIONS, () => new FirstWinnerObserver());
+  const others = driver.servers.filter((server) => runs.some(({ observer }) => observer.winner === server));
+  const isCertain = others.length === 1 && runs.every(({ observer }) => observer.winner !== null);
+
+  if (others.length === 0) driver.remarks.push({ key: 'nobodyWillWin' });
+  else driver.remarks.push({ key: isCertain ? 'willWin' : 'mayWin', others });
+  driver.remarks.push(...explainDelayed(driver));
+}

@@ -1,0 +1,138 @@
+import { BROKEN_RULE_NAMES, getBrokenRule } from '../../../src/engine/broken-rules/broken-rules.ts';
+import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
+import type { World } from '../../../src/engine/cluster/types.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
+import { FLAG_NAMES } from '../../../src/raft/switches.ts';
+import { PRESETS } from '../../../src/run/scenario/presets.ts';
+import { compileScript } from '../../../src/run/script/compile.ts';
+
+/** Draws random scripts under random settings. */
+
+export interface RandomScript {
+  readonly serverCount: number;
+  /** Presets and switches, as `with:` takes them. */
+  readonly settings: readonly string[];
+  readonly broken: readonly string[];
+  readonly logs: readonly string[];
+  readonly steps: readonly string[];
+}
+
+const STALLING_RULES = BROKEN_RULE_NAMES.filter((name) => getBrokenRule(name).falls === undefined);
+/** These decide most about elections, so they are on more often. */
+const ELECTION_FLAGS = ['preVote', 'stickiness', 'checkQuorum', 'noOpOnElection'];
+/** Scripts turn sessions and client retries off. */
+const OTHER_SETTINGS = [
+  ['membership=single', 'membership=joint'],
+  ['reads=readIndex', 'reads=lease', 'reads=local'],
+  ['maxEntriesPerAppend=1'],
+  ['catchUpRounds=3'],
+  ['maxInFlight=1'],
+  ['clockDriftPercent=10'],
+  ['snapshotEntries=2'],
+  ['snapshotFactor=1'],
+  ['snapshotChunk=1'],
+];
+
+export function formatScript({ serverCount, settings, broken, logs, steps }: RandomScript, more: readonly string[]) {
+  const lines = [`servers: ${serverCount}`];
+  if (settings.length > 0) lines.push(`with: ${settings.join(', ')}`);
+  if (broken.length > 0) lines.push(`break: ${broken.join(', ')}`);
+  return [...lines, ...logs, ...steps, ...more].join('\n');
+}
+
+function drawSettings(dice: RandomStream): string[] {
+  if (dice.chance(25)) return [dice.pick(PRESETS).id];
+
+  const flags = FLAG_NAMES.filter((name) => dice.chance(ELECTION_FLAGS.includes(name) ? 35 : 15));
+  return [...flags, ...OTHER_SETTINGS.filter(() => dice.chance(15)).map((choices) => dice.pick(choices))];
+}
+
+/** Each log is a prefix of one history, and may end with an entry from a term of its own. */
+function drawLogs(dice: RandomStream, serverCount: number): string[] {
+  return Array.from({ length: serverCount }, (_, index) => {
+    const terms = [1, 1, 2].slice(0, dice.between(1, 3));
+    if (dice.chance(40)) terms.push(3 + index);
+    return `S${index + 1}: ${terms.join(' ')}`;
+  });
+}
+
+/** Leaders mostly do the work of a leader, so that scripts get somewhere. */
+function drawStep(dice: RandomStream, world: World, value: number, changesMembers: boolean): string {
+  const servers = listRaftStates(world);
+  const leaders = servers.filter(({ role }) => role === 'leader');
+  const acts = leaders.length > 0 && dice.chance(55);
+  const { id } = dice.pick(acts ? leaders : servers);
+  const server = `S${id}`;
+  const other = `S${dice.pick(servers.filter((each) => each.id !== id)).id}`;
+
+  if (acts) {
+    const fate = dice.pick(['', '', ', delayed', ', reply delayed', ', reply lost']);
+    const verb = dice.weighted([
+      [5, `append x=${value}`],
+      [2, `commit x=${value}`],
+      [2, `commit x=${value} with ${other}`],
+      [5, `replicate to ${other}${fate}`],
+      [2, 'send a heartbeat'],
+      [1, 'take a snapshot'],
+      [1, `hand over to ${other}`],
+      [changesMembers ? 4 : 0, `remove ${dice.pick([other, other, server])}`],
+      [changesMembers ? 2 : 0, `add ${dice.pick([other, `S${world.hosts.length > 6 ? 6 : servers.length + 1}`])}`],
+      [2, 'crash'],
+    ]);
+    return `${server} tries to ${verb}`;
+  }
+
+  return dice.weighted([
+    [leaders.length > 0 ? 5 : 25, `${server} tries to win`],
+    [4, `${server} tries to win with ${other}`],
+    [4, `${server} tries to time out`],
+    [1, `${server} tries to become candidate`],
+    [3, `${server} tries to vote for ${other}`],
+    [2, `${server} tries to crash`],
+    [3, `${server} tries to restart`],
+    [1, `${server} tries to pause`],
+    [2, `${server} tries to resume`],
+    [1, `${server} tries to receive the delayed message`],
+    [dice.chance(30) ? 1 : 0, `${server} loses its disk`],
+    [2, `${server} is isolated`],
+    [2, `${server} is cut off from ${other}`],
+    [2, 'heal'],
+    [2, 'time passes'],
+  ]);
+}
+
+export function drawScript(seed: number): RandomScript {
+  const dice = new RandomStream(seed, 96);
+  const serverCount = dice.pick([3, 3, 4, 5, 5]);
+  const changesMembers = dice.chance(25);
+  const steps: string[] = [];
+  const script = {
+    serverCount,
+    settings: drawSettings(dice),
+    broken: dice.chance(20) ? [dice.pick(STALLING_RULES)] : [],
+    logs: dice.chance(20) ? drawLogs(dice, serverCount) : [],
+    steps,
+  };
+
+  const length = dice.between(2, 14);
+  let compiled = compileScript(formatScript(script, []));
+  for (let value = 1; value <= length && compiled.ok; value++) {
+    const step = drawStep(dice, compiled.value.world, value, changesMembers);
+    const longer = compileScript(formatScript(script, [step]));
+    // A step that is unclear at this point is left out.
+    if (!longer.ok || longer.value.lines.at(-1)?.status === 'refused') continue;
+    steps.push(step);
+    compiled = longer;
+  }
+  return script;
+}
+
+/** Removes lines and settings for as long as `stillFails` holds. */
+export function shrink(script: RandomScript, stillFails: (smaller: RandomScript) => boolean): RandomScript {
+  const smaller: RandomScript[] = script.logs.length > 0 ? [{ ...script, logs: [] }] : [];
+  for (const part of ['steps', 'settings', 'broken'] as const)
+    for (const index of script[part].keys()) smaller.push({ ...script, [part]: script[part].toSpliced(index, 1) });
+
+  const found = smaller.find(stillFails);
+  return found === undefined ? script : shrink(found, stillFails);
+}
