@@ -2,7 +2,7 @@ import { defineConfig, type Plugin } from 'vitest/config';
 import { scenes } from './scripts/lib/scenes.mjs';
 
 /** The component tests of the visualizer's main job, which are part of `npm test`. */
-const MAIN_JOB_TESTS = ['test/page/main-job.test.tsx'];
+const MAIN_JOB_TESTS = ['test/page/main-job.test.tsx', 'test/page/random-use/random-use.test.ts'];
 const DOM_TESTS = ['test/page/**/*.test.ts', '{test,plugins}/**/*.test.tsx'];
 const SLOW_TESTS = ['test/**/*.slow.test.ts'];
 

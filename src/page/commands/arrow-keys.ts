@@ -12,11 +12,10 @@ import { getTools } from '../store/tool.ts';
 const rowStepping = lazyModule(() => import('../scene/row-stepping.ts'));
 
 function stepByRow(direction: 1 | -1): void {
-  const step = ({ goToAdjacentRow, isWhatIfSettled }: Awaited<ReturnType<typeof rowStepping.load>>): void => {
-    const state = appStore.getState();
-    const isOver = direction === 1 && getRunRules(state).arrows === 'detour' && isWhatIfSettled(state);
-    if (isOver) returnToOriginal();
-    else goToAdjacentRow(direction);
+  const step = ({ goToAdjacentRow, advanceDetour }: Awaited<ReturnType<typeof rowStepping.load>>): void => {
+    const isDetour = direction === 1 && getRunRules(appStore.getState()).arrows === 'detour';
+    if (!isDetour) goToAdjacentRow(direction);
+    else if (!advanceDetour()) returnToOriginal();
   };
 
   const loaded = rowStepping.peek();

@@ -153,7 +153,8 @@ function skipToNextStop(): void {
   pause();
   const stop = playUntil === null ? null : getStopFinder(appStore.getState()).nearest(appStore.playhead.position(), 1);
   const to = stop !== null && playUntil !== null && compareCursors(stop, playUntil) < 0 ? stop : playUntil;
-  if (to === null) jumpToStop(1);
+  // The author may have changed the run so that it never reaches the remaining stops.
+  if (to === null) jumpToStop(1, () => void openNextScene());
   else seekToCursor(to);
 }
 

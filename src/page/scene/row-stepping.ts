@@ -16,19 +16,29 @@ export function goToAdjacentRow(direction: 1 | -1): void {
 /** Enough for a few elections. A cluster without a majority would go on for ever. */
 const MAX_DETOUR_US = US_PER_SECOND;
 
-/** Whether a what-if has nothing more to show: no row follows soon after the user's latest change. */
-export function isWhatIfSettled(state: AppState): boolean {
-  const { step } = state.cursor;
+/** Goes to a what-if's next row. Returns false if it has settled: no row follows soon after the user's latest change. */
+export function advanceDetour(): boolean {
+  const { step } = appStore.playhead.settle();
+  const state = appStore.getState();
   const timeline = currentTimeline(state);
   // A small protocol has no story, so each of its events is a row.
   const next = state.scenario.lesson === undefined ? findAdjacentRowStep(timeline, step, 1) : step + 1;
-  if (next === null) return true;
+  if (next === null) return false;
 
   timeline.extendTo({ steps: next });
-  const changes = timeline.actionsUntil(step).filter(({ place }) => !('repeat' in place));
-  const actions = new Set(changes.map(({ action }) => action));
-  const changedStep =
-    timeline.appliedActions.findLast((applied) => applied.step <= step && actions.has(applied.action))?.step ?? 0;
-  const changedUs = Math.max(timeline.index.atUs(changedStep), getCurrentRun(state).original?.cursor.atUs ?? 0);
-  return next > timeline.steps || timeline.index.atUs(next) > changedUs + MAX_DETOUR_US;
+  if (next > timeline.steps || timeline.index.atUs(next) > getLatestChangeUs(state) + MAX_DETOUR_US) return false;
+  state.openAt(next, 0);
+  return true;
+}
+
+/** Returns the time of the latest action that does not repeat, or that at which the original was left. */
+function getLatestChangeUs(state: AppState): number {
+  const { step } = state.cursor;
+  const timeline = currentTimeline(state);
+  const single = timeline.actionsUntil(step).filter(({ place }) => !('repeat' in place));
+  const actions = new Set(single.map(({ action }) => action));
+
+  const latest = timeline.appliedActions.findLast((applied) => applied.step <= step && actions.has(applied.action));
+  const leftUs = getCurrentRun(state).original?.cursor.atUs ?? 0;
+  return Math.max(timeline.index.atUs(latest?.step ?? 0), leftUs);
 }

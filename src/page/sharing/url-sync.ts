@@ -1,3 +1,4 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { isLinkTooLong } from '../../run/scenario/link.ts';
 import type { LinkScreen } from '../../run/scenario/link-screen.ts';
 import { findUnusedLinkInput, withoutSecrets } from '../../run/scenario/unused-input.ts';
@@ -47,8 +48,8 @@ interface PendingNavigation {
 
 /** Bookkeeping for the current history entry. */
 interface CurrentEntry {
-  /** The `editId` of the run that the entry stores. */
-  editId: number | null;
+  /** The state that the entry was written from. */
+  shown: AppState | null;
   opening: PendingNavigation | null;
   /** Whether the next update writes the moment, although the run is playing. */
   isAddressWanted: boolean;
@@ -64,7 +65,7 @@ function getBasePath(): string {
  * route. The history entry also stores the whole session, because a link carries only one branch.
  */
 export async function startUrlSync(startFresh: () => void, isStarted: boolean): Promise<void> {
-  const entry: CurrentEntry = { editId: null, opening: null, isAddressWanted: false };
+  const entry: CurrentEntry = { shown: null, opening: null, isAddressWanted: false };
   const update = createSerialScheduler(() => sync(entry));
   let isFollowing = false;
   const follow = (): void => {
@@ -94,7 +95,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
       });
     });
     if (entry.opening !== pending) return;
-    entry.editId = appStore.getState().editId;
+    entry.shown = appStore.getState();
     entry.opening = null;
     finishOpeningLink();
     clearUnloadState();
@@ -130,7 +131,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   // Drop what an earlier visit in this tab left, or a reload before the link has opened would restore it instead.
   if (saved === null) clearUnloadState();
   const state = saved ?? parseEntryState(history.state);
-  if (isStarted && !hasUserProgress(saved)) entry.editId = appStore.getState().editId;
+  if (isStarted && !hasUserProgress(saved)) entry.shown = appStore.getState();
   else await open(location.hash, state);
   follow();
   // Changes that the user made while this module was loading are not in the URL yet.
@@ -157,7 +158,7 @@ function abandonFailedLink(entry: CurrentEntry): void {
   const fallbackBranches = entry.opening?.fallbackBranches ?? null;
   if (fallbackBranches === null || fallbackBranches === appStore.getState().branches) return;
   entry.opening = null;
-  entry.editId = null;
+  entry.shown = null;
   retryFailedLoads();
 }
 
@@ -179,7 +180,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
   const isWritten =
     playing &&
     !entry.isAddressWanted &&
-    editId === entry.editId &&
+    editId === entry.shown?.editId &&
     (!hasUserActions(timeline) || history.state !== null);
   entry.isAddressWanted = false;
   const needsLink = urlRoute === null ? !isWritten : appStore.getState().route === null;
@@ -188,14 +189,22 @@ async function sync(entry: CurrentEntry): Promise<void> {
     // If the run has changed meanwhile, writing would overwrite the old run's entry. Another update is scheduled.
     const now = appStore.getState();
     if (location.hash !== before || currentTimeline(now) !== timeline || now.editId !== editId) return;
-    // An edit or another run pushes an entry, so that "back" undoes it. Seeking, typing on or dragging on replaces it.
-    write(urlRoute !== null || editId !== entry.editId, hash);
-    entry.editId = editId;
+    write(urlRoute !== null || needsNewEntry(entry.shown, now), hash);
+    entry.shown = now;
   }
 
   const route = appStore.getState().route;
   if (route !== null)
     write(urlRoute === null || formatRouteHash(urlRoute) !== formatRouteHash(route), formatRouteHash(route));
+}
+
+/** An edit or another run gets a new entry, so that "back" undoes it. Seeking, typing on and dragging on do not. */
+function needsNewEntry(shown: AppState | null, now: AppState): boolean {
+  if (shown === null) return true;
+  if (shown.editId === now.editId) return false;
+
+  const isSameRun = currentTimeline(shown) === currentTimeline(now) && isDeepEqual(shown.scenario, now.scenario);
+  return !isSameRun || shown.scriptDraft !== now.scriptDraft;
 }
 
 function hasUserActions(timeline: Timeline): boolean {

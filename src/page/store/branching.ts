@@ -74,17 +74,14 @@ export function applyActionsAtCursor(
   const { timeline } = branch;
   const { step, atUs } = snapshot.cursor;
 
+  const now: ActionTrigger = atUs > timeline.index.atUs(step) ? { atUs } : { afterStep: step };
   const place: ActionTrigger =
-    repeat !== undefined
-      ? { atUs, repeat: { everyUs: repeat.everyUs, untilUs: atUs + repeat.forUs } }
-      : atUs > timeline.index.atUs(step)
-        ? { atUs }
-        : { afterStep: step };
+    repeat === undefined ? now : { atUs, repeat: { everyUs: repeat.everyUs, untilUs: atUs + repeat.forUs } };
 
   const keepsFuture = isInsertion && canReplayAfter(timeline, step);
   const releases = keepsFuture ? [] : listScriptReleases(timeline.spec, timeline.worldAt(step));
   const placed = [
-    ...releases.map((action) => ({ place: { afterStep: step }, action })),
+    ...releases.map((action) => ({ place: now, action })),
     ...actions.map((action) => ({ place, action })),
   ];
   const next = keepsFuture ? insertActions(timeline, step, actions) : timeline.branch(step, placed);

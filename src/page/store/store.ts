@@ -267,7 +267,7 @@ function navigationActions() {
       else onDone(find(appStore.playhead.settle().step));
     },
     setBreakpoints: (breakpoints) => appStore.setState({ breakpoints }),
-    jumpToStop: (direction) => seekToAdjacentStop(direction, moveTo),
+    jumpToStop: (direction, onNone) => seekToAdjacentStop(direction, moveTo, onNone),
     seekStep,
     openAt: (step, offsetUs) => {
       if (step > timeline().steps + MAX_SYNC_SEEK_STEPS) {
@@ -313,12 +313,13 @@ export function searchRunAhead<T>(
 }
 
 /** Seeks to the next or previous stop of a scene, if there is one. Extends the run when searching forward. */
-function seekToAdjacentStop(direction: 1 | -1, moveTo: (cursor: RunCursor) => void): void {
+function seekToAdjacentStop(direction: 1 | -1, moveTo: (cursor: RunCursor) => void, onNone?: () => void): void {
   const from = appStore.playhead.settle();
   const stops = getStopFinder(appStore.getState());
   const find = (): SceneStop | null => stops.nearest(from, direction);
   const onDone = (stop: SceneStop | null): void => {
-    if (stop !== null) moveTo({ step: stop.step, atUs: stop.atUs });
+    if (stop === null) onNone?.();
+    else moveTo({ step: stop.step, atUs: stop.atUs });
   };
   if (direction === 1) searchRunAhead(find, onDone, STOP_SEARCH_LIMIT);
   else onDone(find());

@@ -155,7 +155,7 @@ export interface AppActions {
   readonly jump: (kinds: readonly StepMarkName[], direction: 1 | -1) => void;
   readonly setBreakpoints: (breakpoints: readonly Breakpoint[]) => void;
   /** Seeks to the next or previous stop of a scene, extending the run by at most 60 virtual seconds. */
-  readonly jumpToStop: (direction: 1 | -1) => void;
+  readonly jumpToStop: (direction: 1 | -1, onNone?: () => void) => void;
   readonly seekStep: (step: number) => void;
   /** Seeks to `offsetUs` microseconds after a step, however distant. Used to open links. */
   readonly openAt: (step: number, offsetUs: number) => void;

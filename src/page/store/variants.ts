@@ -4,6 +4,7 @@ import { createVariant } from '../../run/timeline/variant.ts';
 import { getMessages } from '../../texts/index.ts';
 import { describeLapses } from './action-edit.ts';
 import { compareWith } from './comparison.ts';
+import { findOriginalSceneBranch } from './current-run.ts';
 import { appStore, currentBranch, currentTimeline } from './store.ts';
 import type { ScenarioOrigin } from './types.ts';
 
@@ -11,7 +12,7 @@ type ScenarioChange = (scenario: Scenario) => Scenario;
 
 /**
  * Opens a what-if with other settings or rules and the same actions, at the same moment. A notice lists the actions that
- * do not apply there, and offers the comparison. Returns the problems of the changed scenario; with any, nothing opens.
+ * do not apply there. Returns the problems of the changed scenario; with any, nothing opens.
  */
 export function openVariant(change: ScenarioChange, name: string): readonly ScenarioProblem[] {
   const { scenario, playing, openVariantBranch, play } = appStore.getState();
@@ -31,7 +32,9 @@ export function openVariant(change: ScenarioChange, name: string): readonly Scen
     const sentences = [...(isCompared ? [] : [branches.variant.opened(original.name)]), ...lapses];
     if (sentences.length === 0) return;
     const action = { label: branches.compare, run: () => compareWith(original.id) };
-    state.setNotice({ kind: 'info', text: sentences.join(betweenSentences), ...(!isCompared && { action }) });
+    // Any other what-if has this button beside its way back.
+    const offersComparison = !isCompared && findOriginalSceneBranch(state) !== null;
+    state.setNotice({ kind: 'info', text: sentences.join(betweenSentences), ...(offersComparison && { action }) });
   });
   return [];
 }

@@ -1,15 +1,23 @@
-import { act, screen, within } from '@testing-library/react';
+import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { openSearchPage, type SearchPageRequest } from '../../../src/features/search/state/search-store.ts';
+import {
+  clearSearch,
+  openSearchPage,
+  type SearchPageRequest,
+} from '../../../src/features/search/state/search-store.ts';
 import { labels as searchLabels } from '../../../src/features/search/texts/en/labels.ts';
 import { currentBranch } from '../../../src/page/store/store.ts';
+import { getKeptToolFields, restoreToolFields } from '../../../src/page/store/view-actions.ts';
 import { patternOf, startingWith } from '../../message-patterns.ts';
 import { app, getFirstPaletteResult, getRaftState, openDefaultRun, renderRoute, timeline } from '../../page/page.tsx';
 import { en } from './texts.ts';
 
 /** No worker can start in this environment, so the search runs on the main thread. */
-beforeEach(() => openDefaultRun({}, 300));
+beforeEach(() => {
+  openDefaultRun({}, 300);
+  clearSearch();
+});
 
 async function searchFor(request: SearchPageRequest, name: string): Promise<HTMLElement> {
   const place = await renderRoute('experiment', 'search');
@@ -44,6 +52,21 @@ it('shows what goes wrong without a rule as a script, beside Raft, and opens it 
   await userEvent.click(open);
   expect(app().scriptDraft).toMatch(/^servers: 3\nbreak: voteTwice\n/);
   expect(timeline().violations.map(({ invariant }) => invariant)).toContain('electionSafety');
+}, 30_000);
+
+it('still has its result when Back returns from the run that it found', async () => {
+  const request = { aim: { kind: 'anyRule' }, breaking: 'voteTwice' } as const;
+  await searchFor(request, en.findRun.titles.broken);
+  const open = await screen.findByRole('button', { name: en.story.counterexample.openScript }, PATIENT);
+  const result = screen.getByRole('status').textContent;
+  const entry = getKeptToolFields();
+  await userEvent.click(open);
+  cleanup();
+
+  await renderRoute('experiment', 'search');
+  act(() => restoreToolFields(entry));
+  expect(screen.getByRole('status')).toHaveTextContent(result);
+  expect(screen.queryByRole('progressbar')).toBeNull();
 }, 30_000);
 
 it('continues to the other violations that the broken rule causes', async () => {

@@ -1,0 +1,168 @@
+import { messagesInFlight, toMessageRef } from '../../../src/engine/simulation/world.ts';
+import { addStopAtCursor } from '../../../src/features/lecture/editing.ts';
+import { applySettings } from '../../../src/page/commands/apply-settings.ts';
+import { listCommands } from '../../../src/page/commands/commands.ts';
+import { flipDecision, moveScriptLine } from '../../../src/page/commands/edit-commands.ts';
+import { listPageCommands } from '../../../src/page/commands/page-commands.ts';
+import { getScenarioSettings, withSettings } from '../../../src/page/commands/settings-form.ts';
+import { exitPresentationMode, startPresenting } from '../../../src/page/scene/presenting.ts';
+import { getAnswerKeyHandler } from '../../../src/page/scene/quiz.ts';
+import { applyEdit, endTypedEdit, moveToLine } from '../../../src/page/script/editing.ts';
+import { ActionEdit } from '../../../src/page/store/action-edit.ts';
+import {
+  type CommandContext,
+  createCommandContext,
+  isEnabled,
+  type UiCommand,
+} from '../../../src/page/store/command.ts';
+import { findMovableLine, isEditorShown } from '../../../src/page/store/script.ts';
+import { appStore, isPresentationMode } from '../../../src/page/store/store.ts';
+import { serverCount } from '../../../src/run/scenario/types.ts';
+import { listDecisionsAt } from '../../../src/run/timeline/decisions.ts';
+import { findMovable, planMove } from '../../../src/run/timeline/move.ts';
+import { app, timeline, world } from '../page.tsx';
+import { choose, type Input } from './inputs.ts';
+import type { Tab } from './tab.ts';
+
+/** Plays an input through the commands that the page's menus and keys run. One that is not on offer does nothing. */
+
+const getContext = (): CommandContext => createCommandContext(world(), app());
+
+function runOne(commands: readonly UiCommand[], pick: number): void {
+  choose(commands.filter(isEnabled), pick)?.run();
+}
+
+export function pressKey(key: string): void {
+  runOne(
+    listPageCommands(getContext()).filter(({ keys }) => keys?.includes(key)),
+    0,
+  );
+}
+
+/** Crashes and the like, which a line can say, and clocks and disks, which none can. */
+const SERVER_ACTIONS = /^(line\.|crash|restart|timeOut|pause|resume|clockBack|diskSlow|send$)/;
+
+function actOnServer(pick: number): void {
+  const id = (pick % serverCount(app().scenario)) + 1;
+  const commands = listCommands({ kind: 'server', id }, getContext());
+  runOne(
+    commands.filter((command) => SERVER_ACTIONS.test(command.id)),
+    Math.floor(pick / 10),
+  );
+}
+
+/** Returns what `find` gives for the first event that has something, among a few from a chosen one on. */
+function findNear<T>(pick: number, find: (step: number) => T | null | undefined): { step: number; found: T } | null {
+  const { steps } = timeline();
+  for (let offset = 0; offset < Math.min(steps, 12); offset++) {
+    const step = ((pick + offset) % steps) + 1;
+    const found = find(step) ?? null;
+    if (found !== null) return { step, found };
+  }
+  return null;
+}
+
+function overrideDecision(pick: number): void {
+  const near = findNear(pick, (step) => listDecisionsAt(timeline(), step).find(({ canBeFlipped }) => canBeFlipped));
+  if (near !== null) flipDecision(near.step, near.found, pick % 2 === 0, getContext());
+}
+
+/** Drags a line up by one, or else an action or an arrival to a later time, in two moves of the pointer. */
+function drag(pick: number): void {
+  const line = findNear(pick, (step) => findMovableLine(app(), step))?.found;
+  if (line !== undefined) return moveScriptLine(line, Math.max(1, line - 1));
+
+  const near = findNear(pick, (step) => findMovable(timeline(), step));
+  if (near === null) return;
+  const edit = new ActionEdit();
+  for (const laterUs of [3_000, 20_000]) {
+    const { replacements, added } = planMove(edit.original, near.found, edit.original.index.atUs(near.step) + laterUs);
+    edit.apply(replacements, 'moved', added);
+  }
+}
+
+function dropMessage(pick: number): void {
+  const envelope = choose(messagesInFlight(world()), pick);
+  if (envelope === undefined) return;
+  runOne(
+    listCommands({ kind: 'message', ref: toMessageRef(envelope) }, getContext()).filter(({ id }) => id === 'drop'),
+    0,
+  );
+}
+
+function changeSettings(change: Partial<ReturnType<typeof getScenarioSettings>>): void {
+  const settings = getScenarioSettings(app().scenario);
+  // The dialog closes if nothing has changed.
+  if (JSON.stringify({ ...settings, ...change }) === JSON.stringify(settings)) return;
+  applySettings((scenario) => withSettings(scenario, { ...settings, ...change }, scenario.broken ?? []), 'changed');
+}
+
+/** Types a new last line, with a rest in the middle in which the address is written. */
+async function typeLine(tab: Tab, typed: string): Promise<void> {
+  if (!isEditorShown(app())) return;
+  const before = app().scriptDraft ?? '';
+  const line = before.split('\n').length + 1;
+
+  applyEdit({ text: `${before}\n`, line });
+  applyEdit({ text: `${before}\n${typed.slice(0, 4)}`, line, isTyping: true });
+  await tab.settle();
+  applyEdit({ text: `${before}\n${typed}`, line, isTyping: true });
+  endTypedEdit();
+}
+
+function playAWhile(): void {
+  for (let frame = 0; frame < 20 && app().playing; frame++) appStore.playhead.frame(100);
+  if (app().playing) app().pause();
+}
+
+async function begin(tab: Tab, input: Input): Promise<unknown> {
+  switch (input.kind) {
+    case 'open':
+      return tab.visit(input.address);
+    case 'type':
+      return typeLine(tab, input.line);
+    case 'setServers':
+      return changeSettings({ servers: input.count });
+    case 'setSeed':
+      return changeSettings({ seed: input.seed });
+    case 'togglePreVote':
+      return changeSettings({ preVote: !getScenarioSettings(app().scenario).preVote });
+    case 'press':
+      return pressKey(input.key);
+    case 'act':
+      return actOnServer(input.pick);
+    case 'drop':
+      return dropMessage(input.pick);
+    case 'override':
+      return overrideDecision(input.pick);
+    case 'drag':
+      return drag(input.pick);
+    case 'clickLine':
+      return isEditorShown(app()) && moveToLine((input.pick % (app().scriptDraft ?? '').split('\n').length) + 1);
+    case 'seek':
+      return app().seekStep(input.pick % (timeline().steps + 1));
+    case 'answer':
+      return getAnswerKeyHandler((input.pick % 2) + 1)?.();
+    case 'play':
+      return app().play();
+    case 'present':
+      return isPresentationMode(app()) ? exitPresentationMode() : startPresenting('presentation');
+    case 'addQuestion':
+      return addStopAtCursor(true);
+    case 'reload':
+      return tab.reload();
+    case 'back':
+      return tab.go(-1);
+    case 'forward':
+      return tab.go(1);
+  }
+}
+
+/** Leaves the page paused. */
+export async function playInput(tab: Tab, input: Input): Promise<void> {
+  await begin(tab, input);
+  await tab.settle();
+  if (!app().playing) return;
+  playAWhile();
+  await tab.settle();
+}

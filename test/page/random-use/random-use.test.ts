@@ -1,0 +1,110 @@
+import fc from 'fast-check';
+import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { narrator } from '../../../src/page/scene/narration.ts';
+import { scriptRuntime } from '../../../src/page/script/open.ts';
+import { sampleSize } from '../../level.ts';
+import { FIRST_ADDRESS, INPUTS, type Input } from './inputs.ts';
+import { playInput } from './play-input.ts';
+import {
+  expectHistoryKeepsPage,
+  expectLinkOpensMoment,
+  expectUndoRestores,
+  expectVerdictsOfShownRun,
+  finishPresentation,
+  type Observation,
+  observe,
+} from './rules.tsx';
+import { Tab } from './tab.ts';
+
+/** Plays random sequences of inputs, and checks the page's five rules after each input that has changed anything. */
+
+const SEQUENCES = Number(process.env['SEQUENCES'] ?? sampleSize(3, 2000));
+const SEED = Number(process.env['SEED'] ?? 1);
+/** Rules 2, 4 and 5 replay the run, and take most of the time. A hunt through many sequences can check them less often. */
+const REPLAY_STRIDE = Number(process.env['REPLAY_STRIDE'] ?? 1);
+/** The lengths are spread evenly, so a sequence has 30 inputs on average. */
+const MAX_INPUTS = 60;
+
+interface Model {
+  shown: Observation;
+  changes: number;
+  /** What the presentation ended in before the latest interventions. Null if that is not known. */
+  presented: string | null;
+}
+
+/** The inputs that change the run without touching the author's text or stops. */
+const INTERVENTIONS: readonly Input['kind'][] = [
+  'act',
+  'drop',
+  'override',
+  'drag',
+  'setServers',
+  'setSeed',
+  'togglePreVote',
+];
+const EDITS: readonly Input['kind'][] = [...INTERVENTIONS, 'type', 'addQuestion'];
+
+class InputCommand implements fc.AsyncCommand<Model, Tab> {
+  private readonly input: Input;
+
+  constructor(input: Input) {
+    this.input = input;
+  }
+
+  check = (): boolean => true;
+  toString = (): string => JSON.stringify(this.input);
+
+  async run(model: Model, tab: Tab): Promise<void> {
+    const { kind } = this.input;
+    const before = model.shown;
+    await playInput(tab, this.input);
+    const now = observe();
+    model.shown = now;
+    if (JSON.stringify(now) === JSON.stringify(before)) return;
+
+    expectVerdictsOfShownRun();
+    const isEdited = EDITS.includes(kind) && (now.work !== before.work || now.text !== before.text);
+    // The scene editor first closes the script editor, and opening or closing a pane is no undo step.
+    const closesEditor = kind === 'addQuestion' && before.text !== null;
+    if (isEdited && !closesEditor) expectUndoRestores(before, now);
+
+    if (!INTERVENTIONS.includes(kind)) model.presented = null;
+    if (++model.changes % REPLAY_STRIDE !== 0) return;
+    await tab.probe(async () => {
+      await expectHistoryKeepsPage(tab, now);
+      const presented = await finishPresentation(tab);
+      expect(presented, "rule 5: the author's work").toBe(model.presented ?? presented);
+      model.presented = presented;
+    });
+    await tab.probe(() => expectLinkOpensMoment(tab, now));
+  }
+}
+
+beforeAll(async () => {
+  // A module that subscribes to the store as it loads must not count as a listener of one page.
+  await Promise.all([scriptRuntime.load(), import('../../../src/features/practise/state/task-attempt.ts')]);
+});
+
+it('keeps its five rules through random sequences of inputs', { timeout: 0 }, async () => {
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  // The story's sentences are not compared, and take most of the time.
+  vi.spyOn(narrator, 'peek').mockReturnValue(null);
+
+  const commands = fc.commands(
+    INPUTS.map((inputs) => inputs.map((input) => new InputCommand(input))),
+    { maxCommands: MAX_INPUTS, size: 'max' },
+  );
+  const property = fc.asyncProperty(FIRST_ADDRESS, commands, async (address, sequence) => {
+    localStorage.clear();
+    await tab.load(address);
+    await fc.asyncModelRun(() => ({ model: { shown: observe(), changes: 0, presented: null }, real: tab }), sequence);
+  });
+  await fc.assert(property, {
+    seed: SEED,
+    numRuns: SEQUENCES,
+    unbiased: true,
+   
+    path: process.env['REPLAY_PATH'] ?? '',
+  });
+});

@@ -1,0 +1,138 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, vi } from 'vitest';
+import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import type { LineNote } from '../../../src/page/editor/decorations.ts';
+import { useNotes } from '../../../src/page/editor/use-notes.ts';
+import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
+import { buildHeadline } from '../../../src/page/headline/headline-content.ts';
+import { isAtSceneEnd } from '../../../src/page/scene/presenting.ts';
+import { createCommandContext } from '../../../src/page/store/command.ts';
+import { getCurrentRun, isSceneDraft } from '../../../src/page/store/current-run.ts';
+import { toScenarioWithActions } from '../../../src/page/store/scenario-actions.ts';
+import { getScriptLine, isScriptLineAsked } from '../../../src/page/store/script.ts';
+import { getDraft } from '../../../src/page/store/script-drafts.ts';
+import { appStore, isPresentationMode } from '../../../src/page/store/store.ts';
+import { canonicalScenario } from '../../../src/run/scenario/format.ts';
+import { app, timeline, world } from '../page.tsx';
+import { pressKey } from './play-input.ts';
+import type { Tab } from './tab.ts';
+
+/** The five things that hold after any sequence of inputs (docs/contributing/architecture.md). */
+
+/** Renders once, without effects. Such a render reads the store's initial state, so that is made the current one. */
+function renderOnce(element: React.ReactNode): string {
+  const initialState = vi.spyOn(appStore, 'getInitialState').mockImplementation(app);
+  const html = renderToStaticMarkup(element);
+  initialState.mockRestore();
+  return html;
+}
+
+function readNotes(): readonly LineNote[] {
+  const text = app().scriptDraft;
+  if (text === null) return [];
+
+  const notes: LineNote[] = [];
+  function Notes() {
+    notes.push(...useNotes(text ?? '', () => undefined));
+    return null;
+  }
+  renderOnce(<Notes />);
+  return notes;
+}
+
+/** Leaves out the story's headline, which also depends on whether the user has stepped or played to the moment. */
+function readHeadline(): string {
+  const texts = { ...createCommandContext(world(), app()), localize: JSON.stringify };
+  const { kind, verdict, main } = buildHeadline(app(), texts, { timeline: timeline(), step: app().cursor.step });
+  return ['question', 'answer', 'stop', 'broken'].includes(kind) || verdict !== undefined ? `${verdict} ${main}` : '';
+}
+
+const readMoment = () => ({ ...app().cursor, stateHash: stateHash(world()), line: getScriptLine(app()) });
+const readWork = (): string => JSON.stringify(canonicalScenario(toScenarioWithActions(app().scenario, timeline())));
+
+/** What the user has in front of them. */
+export function observe() {
+  return {
+    moment: readMoment(),
+    work: readWork(),
+    text: app().scriptDraft,
+    notes: readNotes().map(({ line, kind, message }) => `${line} ${kind} ${message}`),
+    headline: readHeadline(),
+    wayBack: renderOnce(<WhatIfActions />),
+    mode: app().view.mode,
+    form: app().sceneEditor,
+  };
+}
+
+export type Observation = ReturnType<typeof observe>;
+
+/** Rule 1. The last line with a verdict stands for all, since each state follows from the one before. */
+export function expectVerdictsOfShownRun(): void {
+  const notes = readNotes();
+  const played = getDraft(app().scriptDraft ?? '').script?.compiled.lines ?? [];
+  const marked = played.filter(({ line }) => notes.some((note) => note.line === line && note.mark !== undefined));
+
+  const last = marked.at(-1);
+  if (last !== undefined) {
+    timeline().extendTo({ steps: last.world.step });
+    const shown = timeline().worldAt(Math.min(last.world.step, timeline().steps));
+    expect(stateHash(shown), `rule 1: the picture runs line ${last.line}`).toBe(stateHash(last.world));
+  }
+  if (marked.length < played.length)
+    expect(notes.find(({ kind }) => kind === 'departed')?.actions, 'rule 1: the way back').toHaveLength(1);
+}
+
+/** Rule 2. */
+export async function expectHistoryKeepsPage(tab: Tab, now: Observation): Promise<void> {
+  if ((await tab.go(-1)) && (await tab.go(1))) expect(observe(), 'rule 2: Back, then Forward').toEqual(now);
+  await tab.reload();
+  expect(observe(), 'rule 2: reload').toEqual(now);
+}
+
+/** Rule 3, after an input that has changed the run or its text. The mode and a form are not part of the work. */
+export function expectUndoRestores(before: Observation, now: Observation): void {
+  const { mode, form } = now;
+  const state = app();
+  pressKey('Ctrl Z');
+  expect({ ...observe(), mode, form }, 'rule 3: undo').toEqual({ ...before, mode, form });
+  pressKey('Ctrl Y');
+  expect({ ...observe(), form }, 'rule 3: redo').toEqual(now);
+  // The sequence goes on as if nobody had undone anything.
+  appStore.setState(state, true);
+}
+
+/** Rule 4. The link of a scene that is being written opens its start, for its readers. */
+export async function expectLinkOpensMoment(tab: Tab, { moment }: Observation): Promise<void> {
+  if (isSceneDraft(app())) return;
+  await tab.load(location.hash);
+  const { line: _, ...position } = moment;
+  expect(readMoment(), 'rule 4: the link').toMatchObject(position);
+}
+
+const MAX_PRESSES = 200;
+
+function isAtEnd(): boolean {
+  const { kind } = getCurrentRun(app());
+  if (kind === 'scene') return isAtSceneEnd(app());
+
+  const lastLine = app().scenario.script?.lines.at(-1)?.line ?? 0;
+  return kind === 'script' && (getScriptLine(app()) ?? Infinity) >= lastLine && !isScriptLineAsked(app());
+}
+
+/** Rule 5. Returns the work that the presentation ends in. Null unless something that has an end is presented. */
+export async function finishPresentation(tab: Tab): Promise<string | null> {
+  const { kind, base, original } = getCurrentRun(app());
+  const hasEnd = (base === 'scene' || base === 'script') && (kind !== 'whatIf' || original !== null);
+  if (!isPresentationMode(app()) || !hasEnd) return null;
+
+  for (let presses = 0; !isAtEnd(); presses++) {
+    expect(presses, 'rule 5: presses of → to the end').toBeLessThan(MAX_PRESSES);
+    const before = app();
+    pressKey('→');
+    // The press may wait for a chunk, or for a long search.
+    if (app() === before || app().progress !== null) await tab.settle();
+    // Where the run reaches no further stop, it plays on.
+    if (app().playing) break;
+  }
+  return readWork();
+}

@@ -1,0 +1,154 @@
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { assert, vi } from 'vitest';
+import { ok } from '../../../src/base/result.ts';
+import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
+import { startUrlSync } from '../../../src/page/sharing/url-sync.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { deflateCompression } from '../../../src/scheduler/compression.ts';
+
+interface Entry {
+  readonly url: string;
+  readonly state: unknown;
+}
+
+/** Longer than the delay with which the page writes its address. */
+const REST_MS = 300;
+const MAX_SETTLE_ROUNDS = 1000;
+
+const showEntry = ({ url, state }: Entry): void => History.prototype.replaceState.call(history, state, '', url);
+
+/** A browser tab in jsdom: a history, reloads, and virtual time. Call `close` when the test has ended. */
+export class Tab {
+  private entries: readonly Entry[] = [];
+  private index = 0;
+  /** Each removes a listener of the page that is loaded. */
+  private cleanups: (() => void)[] = [];
+
+  constructor() {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    // The platform's streams would finish in real time.
+    vi.spyOn(deflateCompression, 'deflate').mockImplementation(async (bytes) => deflateRawSync(bytes));
+    vi.spyOn(deflateCompression, 'inflate').mockImplementation(async (bytes) => ok(inflateRawSync(bytes)));
+    history.pushState = (state, _, url) => this.write(this.index + 1, { url: String(url), state }, []);
+    history.replaceState = (state, _, url) =>
+      this.write(this.index, { url: String(url), state }, this.entries.slice(this.index + 1));
+  }
+
+  close(): void {
+    this.unload();
+    showEntry({ url: '/', state: null });
+    Reflect.deleteProperty(history, 'pushState');
+    Reflect.deleteProperty(history, 'replaceState');
+    vi.useRealTimers();
+    vi.restoreAllMocks();
+  }
+
+  get historyLength(): number {
+    return this.entries.length;
+  }
+
+  /** Opens an address as if in a new tab. */
+  async load(hash: string): Promise<void> {
+    sessionStorage.clear();
+    this.write(0, { url: `/${hash}`, state: null }, []);
+    await this.startPage();
+  }
+
+  /** Enters an address into the address bar of the loaded page. */
+  async visit(hash: string): Promise<void> {
+    this.write(this.index + 1, { url: `/${hash}`, state: null }, []);
+    await this.go(0);
+  }
+
+  async reload(): Promise<void> {
+    dispatchEvent(new PageTransitionEvent('pagehide'));
+    await this.startPage();
+  }
+
+  /** Goes back or forward. Returns false if there is no such entry. */
+  async go(delta: number): Promise<boolean> {
+    const entry = this.entries[this.index + delta];
+    if (entry === undefined) return false;
+    this.index += delta;
+    showEntry(entry);
+    dispatchEvent(new PopStateEvent('popstate', { state: entry.state }));
+    await this.settle();
+    return true;
+  }
+
+  /** Waits until the page has nothing left to do but playback. */
+  async settle(): Promise<void> {
+    for (let before = null, round = 0; before !== appStore.getState() || vi.getTimerCount() > 0; round++) {
+      assert(round < MAX_SETTLE_ROUNDS, 'the page comes to rest');
+      before = appStore.getState();
+      if (before.progress !== null) appStore.playhead.frame(0);
+      await vi.dynamicImportSettled();
+      await vi.advanceTimersByTimeAsync(REST_MS);
+    }
+    // The next key is not one that was meant for the playback that has just stopped.
+    appStore.playhead.stoppedMs = -Infinity;
+  }
+
+  /** Tries something out, and then puts the store and the history back. */
+  async probe<Result>(experiment: () => Promise<Result>): Promise<Result> {
+    const { entries, index } = this;
+    const state = appStore.getState();
+    const result = await experiment();
+
+    this.unload();
+    sessionStorage.clear();
+    appStore.setState(state, true);
+    // The page resets its panes when the run changes, so they are set once more.
+    appStore.setState(state, true);
+    appStore.playhead.refresh();
+    this.write(index, entries[index] ?? { url: '/', state: null }, []);
+    await this.followHistory(true);
+    [this.entries, this.index] = [entries, index];
+    return result;
+  }
+
+  private write(index: number, entry: Entry, later: readonly Entry[]): void {
+    this.entries = [...this.entries.slice(0, index), entry, ...later];
+    this.index = index;
+    showEntry(entry);
+  }
+
+  private unload(): void {
+    for (const cleanup of this.cleanups.splice(0)) cleanup();
+    vi.clearAllTimers();
+    appStore.playhead.stopTask();
+  }
+
+  /** Does what src/page/main.tsx does, but leaves a first visit paused. */
+  private async startPage(): Promise<void> {
+    this.unload();
+    // The modules are not loaded again, and some remember an `editId`.
+    appStore.setState({ ...appStore.getInitialState(), editId: appStore.getState().editId + 1 }, true);
+    appStore.playhead.refresh();
+    await this.followHistory(false);
+    await this.settle();
+  }
+
+  /** Starts the page's URL sync, and notes its listeners, which a real page loses when it unloads. */
+  private async followHistory(isStarted: boolean): Promise<void> {
+    const { addEventListener: listen } = window;
+    const { subscribe } = appStore;
+    const listeners: [string, EventListener][] = [];
+    window.addEventListener = (type: string, listener: unknown) => {
+      listeners.push([type, listener as EventListener]);
+      listen(type, listener as EventListener);
+    };
+    appStore.subscribe = (listener) => {
+      const unsubscribe = subscribe(listener);
+      this.cleanups.push(unsubscribe);
+      return unsubscribe;
+    };
+    this.cleanups.push(() => {
+      for (const [type, listener] of listeners) removeEventListener(type, listener);
+    });
+
+    await Promise.all([startUrlSync(openFirstVisitRun, isStarted), this.settle()]);
+    window.addEventListener = listen;
+    appStore.subscribe = subscribe;
+  }
+}
