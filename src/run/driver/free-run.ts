@@ -67,7 +67,8 @@ export function* runFreely<Observer extends FreeRunObserver>(
 function listFurtherTimings(driver: ScriptDriver, first: FreeRun<unknown>): Timing[] {
   const { run, timedOut, hasLeaderChanged, ending } = first;
   const running = driver.servers.filter((server) => driver.isRunning(server));
-  if (timedOut.size === 0) return [];
+  const isOverBeforeAnyTimeout = run.nowUs - driver.run.nowUs < driver.engine.spec.electionTimeout.lowUs;
+  if (ending === 'observed' && isOverBeforeAnyTimeout) return [];
 
   // The servers that have followed one leader throughout will do so with any timeout.
   if (ending === 'quiet' && !hasLeaderChanged) {

@@ -165,7 +165,13 @@ function listLeaderIds(run: ClusterRun): ServerId[] {
   return leaders.map(({ address }) => address);
 }
 
-/** Says what the line has held back, if the cluster would have had another leader without that. */
+function haveSameLogLengths(run: ClusterRun, other: ClusterRun): boolean {
+  return listServerHosts(run).every(
+    (host) => getRaftState(host)?.log.lastIndex === getRaftState(other.host(host.address))?.log.lastIndex,
+  );
+}
+
+/** Says what the line has held back, if the cluster would have had another leader or other logs without that. */
 function* describeOtherOutcome(before: ScriptDriver, driver: ScriptDriver): Work<Remark[]> {
   const runs = yield* observeElections(before);
   const leaders = listLeaderIds(driver.run);
@@ -176,15 +182,20 @@ function* describeOtherOutcome(before: ScriptDriver, driver: ScriptDriver): Work
   const winners = driver.servers.filter((server) => runs.some(({ run }) => listLeaderIds(run).includes(server)));
   const unnamed = winners.filter((server) => !leaders.includes(server) && !possible.includes(server));
   const isReached = leaders.every((server) => winners.includes(server));
-  if (deposed === undefined && unnamed.length === 0 && isReached) return [];
-
-  const outcome: Remark =
-    deposed === undefined ? { key: 'wouldLead', others: winners } : { key: 'wouldBeDeposed', server: deposed };
   const requests = before.listDeliverable().filter(isVoteRequest);
   const requesters = before.servers.filter(
     (server) => !staying.includes(server) && requests.some(({ from }) => from === server),
   );
-  if (requesters.length > 0) return [{ key: 'skipsRequests', others: requesters }, outcome];
+  const skipsRequests: Remark = { key: 'skipsRequests', others: requesters };
+
+  if (deposed === undefined && unnamed.length === 0 && isReached) {
+    const haveOtherLogs = possible.length === 0 && runs.some(({ run }) => !haveSameLogLengths(run, driver.run));
+    return haveOtherLogs && requesters.length > 0 ? [skipsRequests] : [];
+  }
+
+  const outcome: Remark =
+    deposed === undefined ? { key: 'wouldLead', others: winners } : { key: 'wouldBeDeposed', server: deposed };
+  if (requesters.length > 0) return [skipsRequests, outcome];
 
   const [first] = runs.find(({ observer }) => observer.deposed.has(deposed ?? 0))?.timedOut ?? [];
   return first === undefined ? [outcome] : [{ key: 'skipsTimeout', server: first }, outcome];
