@@ -49,6 +49,13 @@ test('the bug hunt in docs/guides/debugging.md works as documented', async ({ pa
   await page.keyboard.press('p');
 
   const cause = locateRow(page, quotedInDoc('Raft would not commit v=x yet'));
+  // Only the rows in view are rendered.
+  await expect
+    .poll(async () => {
+      await page.locator('.story-scroll').evaluate((story) => story.scrollBy(0, -100));
+      return cause.count();
+    })
+    .toBe(1);
   await cause.click();
   await page.locator('.answer').first().click();
   await cause.click();
