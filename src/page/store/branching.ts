@@ -3,6 +3,7 @@ import type { ActionTrigger } from '../../engine/simulation/types.ts';
 import { getStops, type Scenario, type StopJson } from '../../run/scenario/types.ts';
 import { canReplayAfter, insertActions } from '../../run/timeline/edit.ts';
 import { findScriptEnd, listScriptReleases } from '../../run/timeline/source-map.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Variant } from '../../run/timeline/variant.ts';
 import { getRunRules, getSnapshotBranch } from './current-run.ts';
 import { findStopList, withStopsOrNone } from './stop-list.ts';
@@ -72,7 +73,8 @@ export function applyActionsAtCursor(
 ): UndoSnapshot {
   const branch = getSnapshotBranch(snapshot);
   const { timeline } = branch;
-  const { step, atUs } = snapshot.cursor;
+  const { step } = snapshot.cursor;
+  const atUs = getActionTime(timeline, snapshot.cursor);
 
   const now: ActionTrigger = atUs > timeline.index.atUs(step) ? { atUs } : { afterStep: step };
   const place: ActionTrigger =
@@ -97,6 +99,15 @@ export function applyActionsAtCursor(
 
   const name = getBranchName(snapshot.branches.length + 1);
   return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, stops);
+}
+
+/**
+ * Returns the cursor's time, unless something is overdue by then. A script makes messages wait while it lets a timer run
+ * out, and without its later actions they would arrive before the user's action.
+ */
+function getActionTime(timeline: Timeline, { step, atUs }: RunCursor): number {
+  const stepUs = timeline.index.atUs(step);
+  return atUs > stepUs && timeline.branch(step, []).nextAtUs < atUs ? stepUs : atUs;
 }
 
 /** Returns the stops that still hold in a run that changes after a step. Later step numbers mean other events there. */

@@ -104,7 +104,7 @@ it('keeps its five rules through random sequences of inputs', { timeout: 0 }, as
     seed: SEED,
     numRuns: SEQUENCES,
     unbiased: true,
-   
+
     path: process.env['REPLAY_PATH'] ?? '',
   });
 });
