@@ -2,10 +2,10 @@ import { runToCompletion } from '../../src/base/work.ts';
 import { BROKEN_RULE_NAMES, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
 import { emptyClusterScenario } from '../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario } from '../../src/run/scenario/spec.ts';
-import { writeCounterexample } from '../../src/run/writer/counterexample.ts';
-import { writeRun } from '../../src/run/writer/write-run.ts';
+import { writeCounterexample } from '../../src/run/transcription/counterexample.ts';
+import { writeRun } from '../../src/run/transcription/write-run.ts';
 import { createRandomHarmSearch } from '../../test/run/search/harm.ts';
-import { listRaftSceneRuns, playFreely } from '../../test/run/writer/runs.ts';
+import { listRaftSceneRuns, playFreely } from '../../test/run/transcription/runs.ts';
 
 // npm run more -- written-runs free 1000
 // Writes that many random runs of free play as scripts.

@@ -35,7 +35,7 @@ import { tellCounterexample } from '../../run/story/counterexample.ts';
 import { findScriptEnd } from '../../run/timeline/source-map.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import type { PlayedCounterexample } from '../../run/writer/played-counterexample.ts';
+import type { PlayedCounterexample } from '../../run/transcription/played-counterexample.ts';
 import { startJob } from '../../scheduler/background-job.ts';
 import { describeEvent } from '../../texts/describe/events.ts';
 import { describeQueryError, describeUnusedInput } from '../../texts/describe/problems.ts';

@@ -2,8 +2,8 @@ import type { Work } from '../../base/work.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { affectsLivenessOnly } from '../../run/search/methods.ts';
 import { findScriptEnd } from '../../run/timeline/source-map.ts';
-import { writeCounterexample } from '../../run/writer/counterexample.ts';
-import { type PlayedCounterexample, playCounterexample } from '../../run/writer/played-counterexample.ts';
+import { writeCounterexample } from '../../run/transcription/counterexample.ts';
+import { type PlayedCounterexample, playCounterexample } from '../../run/transcription/played-counterexample.ts';
 import type { FoundScenario, SearchTask } from './state/task.ts';
 
 /** Whether a search looks for a violated safety rule. No script shows a stall, a property or a minimised run. */

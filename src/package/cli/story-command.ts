@@ -15,7 +15,7 @@ import { createRelevanceTest, type StorySubject } from '../../run/story/subject.
 import { isActionRefusal } from '../../run/timeline/changes.ts';
 import { findScriptLine } from '../../run/timeline/source-map.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { writeRun } from '../../run/writer/write-run.ts';
+import { writeRun } from '../../run/transcription/write-run.ts';
 import { describeEvent } from '../../texts/describe/events.ts';
 import { formatLogs, formatTranscript } from '../../texts/describe/story/transcript.ts';
 import { en } from '../../texts/en/index.ts';

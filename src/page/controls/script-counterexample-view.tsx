@@ -6,7 +6,7 @@ import type { Block } from '../../picture/story/logs.ts';
 import { drawLaneNames } from '../../picture/story/painter.ts';
 import { drawLineEffect } from '../../picture/story/script-line.ts';
 import { getFirstStep } from '../../run/story/rows.ts';
-import type { PlayedCounterexample, ScriptRun } from '../../run/writer/played-counterexample.ts';
+import type { PlayedCounterexample, ScriptRun } from '../../run/transcription/played-counterexample.ts';
 import type { ExplainedCounterexample, ExplainedLine } from '../../texts/describe/story/scripted-counterexample.ts';
 import { formatLogs } from '../../texts/describe/story/transcript.ts';
 import { getHostNamer } from '../../texts/host-namer.ts';

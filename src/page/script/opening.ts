@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '../../base/result.ts';
-import { isWritableKind, type Unwritable, writeRun } from '../../run/writer/write-run.ts';
+import { isWritableKind, type Unwritable, writeRun } from '../../run/transcription/write-run.ts';
 import { runWork } from '../../scheduler/run-work.ts';
 import { getMessages } from '../../texts/index.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';

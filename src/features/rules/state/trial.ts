@@ -8,12 +8,12 @@ import {
 } from '../../../run/story/counterexample.ts';
 import { getFirstStep } from '../../../run/story/rows.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
-import type { ScriptedCounterexample } from '../../../run/writer/counterexample.ts';
+import type { ScriptedCounterexample } from '../../../run/transcription/counterexample.ts';
 import {
   countFoundSteps,
   type PlayedCounterexample,
   playCounterexample,
-} from '../../../run/writer/played-counterexample.ts';
+} from '../../../run/transcription/played-counterexample.ts';
 import type { RuleTexts } from '../texts/index.ts';
 import type { RuleTrial } from './editor-store.ts';
 

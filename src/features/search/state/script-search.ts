@@ -2,7 +2,7 @@ import type { Work } from '../../../base/work.ts';
 import { compileDraft } from '../../../run/script/compile.ts';
 import { isGuaranteeViolation } from '../../../run/timeline/guarantees.ts';
 import { findScriptLine } from '../../../run/timeline/source-map.ts';
-import { replayScript } from '../../../run/writer/transcribe.ts';
+import { replayScript } from '../../../run/transcription/transcribe.ts';
 import { DEFAULT_SEARCH_SEED } from './parallel-search.ts';
 import type { SearchTask } from './task.ts';
 

@@ -11,7 +11,7 @@ import {
   openRoute,
   toScenarioWithActions,
 } from '../../../page/api/state.ts';
-import type { PlayedCounterexample } from '../../../run/writer/played-counterexample.ts';
+import type { PlayedCounterexample } from '../../../run/transcription/played-counterexample.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../scheduler/background-job.ts';
 import { runWork } from '../../../scheduler/run-work.ts';
 import { writeFoundScript } from '../found-script.ts';

@@ -22,7 +22,7 @@ import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '.
 import { tellCounterexample } from '../../../run/story/counterexample.ts';
 import { listStopsReachedBy } from '../../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
-import type { PlayedCounterexample } from '../../../run/writer/played-counterexample.ts';
+import type { PlayedCounterexample } from '../../../run/transcription/played-counterexample.ts';
 import { explainCounterexample } from '../../../texts/describe/story/scripted-counterexample.ts';
 import { buildNarrationStops, toCounterexample } from '../narration.ts';
 import { type FoundScenario, isMinimizationObjective, type SearchTask } from '../state/task.ts';

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { type ToolSlotProps, useToolTexts } from '../../../page/api/state.ts';
 import { Button } from '../../../page/api/ui.ts';
-import { countFoundSteps, type PlayedCounterexample } from '../../../run/writer/played-counterexample.ts';
+import { countFoundSteps, type PlayedCounterexample } from '../../../run/transcription/played-counterexample.ts';
 import { runWork } from '../../../scheduler/run-work.ts';
 import { explainCounterexample } from '../../../texts/describe/story/scripted-counterexample.ts';
 import { describeExhaustiveCoverage, getFoundRunBranchName } from '../describe.ts';

@@ -7,8 +7,8 @@ import {
   listRowsOfLine,
   type PlayedCounterexample,
   type ScriptRun,
-} from '../../../run/writer/played-counterexample.ts';
-import type { ServerDifference } from '../../../run/writer/raft-difference.ts';
+} from '../../../run/transcription/played-counterexample.ts';
+import type { ServerDifference } from '../../../run/transcription/raft-difference.ts';
 import { getNamerAt } from '../../host-namer.ts';
 import { fillTemplate } from '../../text.ts';
 import type { TextTemplates } from '../../texts.ts';

@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
-import { writeRun } from '../../../src/run/writer/write-run.ts';
+import { writeRun } from '../../../src/run/transcription/write-run.ts';
 import { sampleSize } from '../../level.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { playFreely } from './runs.ts';

@@ -3,8 +3,8 @@ import { assert } from '../../../src/base/assert.ts';
 import { runToCompletion } from '../../../src/base/work.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
 import { compileScript } from '../../../src/run/script/compile.ts';
-import { playCounterexample } from '../../../src/run/writer/played-counterexample.ts';
-import { findRaftDifference } from '../../../src/run/writer/raft-difference.ts';
+import { playCounterexample } from '../../../src/run/transcription/played-counterexample.ts';
+import { findRaftDifference } from '../../../src/run/transcription/raft-difference.ts';
 import {
   explainCounterexample,
   formatScriptedCounterexample,
