@@ -4,8 +4,8 @@ import { parseArgs } from 'node:util';
 import { runToCompletion } from '../../src/base/work.ts';
 import { KNOWN_RUNS } from '../../src/run/scenario/known-runs.ts';
 import { judgeRules } from '../../src/run/search/rule-verdict.ts';
-import { tellCounterexample } from '../../src/run/story/counterexample.ts';
-import { replayCounterexample } from '../../test/run/search/counterexample.ts';
+import { tellCounterexample } from '../../src/run/story/counterexample-stories.ts';
+import { replayCounterexample } from '../../test/run/search/find-counterexample.ts';
 import { PUBLIC_RULES, STUDENT_RULES } from '../../test/run/search/student-rules.ts';
 
 const { values } = parseArgs({ options: { public: { type: 'boolean' }, seed: { type: 'string' } } });

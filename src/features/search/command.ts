@@ -31,7 +31,7 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '../../run/scenario/types.ts';
 import { findUnusedInput } from '../../run/scenario/unused-input.ts';
 import { affectsLivenessOnly } from '../../run/search/methods.ts';
-import { tellCounterexample } from '../../run/story/counterexample.ts';
+import { tellCounterexample } from '../../run/story/counterexample-stories.ts';
 import { findScriptEnd } from '../../run/timeline/source-map.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';

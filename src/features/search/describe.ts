@@ -3,7 +3,7 @@ import type { SearchGoal } from '../../run/query/goal.ts';
 import type { MinimizationTarget } from '../../run/search/minimize-run.ts';
 import type { ClientVisibleHarm } from '../../run/search/moves.ts';
 import type { ExhaustiveSearchCoverage } from '../../run/search/search.ts';
-import type { ScriptedCounterexample } from '../../run/transcription/counterexample.ts';
+import type { ScriptedCounterexample } from '../../run/transcription/counterexample-script.ts';
 import { countFoundSteps } from '../../run/transcription/played-counterexample.ts';
 import { formatListWithAnd } from '../../texts/describe/event-context.ts';
 import { fillTemplate } from '../../texts/text.ts';

@@ -2,7 +2,7 @@ import type { Work } from '../../base/work.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { affectsLivenessOnly } from '../../run/search/methods.ts';
 import { findScriptEnd } from '../../run/timeline/source-map.ts';
-import { writeCounterexample } from '../../run/transcription/counterexample.ts';
+import { writeCounterexample } from '../../run/transcription/counterexample-script.ts';
 import { type PlayedCounterexample, playCounterexample } from '../../run/transcription/played-counterexample.ts';
 import type { FoundScenario, SearchTask } from './state/task.ts';
 

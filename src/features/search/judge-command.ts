@@ -15,10 +15,10 @@ import {
   SEARCHED_CLUSTER_SIZES,
 } from '../../run/search/rule-verdict.ts';
 import { writeVerdictScript } from '../../run/search/verdict-script.ts';
-import { tellCounterexample } from '../../run/story/counterexample.ts';
+import { tellCounterexample } from '../../run/story/counterexample-stories.ts';
 import type { RuleSources } from '../../run/story/custom-rules.ts';
 import { isGuaranteeViolation } from '../../run/timeline/guarantees.ts';
-import type { ScriptedCounterexample } from '../../run/transcription/counterexample.ts';
+import type { ScriptedCounterexample } from '../../run/transcription/counterexample-script.ts';
 import { playCounterexample } from '../../run/transcription/played-counterexample.ts';
 import { formatListWithAnd } from '../../texts/describe/event-context.ts';
 import { formatScriptedCounterexample } from '../../texts/describe/story/scripted-counterexample.ts';

@@ -1,5 +1,5 @@
 import type { SearchGoal } from '../../run/query/goal.ts';
-import type { Counterexample } from '../../run/story/counterexample.ts';
+import type { Counterexample } from '../../run/story/counterexample-stories.ts';
 import { getFirstStep, getLastStep, listStoryRows, type StoryRow } from '../../run/story/rows.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { describeEvent } from '../../texts/describe/events.ts';

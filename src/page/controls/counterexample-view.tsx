@@ -1,9 +1,9 @@
 import './counterexample-view.css';
 import { useMemo, useState } from 'react';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
-import { drawCounterexample } from '../../picture/story/counterexample.ts';
+import { drawCounterexample } from '../../picture/story/draw-counterexample.ts';
 import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
-import type { CounterexampleStories } from '../../run/story/counterexample.ts';
+import type { CounterexampleStories } from '../../run/story/counterexample-stories.ts';
 import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';
 import { useElementSize } from './use-size.ts';

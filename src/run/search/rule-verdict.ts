@@ -5,7 +5,7 @@ import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../scenario/spec.ts';
 import type { Scenario } from '../scenario/types.ts';
-import type { Counterexample } from '../story/counterexample.ts';
+import type { Counterexample } from '../story/counterexample-stories.ts';
 import type { RuleSources } from '../story/custom-rules.ts';
 import { breaksGuarantee, isGuaranteeViolation } from '../timeline/guarantees.ts';
 import { type KnownCounterexample, tryKnownRun } from './known-runs.ts';

@@ -3,7 +3,7 @@ import { mergeSpecIntoScenario, scenarioToSpec } from '../scenario/spec.ts';
 import type { Scenario } from '../scenario/types.ts';
 import type { RuleSources } from '../story/custom-rules.ts';
 import { breaksGuarantee } from '../timeline/guarantees.ts';
-import { type ScriptedCounterexample, writeCounterexample } from '../transcription/counterexample.ts';
+import { type ScriptedCounterexample, writeCounterexample } from '../transcription/counterexample-script.ts';
 import { createCustomRuleSearch } from './random.ts';
 import { replaceNoOps } from './readable.ts';
 import { type RuleVerdict, SEARCHED_CLUSTER_SIZES } from './rule-verdict.ts';

@@ -5,7 +5,7 @@ import type { CompiledScript } from '../script/compile.ts';
 import { getFirstStep, listStoryRows, type StoryRow } from '../story/rows.ts';
 import { findScriptLine } from '../timeline/source-map.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import type { ScriptedCounterexample } from './counterexample.ts';
+import type { ScriptedCounterexample } from './counterexample-script.ts';
 import { findRaftDifference, type RaftDifference } from './raft-difference.ts';
 import { compileIfValid, replayScript } from './transcribe.ts';
 

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { EXERCISES, listDecidingInputs, NAIVE_RULES } from '../../../src/features/rules/model/exercises.ts';
 import { KNOWN_RUNS } from '../../../src/run/scenario/known-runs.ts';
 import { judgeRules } from '../../../src/run/search/rule-verdict.ts';
-import { tellCounterexample } from '../../../src/run/story/counterexample.ts';
+import { tellCounterexample } from '../../../src/run/story/counterexample-stories.ts';
 import { findCustomDeviation } from '../../../src/run/story/custom-rules.ts';
 import { atLevel } from '../../level.ts';
-import { findCounterexample, replayCounterexample } from '../../run/search/counterexample.ts';
+import { findCounterexample, replayCounterexample } from '../../run/search/find-counterexample.ts';
 
 const OPTIONS = { seed: 1, knownRuns: KNOWN_RUNS };
 

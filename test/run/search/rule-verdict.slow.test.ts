@@ -6,7 +6,7 @@ import { judgeRules } from '../../../src/run/search/rule-verdict.ts';
 import { writeVerdictScript } from '../../../src/run/search/verdict-script.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { anyOf, consecutive, patternOf } from '../../message-patterns.ts';
-import { findCounterexample, tell } from './counterexample.ts';
+import { findCounterexample, tell } from './find-counterexample.ts';
 
 const LONGER_LOG_WINS = { vote: 'votedFor == none && lastLogIndex >= myLastLogIndex' };
 const KNOWN = { seed: 1, knownRuns: KNOWN_RUNS };

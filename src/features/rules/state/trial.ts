@@ -5,10 +5,10 @@ import {
   type Counterexample,
   type CounterexampleStories,
   tellCounterexample,
-} from '../../../run/story/counterexample.ts';
+} from '../../../run/story/counterexample-stories.ts';
 import { getFirstStep } from '../../../run/story/rows.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
-import type { ScriptedCounterexample } from '../../../run/transcription/counterexample.ts';
+import type { ScriptedCounterexample } from '../../../run/transcription/counterexample-script.ts';
 import {
   countFoundSteps,
   type PlayedCounterexample,

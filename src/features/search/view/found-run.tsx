@@ -19,7 +19,7 @@ import {
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '../../../run/scenario/types.ts';
-import { tellCounterexample } from '../../../run/story/counterexample.ts';
+import { tellCounterexample } from '../../../run/story/counterexample-stories.ts';
 import { listStopsReachedBy } from '../../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import type { PlayedCounterexample } from '../../../run/transcription/played-counterexample.ts';

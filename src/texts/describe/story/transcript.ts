@@ -2,7 +2,7 @@ import { US_PER_MS } from '../../../base/time.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import { listServerHosts } from '../../../engine/cluster/hosts.ts';
 import { entriesOf, type Log } from '../../../raft/log.ts';
-import type { CounterexampleStories } from '../../../run/story/counterexample.ts';
+import type { CounterexampleStories } from '../../../run/story/counterexample-stories.ts';
 import { getMainStep } from '../../../run/story/facts/row-facts.ts';
 import { type Story, splitAtFirstDifference } from '../../../run/story/story.ts';
 import { fillTemplate } from '../../text.ts';

@@ -1,7 +1,7 @@
 import { assert, describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { writeCounterexample } from '../../../src/run/transcription/counterexample.ts';
+import { writeCounterexample } from '../../../src/run/transcription/counterexample-script.ts';
 import { sampleCases } from '../../level.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import FOUND_RUNS from './testdata/found-runs.json' with { type: 'json' };

@@ -1,4 +1,4 @@
-import type { CounterexampleStories } from '../../run/story/counterexample.ts';
+import type { CounterexampleStories } from '../../run/story/counterexample-stories.ts';
 import { sliceStory } from '../../run/story/story.ts';
 import type { Figure } from '../figure/mark.ts';
 import { drawStory, drawStoryComparison, type StoryFigureOptions } from './story-figure.ts';

@@ -5,7 +5,7 @@ import { encodeRunLink, parseLink } from '../../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { judgeRules, type RuleSearchOptions, type RuleVerdict } from '../../../src/run/search/rule-verdict.ts';
-import { tellCounterexample } from '../../../src/run/story/counterexample.ts';
+import { tellCounterexample } from '../../../src/run/story/counterexample-stories.ts';
 import type { RuleSources } from '../../../src/run/story/custom-rules.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
