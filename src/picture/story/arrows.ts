@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/arrays.ts';
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
-import { getVerdict, isReply, type Verdict } from '../../run/story/exchanges.ts';
+import { getRequestOutcome, isReply, type RequestOutcome } from '../../run/story/exchanges.ts';
 import { listUnexplainedLosses } from '../../run/story/network.ts';
 import { isRefusal } from '../../run/story/reasons.ts';
 import type { StoryRow } from '../../run/story/rows.ts';
@@ -30,7 +30,7 @@ import { getLaneX, type Handled, type StoryHandle, type StoryLayout } from './la
 export interface Arrow {
   readonly from: Address;
   readonly to: Address;
-  readonly outcome: Verdict | 'lost';
+  readonly outcome: RequestOutcome | 'lost';
   readonly isWrong: boolean;
   /** The step in which it arrives or is lost. */
   readonly step: number;
@@ -42,7 +42,7 @@ export function listArrows(row: StoryRow): Arrow[] {
   const received = row.steps.flatMap((step): Arrow[] => {
     const envelope = getReceived(step);
     if (envelope === null || !isDrawn(step, row)) return [];
-    const outcome = isRefusal(step) ? 'refused' : (getVerdict(step) ?? 'unanswered');
+    const outcome = isRefusal(step) ? 'refused' : (getRequestOutcome(step) ?? 'unanswered');
     const wasSentEarlier = step.transit?.isLate === true || getSenderChange(step) !== null;
     const lateSince = wasSentEarlier ? envelope.sentStep : null;
     return [{ from: envelope.from, to: envelope.to, outcome, isWrong: step.isDeviation, step: step.step, lateSince }];

@@ -64,7 +64,10 @@ const MESSAGE_ROLES: { readonly [Type in WireMessage['type']]: MessageRole<Extra
       entries.count === 0 &&
       (kind === 'read' ||
         (kind === 'election' && step.action?.do === 'drop') ||
-        (kind === 'election' && changesTermOrRole(step) && getVerdict(step) === 'accepted' && !step.isDeviation)),
+        (kind === 'election' &&
+          changesTermOrRole(step) &&
+          getRequestOutcome(step) === 'accepted' &&
+          !step.isDeviation)),
   },
   AppendEntriesResponse: { kind: 'append', isYes: ({ success }) => success },
 
@@ -107,10 +110,10 @@ function getExchangeKind(message: WireMessage): ExchangeKind {
 }
 
 /** `unanswered` covers requests that are ignored, that need no reply, and whose reply comes in a later step. */
-export type Verdict = 'accepted' | 'refused' | 'unanswered';
+export type RequestOutcome = 'accepted' | 'refused' | 'unanswered';
 
 /** Returns how a host replied to the request that it received in the step. Null if it received none. */
-export function getVerdict(step: StoryStep): Verdict | null {
+export function getRequestOutcome(step: StoryStep): RequestOutcome | null {
   const envelope = getReceived(step);
   if (envelope === null || isReply(envelope.message)) return null;
   const reply = step.sent.findLast(({ to, message }) => to === envelope.from && isReply(message))?.message;
@@ -145,7 +148,7 @@ export function identifyExchange(step: StoryStep, origin: ExchangeOrigin | undef
   if ('isYes' in role) return origin?.exchange ?? createExchange(kind, to, 'replies');
 
   // Beside the commit of the same entries, such a rejection would read as a contradiction.
-  const isOutdated = getSenderChange(step) === 'deposed' && getVerdict(step) === 'refused';
+  const isOutdated = getSenderChange(step) === 'deposed' && getRequestOutcome(step) === 'refused';
   if (isOutdated) return createExchange(kind, from, 'outdated');
 
   const continues = origin !== undefined && role.continues?.(origin, message, step) === true;

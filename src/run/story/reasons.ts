@@ -6,7 +6,7 @@ import type { AppendEntriesRequest, PreVoteRequest, RequestVoteRequest } from '.
 import { findVoteObjection } from '../../raft/rules/votes.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { getVerdict } from './exchanges.ts';
+import { getRequestOutcome } from './exchanges.ts';
 import { type EntrySpan, findFact, getReceived, type StoryStep } from './story-step.ts';
 
 /** What speaks against a request, with the values compared. `theirs` is the sender's value, `own` the receiver's. */
@@ -75,7 +75,7 @@ export function isLogMismatch(step: StoryStep): boolean {
 
 /** Returns whether a server refuses a request, or ignores a candidate. */
 export function isRefusal(step: StoryStep): boolean {
-  return getVerdict(step) === 'refused' || findFact(step, 'CandidateIgnored') !== undefined;
+  return getRequestOutcome(step) === 'refused' || findFact(step, 'CandidateIgnored') !== undefined;
 }
 
 /**

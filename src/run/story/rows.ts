@@ -5,7 +5,13 @@ import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { isScaffoldingStep } from '../timeline/source-map.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { type Exchange, type ExchangeKind, type ExchangeOrigin, getVerdict, identifyExchange } from './exchanges.ts';
+import {
+  type Exchange,
+  type ExchangeKind,
+  type ExchangeOrigin,
+  getRequestOutcome,
+  identifyExchange,
+} from './exchanges.ts';
 import { isSplitVote } from './reasons.ts';
 import { changesServer, isCommitRefused, isSignificant, isTurningPoint } from './significance.ts';
 import { isQuietStep, StepReader } from './step-reader.ts';
@@ -180,7 +186,7 @@ function isCopyAfterDecision(step: StoryStep, { steps }: StoryRow): boolean {
 
 /** A row shows one outcome for each host. If a further request goes wrong there, the state before it must show too. */
 function isWrongAfterRight(step: StoryStep, { steps }: StoryRow): boolean {
-  const isOwnRequest = (other: StoryStep): boolean => other.host === step.host && getVerdict(other) !== null;
+  const isOwnRequest = (other: StoryStep): boolean => other.host === step.host && getRequestOutcome(other) !== null;
   return step.isDeviation && isOwnRequest(step) && steps.some((other) => isOwnRequest(other) && !other.isDeviation);
 }
 

@@ -2,7 +2,7 @@ import { getRaftState } from '../../engine/cluster/hosts.ts';
 import type { ClusterAction, Fact } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { majorityOf } from '../../raft/configuration.ts';
-import { getVerdict } from './exchanges.ts';
+import { getRequestOutcome } from './exchanges.ts';
 import {
   changesLog,
   changesTermOrRole,
@@ -90,7 +90,7 @@ function isSignificantTransit(step: StoryStep): boolean {
   const isLesson = message.type === 'Telling' && !message.isQuiet;
   if (fate === 'delayed') return true;
   const isScriptedRequest = step.scriptLine !== null && message.type === 'AppendEntriesRequest';
-  if (fate !== 'lost') return isLesson || isScriptedRequest || isByUser || getVerdict(step) === 'refused';
+  if (fate !== 'lost') return isLesson || isScriptedRequest || isByUser || getRequestOutcome(step) === 'refused';
   const hasPayload = message.type === 'AppendEntriesRequest' ? message.entries.count > 0 : isLesson;
   return hasPayload && findFact(step, 'MessageLost')?.reason === 'loss';
 }

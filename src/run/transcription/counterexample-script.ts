@@ -7,24 +7,24 @@ import { compileDraft } from '../script/compile.ts';
 import { isGuaranteeViolation } from '../timeline/guarantees.ts';
 import { findLastScriptedStep, findScriptLine } from '../timeline/source-map.ts';
 import { Timeline } from '../timeline/timeline.ts';
-import { type Draft, formatDraft, formatOpening } from './draft.ts';
+import type { CommandMapper } from './entry-namer.ts';
+import { Detail } from './moves.ts';
+import { formatOpening, formatOutline, type Outline } from './outline.ts';
 import {
   createWriteSource,
-  listShorterDrafts,
-  listSimplerDrafts,
+  listShorterOutlines,
+  listSimplerOutlines,
   numberServersByAppearance,
   numberWritesByAppearance,
   widenLastStep,
-} from './draft-edits.ts';
-import type { CommandMapper } from './entry-namer.ts';
-import { Detail } from './moves.ts';
+} from './outline-edits.ts';
 import { mergeSteps } from './tidy.ts';
 import {
   compileIfValid,
   type Opening,
   openAfterScript,
   openFromStart,
-  playDraft,
+  playOutline,
   readExcerpt,
   replayScript,
   transcribe,
@@ -67,15 +67,15 @@ export function* writeCounterexample(found: FoundViolation): Work<ScriptedCounte
   if (opening === null) return null;
 
   const excerpt = yield* readExcerpt(timeline, firstStep, step);
-  const drafts: Draft[] = [];
+  const outlines: Outline[] = [];
   for (const keepsReads of [false, true])
     for (const detail of Object.values(Detail))
-      drafts.push(yield* transcribe(excerpt, opening, detail, createCommandMapper(prefix, keepsReads)));
+      outlines.push(yield* transcribe(excerpt, opening, detail, createCommandMapper(prefix, keepsReads)));
 
   const violations = timeline.violations.filter((violation) => !continuesScript || violation.step >= firstStep);
   for (const invariant of found.invariant === undefined ? rankHarms(violations) : [found.invariant]) {
-    for (const draft of drafts) {
-      const reproduced = yield* cutAfterHarm(draft, invariant);
+    for (const outline of outlines) {
+      const reproduced = yield* cutAfterHarm(outline, invariant);
       if (reproduced !== null) return yield* finish(yield* shorten(reproduced, invariant), invariant);
     }
   }
@@ -103,22 +103,22 @@ function createCommandMapper(prefix: string, keepsReads: boolean): CommandMapper
 const MAX_DEPENDENT_LINES = 3;
 
 /**
- * Plays a draft without the steps that have become impossible, and returns it up to the step that violates the rule.
+ * Plays an outline without the steps that have become impossible, and returns it up to the step that violates the rule.
  * Null if none does.
  */
-function* cutAfterHarm(draft: Draft, invariant: InvariantName): Work<Draft | null> {
-  const openingLines = formatOpening(draft).length;
-  let { steps } = draft;
+function* cutAfterHarm(outline: Outline, invariant: InvariantName): Work<Outline | null> {
+  const openingLines = formatOpening(outline).length;
+  let { steps } = outline;
 
   for (let deleted = 0; deleted <= MAX_DEPENDENT_LINES; deleted++) {
-    const { script, problems } = yield* compileDraft(formatDraft({ ...draft, steps }));
+    const { script, problems } = yield* compileDraft(formatOutline({ ...outline, steps }));
     if (script === null) return null;
 
     const last = script.lines.at(-1);
     const failedLine = last?.status === 'refused' ? last.line : (problems[0]?.line ?? Infinity);
     const timeline = yield* replayScript(script);
     const harmLine = findHarm(timeline, invariant, openingLines)?.line ?? Infinity;
-    if (harmLine < failedLine) return { ...draft, steps: steps.slice(0, harmLine - openingLines) };
+    if (harmLine < failedLine) return { ...outline, steps: steps.slice(0, harmLine - openingLines) };
     if (failedLine === Infinity || failedLine <= openingLines) return null;
 
     steps = steps.toSpliced(failedLine - openingLines - 1, 1);
@@ -139,13 +139,13 @@ function findHarm(
 }
 
 /** Applies edits for as long as the rule is still violated. Merging two lines may let further ones go. */
-function* shorten(start: Draft, invariant: InvariantName): Work<Draft> {
-  const tried = new Set([formatDraft(start)]);
-  let draft = start;
+function* shorten(start: Outline, invariant: InvariantName): Work<Outline> {
+  const tried = new Set([formatOutline(start)]);
+  let outline = start;
 
-  function* findFirst(candidates: Iterable<Draft>): Work<Draft | null> {
+  function* findFirst(candidates: Iterable<Outline>): Work<Outline | null> {
     for (const candidate of candidates) {
-      const text = formatDraft(candidate);
+      const text = formatOutline(candidate);
       if (tried.has(text)) continue;
       tried.add(text);
 
@@ -156,40 +156,41 @@ function* shorten(start: Draft, invariant: InvariantName): Work<Draft> {
   }
 
   for (;;) {
-    const simpler = (yield* findFirst(listSimplerDrafts(draft))) ?? (yield* findFirst([yield* mergeLines(draft)]));
+    const simpler =
+      (yield* findFirst(listSimplerOutlines(outline))) ?? (yield* findFirst([yield* mergeLines(outline)]));
     if (simpler !== null) {
-      draft = simpler;
+      outline = simpler;
       continue;
     }
 
-    const shorter = yield* findFirst(listShorterDrafts(widenLastStep(draft)));
-    if (shorter === null) return draft;
-    draft = shorter;
+    const shorter = yield* findFirst(listShorterOutlines(widenLastStep(outline)));
+    if (shorter === null) return outline;
+    outline = shorter;
   }
 }
 
-function* mergeLines(draft: Draft): Work<Draft> {
-  const driver = yield* openDriver(draft);
-  return driver === null ? draft : { ...draft, steps: yield* mergeSteps(draft.steps, driver) };
+function* mergeLines(outline: Outline): Work<Outline> {
+  const driver = yield* openDriver(outline);
+  return driver === null ? outline : { ...outline, steps: yield* mergeSteps(outline.steps, driver) };
 }
 
-function* openDriver(draft: Draft): Work<Opening['driver'] | null> {
-  const script = yield* compileIfValid(formatOpening(draft).join('\n'));
+function* openDriver(outline: Outline): Work<Opening['driver'] | null> {
+  const script = yield* compileIfValid(formatOpening(outline).join('\n'));
   // The setup alone does not have the servers that join later.
-  return script?.names.length === draft.names.length ? script.resume() : null;
+  return script?.names.length === outline.names.length ? script.resume() : null;
 }
 
-function* finish(shortest: Draft, invariant: InvariantName): Work<ScriptedCounterexample | null> {
+function* finish(shortest: Outline, invariant: InvariantName): Work<ScriptedCounterexample | null> {
   const renumbered = numberWritesByAppearance(numberServersByAppearance(shortest));
   const isKept = (yield* cutAfterHarm(renumbered, invariant))?.steps.length === shortest.steps.length;
-  const draft = isKept ? renumbered : shortest;
+  const outline = isKept ? renumbered : shortest;
 
-  const openingLines = formatOpening(draft).length;
-  const played = yield* playDraft(draft);
+  const openingLines = formatOpening(outline).length;
+  const played = yield* playOutline(outline);
   const harm = played && findHarm(played.timeline, invariant, openingLines);
   if (played === null || harm === null) return null;
 
-  const checked = [played.text, ...listChecks(harm.violation, played.timeline, draft.names)].join('\n');
+  const checked = [played.text, ...listChecks(harm.violation, played.timeline, outline.names)].join('\n');
   const holds = (yield* compileIfValid(checked))?.lines.every(({ status }) => status !== 'refused') === true;
   return { text: holds ? checked : played.text, invariant, firstLine: openingLines + 1, harmLine: harm.line };
 }

@@ -14,12 +14,12 @@ import type { StoryFact } from '../story/facts/types.ts';
 import { BLOCK_STEPS, findStoryStep, listStoryRows } from '../story/rows.ts';
 import { findFault, type StoryStep } from '../story/story-step.ts';
 import { Timeline } from '../timeline/timeline.ts';
-import { type Draft, deriveSetup, formatDraft, formatOpening } from './draft.ts';
 import { listElectionMoves } from './election-moves.ts';
 import { type CommandMapper, EntryNamer } from './entry-namer.ts';
 import { listFaultMoves, listStartingFaults } from './fault-moves.ts';
 import { listLogMoves } from './log-moves.ts';
 import type { Detail } from './moves.ts';
+import { deriveSetup, formatOpening, formatOutline, type Outline } from './outline.ts';
 import { serializeMoves } from './serialize.ts';
 import { mergeSteps } from './tidy.ts';
 
@@ -57,8 +57,8 @@ export function* readExcerpt(timeline: Timeline, firstStep: number, lastStep: nu
   return { timeline, firstStep, steps, facts };
 }
 
-/** A draft without steps, and the cluster on which its steps are played. */
-export interface Opening extends Omit<Draft, 'steps'> {
+/** An outline without steps, and the cluster on which its steps are played. */
+export interface Opening extends Omit<Outline, 'steps'> {
   readonly driver: ScriptDriver;
 }
 
@@ -101,7 +101,7 @@ export function* transcribe(
   { driver, ...opening }: Opening,
   detail: Detail,
   mapCommand: CommandMapper,
-): Work<Draft> {
+): Work<Outline> {
   const start = timeline.worldAt(firstStep - 1);
   const moves = [
     ...listFaultMoves(facts, start),
@@ -114,16 +114,16 @@ export function* transcribe(
   return { ...opening, steps: yield* mergeSteps(serialized, driver) };
 }
 
-/** A draft's text, compiled and played to its end. */
-export interface PlayedDraft {
+/** An outline's text, compiled and played to its end. */
+export interface PlayedOutline {
   readonly text: string;
   readonly script: CompiledScript;
   readonly timeline: Timeline;
 }
 
-/** Plays the text of a draft, as a reader of it would. Null if it has a mistake. */
-export function* playDraft(draft: Draft): Work<PlayedDraft | null> {
-  const text = formatDraft(draft);
+/** Plays the text of an outline, as a reader of it would. Null if it has a mistake. */
+export function* playOutline(outline: Outline): Work<PlayedOutline | null> {
+  const text = formatOutline(outline);
   const script = yield* compileIfValid(text);
   return script && { text, script, timeline: yield* replayScript(script) };
 }

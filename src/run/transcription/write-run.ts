@@ -11,7 +11,7 @@ import { findScriptEnd } from '../timeline/source-map.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { Detail } from './moves.ts';
 import { omitDefaults } from './tidy.ts';
-import { openFromStart, playDraft, type RunExcerpt, readExcerpt, transcribe } from './transcribe.ts';
+import { openFromStart, playOutline, type RunExcerpt, readExcerpt, transcribe } from './transcribe.ts';
 
 /** What a run depends on that scripts cannot say. */
 export type Unwritable =
@@ -36,10 +36,10 @@ export function* writeRun(scenario: Scenario, timeline: Timeline, lastStep: numb
   const excerpt = yield* readExcerpt(timeline, 1, lastStep);
 
   for (const detail of Object.values(Detail)) {
-    const draft = yield* transcribe(excerpt, opening, detail, (operation) => operation);
-    if (draft.steps.length >= LIMITS.scriptLines) return fail('tooLong');
+    const outline = yield* transcribe(excerpt, opening, detail, (operation) => operation);
+    if (outline.steps.length >= LIMITS.scriptLines) return fail('tooLong');
 
-    const played = yield* playDraft({ ...draft, steps: yield* omitDefaults(draft.steps, opening.driver) });
+    const played = yield* playOutline({ ...outline, steps: yield* omitDefaults(outline.steps, opening.driver) });
     const isComplete = played?.script.lines.every(({ status }) => status === 'done') === true;
     if (isComplete && hasSameOutcome(timeline, lastStep, played.timeline)) return ok(withTitle(played.text, scenario));
   }

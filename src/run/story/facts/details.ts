@@ -1,5 +1,5 @@
 import { isAgainstRaft } from '../../timeline/decisions.ts';
-import { getVerdict } from '../exchanges.ts';
+import { getRequestOutcome } from '../exchanges.ts';
 import {
   getLeaderCommit,
   getLogChange,
@@ -21,7 +21,7 @@ function readHeartbeat(step: StoryStep): Statement[] {
   const envelope = getReceived(step);
   if (envelope?.message.type !== 'AppendEntriesRequest' || envelope.message.entries.count > 0) return [];
   // The arrival of a late one is told anyway.
-  const isNews = step.transit?.isLate === false && getVerdict(step) === 'accepted';
+  const isNews = step.transit?.isLate === false && getRequestOutcome(step) === 'accepted';
   return isNews ? [{ kind: 'acceptsHeartbeat', leader: envelope.from }] : [];
 }
 

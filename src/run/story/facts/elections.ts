@@ -2,7 +2,7 @@ import { getRaftState } from '../../../engine/cluster/hosts.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
 import { countVotersAmong, majority } from '../../../raft/configuration.ts';
 import type { PreVoteRequest, RequestVoteRequest } from '../../../raft/messages.ts';
-import { getVerdict } from '../exchanges.ts';
+import { getRequestOutcome } from '../exchanges.ts';
 import { findObjection, isRefusal, isSplitVote, listPossibleVoters, type Objection } from '../reasons.ts';
 import {
   changesTermOrRole,
@@ -82,10 +82,10 @@ function readVote(step: StoryStep, spec: ClusterSpec): Statement[] {
   if (request === null || voter === null) return [];
 
   const candidate = request.candidateId;
-  const verdict = getVerdict(step);
+  const outcome = getRequestOutcome(step);
   if (isRefusal(step))
-    return [{ kind: 'refuses', candidate, isIgnored: verdict !== 'refused', objection: explainRefusal(step, spec) }];
-  if (verdict !== 'accepted') return [];
+    return [{ kind: 'refuses', candidate, isIgnored: outcome !== 'refused', objection: explainRefusal(step, spec) }];
+  if (outcome !== 'accepted') return [];
 
   const isPreVote = request.type === 'PreVoteRequest';
   const isRepeated = !isPreVote && voter.currentTerm === request.term && voter.votedFor === candidate;

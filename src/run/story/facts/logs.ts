@@ -5,7 +5,7 @@ import { entriesOf } from '../../../raft/log.ts';
 import type { CommitValues } from '../../../raft/rules/basic.ts';
 import { isCoveredByCommitPoint } from '../../timeline/commitments.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
-import { getVerdict } from '../exchanges.ts';
+import { getRequestOutcome } from '../exchanges.ts';
 import { canExchange } from '../network.ts';
 import { findCommittedPart, findObjection } from '../reasons.ts';
 import { beginsSnapshotTransfer, isCommitRefused } from '../significance.ts';
@@ -41,7 +41,7 @@ export function readReplication(step: StoryStep, timeline: Timeline): Statement[
 
 function readRejection(step: StoryStep): Statement[] {
   const envelope = getReceived(step);
-  if (envelope === null || getVerdict(step) !== 'refused') return [];
+  if (envelope === null || getRequestOutcome(step) !== 'refused') return [];
   const { from: leader, message } = envelope;
   if (!['AppendEntriesRequest', 'InstallSnapshotRequest', 'ReadIndexRequest'].includes(message.type)) return [];
 

@@ -1,7 +1,7 @@
 import { isClient } from '../../../engine/simulation/types.ts';
 import type { AppendEntriesRequest } from '../../../raft/messages.ts';
 import type { Server } from '../../../raft/server.ts';
-import { getVerdict, isReply } from '../exchanges.ts';
+import { getRequestOutcome, isReply } from '../exchanges.ts';
 import {
   changesLog,
   changesTermOrRole,
@@ -55,7 +55,8 @@ export function readQuietOutcome(step: StoryStep): Statement[] {
 
   if ('term' in message && message.term < was.currentTerm && !step.isDeviation)
     return [{ kind: 'unaffected', cause: 'oldTerm' }];
-  if (message.type === 'AppendEntriesRequest' && getVerdict(step) === 'accepted') return [readKeptLog(message, is)];
+  if (message.type === 'AppendEntriesRequest' && getRequestOutcome(step) === 'accepted')
+    return [readKeptLog(message, is)];
   if (message.type === 'RequestVoteResponse' && message.voteGranted) return [readVoteCount(from, was, is)];
 
   const isAcknowledgement = message.type === 'AppendEntriesResponse' && message.success;

@@ -1,6 +1,6 @@
 import { getRaftState } from '../../../engine/cluster/hosts.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
-import { getVerdict } from '../exchanges.ts';
+import { getRequestOutcome } from '../exchanges.ts';
 import { listUnexplainedLosses } from '../network.ts';
 import { isLogMismatch } from '../reasons.ts';
 import { getFirstStep, type StoryRow } from '../rows.ts';
@@ -42,7 +42,7 @@ function readExchangeRow(row: StoryRow, timeline: Timeline): readonly StoryFact[
 
 function readConfirmation(step: StoryStep, { kind }: StoryRow): StoryFact[] {
   const envelope = getReceived(step);
-  if (kind !== 'read' || envelope?.message.type !== 'AppendEntriesRequest' || getVerdict(step) !== 'accepted')
+  if (kind !== 'read' || envelope?.message.type !== 'AppendEntriesRequest' || getRequestOutcome(step) !== 'accepted')
     return [];
   return [toFact({ kind: 'confirmsLeader', leader: envelope.from }, step)];
 }

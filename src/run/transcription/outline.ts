@@ -11,7 +11,7 @@ import { writeStartingLogs } from '../script/writing/from-run.ts';
 import { formatRuleLines, listNonDefaultSwitches } from '../script/writing/rule-lines.ts';
 
 /** A script that is being written: its beginning, and typed steps with a line each. */
-export interface Draft {
+export interface Outline {
   /** Either a setup, or the text of a script that the steps continue. */
   readonly opening: Setup | string;
   readonly names: readonly string[];
@@ -65,7 +65,7 @@ function formatStartingState(start: World, members: readonly string[]): string[]
   return lines;
 }
 
-export function formatOpening({ opening, names }: Omit<Draft, 'steps'>): string[] {
+export function formatOpening({ opening, names }: Omit<Outline, 'steps'>): string[] {
   if (typeof opening === 'string') return opening.split('\n');
 
   const { memberCount, switches, switchNames, broken, rules, state } = opening;
@@ -76,7 +76,7 @@ export function formatOpening({ opening, names }: Omit<Draft, 'steps'>): string[
   return [servers, ...ruleLines, ...state];
 }
 
-export function formatDraft(draft: Draft): string {
-  const name = (server: number): string => draft.names[server - 1] ?? `S${server}`;
-  return [...formatOpening(draft), ...draft.steps.map((step) => formatLine([step], name))].join('\n');
+export function formatOutline(outline: Outline): string {
+  const name = (server: number): string => outline.names[server - 1] ?? `S${server}`;
+  return [...formatOpening(outline), ...outline.steps.map((step) => formatLine([step], name))].join('\n');
 }

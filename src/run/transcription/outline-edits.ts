@@ -2,57 +2,57 @@ import { formatAddress } from '../../engine/cluster/names.ts';
 import type { Operation } from '../../raft/command.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { EntryReference, PlannedStep } from '../driver/steps.ts';
-import type { Draft, Setup } from './draft.ts';
 import { toLabel } from './entry-namer.ts';
+import type { Outline, Setup } from './outline.ts';
 
 /** The edits that may make a counterexample simpler. None of them checks whether it still is one. */
 
 /** Two servers have no minority, so a run with them would hardly look like Raft. */
 const MIN_SERVERS = 3;
 
-/** Lists the drafts that lack some neighbouring steps, the shortest first. */
-export function* listShorterDrafts(draft: Draft): Generator<Draft> {
-  const { steps } = draft;
+/** Lists the outlines that lack some neighbouring steps, the shortest first. */
+export function* listShorterOutlines(outline: Outline): Generator<Outline> {
+  const { steps } = outline;
   for (let size = Math.ceil(steps.length / 2); size > 0; size = size > 2 ? Math.ceil(size / 2) : size - 1)
     for (let end = steps.length; end > 0; end -= size > 2 ? size : 1)
-      yield { ...draft, steps: steps.toSpliced(Math.max(0, end - size), Math.min(size, end)) };
+      yield { ...outline, steps: steps.toSpliced(Math.max(0, end - size), Math.min(size, end)) };
 }
 
-/** Lists the drafts that are simpler by one edit, the largest edits first. */
-export function* listSimplerDrafts(draft: Draft): Generator<Draft> {
-  const { steps } = draft;
-  yield* listShorterDrafts(draft);
-  if (typeof draft.opening !== 'string') yield* listSimplerSetups(draft, draft.opening);
+/** Lists the outlines that are simpler by one edit, the largest edits first. */
+export function* listSimplerOutlines(outline: Outline): Generator<Outline> {
+  const { steps } = outline;
+  yield* listShorterOutlines(outline);
+  if (typeof outline.opening !== 'string') yield* listSimplerSetups(outline, outline.opening);
 
   for (const [position, step] of steps.entries())
-    for (const plainer of listPlainerSteps(step)) yield { ...draft, steps: steps.with(position, plainer) };
+    for (const plainer of listPlainerSteps(step)) yield { ...outline, steps: steps.with(position, plainer) };
 }
 
 /**
  * Lets the last step send its entries to every server. The harm may then hit one that fewer steps have prepared, and
  * later edits take the other recipients out again.
  */
-export function widenLastStep(draft: Draft): Draft {
-  const last = draft.steps.at(-1);
-  if (last?.kind !== 'replicate') return draft;
+export function widenLastStep(outline: Outline): Outline {
+  const last = outline.steps.at(-1);
+  if (last?.kind !== 'replicate') return outline;
 
-  const others = draft.names.map((_, position) => position + 1).filter((server) => server !== last.server);
-  return { ...draft, steps: draft.steps.with(-1, { ...last, others }) };
+  const others = outline.names.map((_, position) => position + 1).filter((server) => server !== last.server);
+  return { ...outline, steps: outline.steps.with(-1, { ...last, others }) };
 }
 
-function* listSimplerSetups(draft: Draft, setup: Setup): Generator<Draft> {
+function* listSimplerSetups(outline: Outline, setup: Setup): Generator<Outline> {
   const { switchNames, state } = setup;
-  if (switchNames.length > 1) yield { ...draft, opening: { ...setup, switchNames: [] } };
+  if (switchNames.length > 1) yield { ...outline, opening: { ...setup, switchNames: [] } };
   for (const name of switchNames)
-    yield { ...draft, opening: { ...setup, switchNames: switchNames.filter((other) => other !== name) } };
+    yield { ...outline, opening: { ...setup, switchNames: switchNames.filter((other) => other !== name) } };
 
   // Starting logs name their servers.
   if (state.length > 0) return;
-  const servers = draft.names.map((_, position) => position + 1).reverse();
+  const servers = outline.names.map((_, position) => position + 1).reverse();
   const removals = [...servers.map((server) => [server]), ...listPairs(servers)];
   for (const removed of removals) {
     const kept = servers.filter((server) => !removed.includes(server)).reverse();
-    if (kept.length >= MIN_SERVERS) yield keepServers(draft, setup, kept);
+    if (kept.length >= MIN_SERVERS) yield keepServers(outline, setup, kept);
   }
 }
 
@@ -74,7 +74,7 @@ function listPlainerSteps(step: PlannedStep): PlannedStep[] {
 }
 
 /** Keeps only these servers, and numbers them in this order. */
-function keepServers({ steps }: Draft, setup: Setup, kept: readonly ServerId[]): Draft {
+function keepServers({ steps }: Outline, setup: Setup, kept: readonly ServerId[]): Outline {
   return {
     opening: { ...setup, memberCount: kept.filter((server) => server <= setup.memberCount).length },
     names: kept.map((_, position) => formatAddress(position + 1)),
@@ -111,15 +111,15 @@ function renumberStep(step: PlannedStep, kept: readonly ServerId[]): PlannedStep
 const SERVER_FIELDS: readonly string[] = ['server', 'servers', 'other', 'others', 'from', 'to'];
 
 /** Numbers the servers in the order in which they act, so that S1 acts first. Members stay before those that join. */
-export function numberServersByAppearance(draft: Draft): Draft {
-  const { opening, names, steps } = draft;
-  if (typeof opening === 'string' || opening.state.length > 0) return draft;
+export function numberServersByAppearance(outline: Outline): Outline {
+  const { opening, names, steps } = outline;
+  if (typeof opening === 'string' || opening.state.length > 0) return outline;
 
   const actors = steps.flatMap((step) => (step.kind === 'elect' || step.kind === 'campaign' ? step.server : []));
   const all = [...new Set([...actors, ...names.map((_, position) => position + 1)])];
   const members = all.filter((server) => server <= opening.memberCount);
   const newcomers = all.filter((server) => server > opening.memberCount).sort((a, b) => a - b);
-  return keepServers(draft, opening, [...members, ...newcomers]);
+  return keepServers(outline, opening, [...members, ...newcomers]);
 }
 
 /** Returns a function that gives a new write each time, such as x=1 and then x=2. It skips those that a text has. */
@@ -133,8 +133,8 @@ export function createWriteSource(text: string): () => Operation {
 }
 
 /** Closes the gaps that deleted lines have left among the values of x. */
-export function numberWritesByAppearance(draft: Draft): Draft {
-  const nextWrite = createWriteSource(typeof draft.opening === 'string' ? draft.opening : '');
+export function numberWritesByAppearance(outline: Outline): Outline {
+  const nextWrite = createWriteSource(typeof outline.opening === 'string' ? outline.opening : '');
   const writes = new Map<string, Operation>();
   const renumber = (entry: EntryReference): EntryReference => {
     if (entry.by !== 'command') return entry;
@@ -143,8 +143,8 @@ export function numberWritesByAppearance(draft: Draft): Draft {
     return { by: 'command', operation };
   };
 
-  const steps = draft.steps.map((step) =>
+  const steps = outline.steps.map((step) =>
     'entries' in step ? { ...step, entries: step.entries.map(renumber) } : step,
   );
-  return { ...draft, steps };
+  return { ...outline, steps };
 }
