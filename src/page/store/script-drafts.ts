@@ -1,7 +1,8 @@
 import { assert } from '../../base/assert.ts';
 import type { Work } from '../../base/work.ts';
+import { readDraft } from '../../run/script/draft.ts';
 import { delay, runSlice, runWork } from '../../scheduler/run-work.ts';
-import { readDraft, type ScriptDraft } from '../../texts/describe/script-draft.ts';
+import { type DescribedDraft, describeDraft } from '../../texts/describe/script-draft.ts';
 import { getMessages, type Language } from '../../texts/index.ts';
 import { withProgressBar } from './resource-loading.ts';
 import { appStore } from './store.ts';
@@ -12,7 +13,7 @@ import { appStore } from './store.ts';
  */
 
 const MAX_CACHED_DRAFTS = 30;
-const drafts = new Map<string, ScriptDraft>();
+const drafts = new Map<string, DescribedDraft>();
 /** The latest compilation, so that a second caller resumes it. */
 let latest: { readonly key: string; readonly work: Work } | null = null;
 
@@ -21,7 +22,7 @@ function getKey(text: string, language: Language): string {
 }
 
 function* compileIntoCache(key: string, text: string, language: Language): Work {
-  const draft = yield* readDraft(text, getMessages(language));
+  const draft = describeDraft(yield* readDraft(text), getMessages(language));
   const [oldest] = drafts.keys();
   if (drafts.size >= MAX_CACHED_DRAFTS && oldest !== undefined) drafts.delete(oldest);
   drafts.set(key, draft);
@@ -38,14 +39,14 @@ export function tryGetDraft(
   text: string,
   maxMs: number,
   language: Language = appStore.getState().language,
-): ScriptDraft | null {
+): DescribedDraft | null {
   const key = getKey(text, language);
   if (!drafts.has(key)) runSlice(getWork(text, language), maxMs);
   return drafts.get(key) ?? null;
 }
 
 /** Blocks until the text is compiled. For a text that may be new and long, await `prepareDraft` first. */
-export function getDraft(text: string, language?: Language): ScriptDraft {
+export function getDraft(text: string, language?: Language): DescribedDraft {
   const draft = tryGetDraft(text, Infinity, language);
   assert(draft !== null, 'a compilation without a time limit ends');
   return draft;

@@ -1,12 +1,8 @@
-import type { Work } from '../../base/work.ts';
-import { emptyClusterScenario } from '../../run/scenario/defaults.ts';
 import { stripMarkdownFence } from '../../run/scenario/parse.ts';
 import type { ScenarioProblem } from '../../run/scenario/problem.ts';
-import { LIMITS } from '../../run/scenario/schema.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
-import { compileDraft } from '../../run/script/compile.ts';
-import { normalizeScriptText, stripVerdict } from '../../run/script/source-lines.ts';
+import type { ScriptDraft } from '../../run/script/draft.ts';
+import { stripVerdict } from '../../run/script/source-lines.ts';
 import { findScriptLine } from '../../run/timeline/source-map.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { getNamerAt } from '../host-namer.ts';
@@ -16,32 +12,16 @@ import type { HostNamer } from '../types.ts';
 import { type DescribedScript, describeScript, describeScriptProblems, VERDICT_MARKS } from './script.ts';
 import { describeViolationDetails } from './violations.ts';
 
-/** A text that may have mistakes, played up to the first of them. */
-export interface ScriptDraft {
+/** A draft with its verdicts and mistakes in words. */
+export interface DescribedDraft extends Pick<ScriptDraft, 'scenario' | 'corrections'> {
   /** Null if nothing comes before the first mistake. */
   readonly script: DescribedScript | null;
-  /** Has the whole text attached, so that links and files keep it. */
-  readonly scenario: Scenario;
   readonly problems: readonly ScenarioProblem[];
-  /** The lines that were probably meant, by the number of the mistyped line. */
-  readonly corrections: ReadonlyMap<number, string>;
 }
 
-export function* readDraft(written: string, texts: TextTemplates): Work<ScriptDraft> {
-  const compiled = yield* compileDraft(written);
-  const script = compiled.script === null ? null : describeScript(compiled.script, texts);
-
-  const played = script?.scenario ?? emptyClusterScenario(3);
-  const text = normalizeScriptText(written).slice(0, LIMITS.scriptLength);
-  const scenario = { ...played, script: { lines: [], losses: [], ...played.script, text } };
-
-  const corrections = new Map<number, string>();
-  for (const problem of compiled.problems) {
-    const isTypo = problem.key === 'unknownWord' || problem.key === 'unknownServer';
-    if (isTypo && 'nearest' in problem && typeof problem.nearest === 'string')
-      corrections.set(problem.line, problem.nearest);
-  }
-  return { script, scenario, problems: describeScriptProblems(compiled.problems, texts), corrections };
+export function describeDraft(draft: ScriptDraft, texts: TextTemplates): DescribedDraft {
+  const script = draft.script === null ? null : describeScript(draft.script, texts);
+  return { ...draft, script, problems: describeScriptProblems(draft.problems, texts) };
 }
 
 /** Describes the first violation in each line of a script's run, by the number of the line. */
@@ -66,7 +46,7 @@ export function describeLineViolations(
  * Writes a script as a Markdown code block, with its verdict and any violation behind each line. The block can be read
  * as a script again, and its verdicts are then replaced.
  */
-export function formatScriptAsMarkdown({ script, scenario }: ScriptDraft, texts: TextTemplates): string {
+export function formatScriptAsMarkdown({ script, scenario }: DescribedDraft, texts: TextTemplates): string {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: script?.compiled.world.step ?? 0 });
   const violations = describeLineViolations(timeline, getNamerAt(scenario, timeline.spec, 0), texts);

@@ -7,11 +7,12 @@ import { formatScriptLink } from '../../../src/run/scenario/handwritten-link.ts'
 import { LIMITS } from '../../../src/run/scenario/schema.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { compileScript } from '../../../src/run/script/compile.ts';
+import { readDraft } from '../../../src/run/script/draft.ts';
 import { LINES } from '../../../src/run/script/lines.ts';
 import { parseLine } from '../../../src/run/script/parse.ts';
 import { findScriptEnd, findScriptLine, isScaffoldingStep } from '../../../src/run/timeline/source-map.ts';
 import { type DescribedScript, readScript } from '../../../src/texts/describe/script.ts';
-import { formatScriptAsMarkdown, readDraft } from '../../../src/texts/describe/script-draft.ts';
+import { describeDraft, formatScriptAsMarkdown } from '../../../src/texts/describe/script-draft.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
@@ -156,7 +157,8 @@ test('the output of run names the cluster, and is the same script again', async 
 });
 
 test('Markdown has the violation, and is the same after it is pasted back, edited and shared again', () => {
-  const share = (text: string): string => formatScriptAsMarkdown(runToCompletion(readDraft(text, en)), en);
+  const share = (text: string): string =>
+    formatScriptAsMarkdown(describeDraft(runToCompletion(readDraft(text)), en), en);
   const edit = (text: string): string => text.replace('S2 votes for S3', 'S2 is a follower');
 
   const block = share(UNSAFE);
