@@ -31,6 +31,7 @@ function joinRun(actions: readonly ClusterAction[]): void {
   state.setNotice({
     kind: 'info',
     text: actionBar.pausedAfterSending,
+    holds: () => !appStore.getState().playing,
     action: { label: transport.play, run: state.play },
   });
 }

@@ -43,7 +43,11 @@ function usePauseWhileOpen(kind: keyof DialogParams | undefined): void {
     pause();
     return () => {
       // Do not resume if another dialog has opened (such as the picture export) or another scenario was loaded.
-      if (appStore.getState().dialog === null && appStore.getState().source === source) appStore.getState().play();
+      const state = appStore.getState();
+      if (state.dialog !== null || state.source !== source) return;
+      state.play();
+      // What the dialog has left to say, such as "Link copied", stays.
+      state.setNotice(state.notice);
     };
   }, [shouldPause]);
 }
