@@ -1,4 +1,3 @@
-import { openFirstVisit } from './raftlight.ts';
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
 import { canonicalScenario } from '../../src/run/scenario/format.ts';
@@ -8,7 +7,7 @@ import { atLevel, sampleSize } from '../level.ts';
 import { INPUTS, type Input, SCRIPTS } from '../page/random-use/inputs.ts';
 import { expect, test } from './fixture.ts';
 import { runPaletteCommand } from './palette.ts';
-import { getCursorPosition, getPageScenario, getStateHash, openPage } from './raftlight.ts';
+import { getCursorPosition, getPageScenario, getStateHash, openFirstVisit, openPage } from './raftlight.ts';
 
 /**
  * Plays a few of the sequences of test/page/random-use with real keys, dialogs, reloads and history. The inputs that need

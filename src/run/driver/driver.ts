@@ -24,10 +24,10 @@ import { LIMITS } from '../scenario/schema.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
 import { CommitHistory } from '../timeline/commitments.ts';
 import { KnownEntries, type KnownEntry } from './entries.ts';
+import { InstructionError } from './instruction-error.ts';
+import type { CampaignStage } from './instructions.ts';
 import { type Answer, Refusal, type Remark } from './remarks.ts';
 import { RunDriver } from './run-driver.ts';
-import { StepError } from './step-error.ts';
-import type { CampaignStage } from './steps.ts';
 import { TrialBudget } from './trial-budget.ts';
 
 /** How a voter has answered a candidate's latest request. */
@@ -75,7 +75,7 @@ export class ScriptDriver extends RunDriver {
   readonly losses: number[] = [];
   /** For each server, the stage of the line that started its election, and its state after that line. */
   readonly campaigns = new Map<ServerId, { readonly stage: CampaignStage; readonly state: Server }>();
-  /** The number of the last event before the current step of the script, and the trace events since. */
+  /** The number of the last event before the current instruction of the script, and the trace events since. */
   since: number;
   events: TraceEvent[] = [];
   /** What the verdict of the current line says so far. */
@@ -159,7 +159,7 @@ export class ScriptDriver extends RunDriver {
 
   requireRoomToFinish(): void {
     if (this.actions.length + this.frozen.size + this.delayed.length > LIMITS.actions)
-      throw new StepError({ key: 'tooManyActions', expected: LIMITS.actions });
+      throw new InstructionError({ key: 'tooManyActions', expected: LIMITS.actions });
   }
 
   /** An election timer runs from a pause until it is reset. It is then frozen at once, with a whole timeout left. */
@@ -174,7 +174,8 @@ export class ScriptDriver extends RunDriver {
 
   protected observe(): void {
     if (this.isTrial) this.trials.events++;
-    if (this.actions.length > LIMITS.actions) throw new StepError({ key: 'tooManyActions', expected: LIMITS.actions });
+    if (this.actions.length > LIMITS.actions)
+      throw new InstructionError({ key: 'tooManyActions', expected: LIMITS.actions });
 
     const { record, events } = this.run;
     this.entries.observe(record);

@@ -6,7 +6,7 @@ import { type FutureLeader, type LogMove, type LogState, listWillingVoters } fro
 import type { LogPrefix } from '../logs/log-prefix.ts';
 import type { ScriptDriver } from './driver.ts';
 import type { Ending } from './fate-types.ts';
-import type { EntryReference, PlannedStep } from './steps.ts';
+import type { EntryReference, PlannedInstruction } from './instructions.ts';
 
 /** Turns the paths of the search for future leaders into lines. Only playing them shows whether they work. */
 
@@ -48,7 +48,7 @@ export function listEndingPlans(
   );
   const distinct = new Map(plans.filter((plan) => plan !== null).map((plan) => [JSON.stringify(plan), plan]));
   const countCommands = (plan: Ending): number =>
-    plan.flat().flatMap((step) => ('entries' in step ? step.entries : [])).length;
+    plan.flat().flatMap((instruction) => ('entries' in instruction ? instruction.entries : [])).length;
   return [...distinct.values()].sort((a, b) => a.length - b.length || countCommands(a) - countCommands(b));
 }
 
@@ -56,7 +56,7 @@ class EndingPlanner {
   private readonly driver: ScriptDriver;
   private readonly goal: EndingGoal;
   private readonly effort: Effort;
-  private readonly lines: PlannedStep[][] = [];
+  private readonly lines: PlannedInstruction[][] = [];
   /** The stopped servers that the plan needs. */
   private readonly returning = new Set<ServerId>();
   private heals = false;
@@ -76,7 +76,7 @@ class EndingPlanner {
     if (this.effort === 'restart') for (const other of driver.servers) this.connect(server, other);
 
     const path: LogState[] = [];
-    for (let step = state; step !== null; step = step.parent) path.unshift(step);
+    for (let instruction = state; instruction !== null; instruction = instruction.parent) path.unshift(instruction);
     for (const { parent, move } of path) {
       if (parent === null || move === null) continue;
       if (move.kind !== 'crash' && move.sender?.kind === 'candidate') return null;
@@ -95,7 +95,7 @@ class EndingPlanner {
       },
     ]);
 
-    const repairs: PlannedStep[][] = [];
+    const repairs: PlannedInstruction[][] = [];
     if (this.heals) repairs.push([{ kind: 'heal' }]);
     if (this.returning.size > 0)
       repairs.push([{ kind: 'restartOrHeal', servers: [...this.returning].sort((a, b) => a - b), mayRestart: true }]);

@@ -7,8 +7,8 @@ import { countSharedEntries } from '../logs/log-prefix.ts';
 import type { ScriptDriver } from './driver.ts';
 import { type EndingGoal, listEndingPlans, MAX_NEW_ENTRIES } from './ending-plans.ts';
 import type { Ending, EntryEndings } from './fate-types.ts';
+import { InstructionError } from './instruction-error.ts';
 import { playAction } from './procedures/actions.ts';
-import { StepError } from './step-error.ts';
 
 /** Under Raft the first plan nearly always works. With a broken rule, each server may need a try. */
 const MAX_PLAYED_PLANS = 20;
@@ -34,13 +34,13 @@ function* findEnding(driver: ScriptDriver, survey: LogSurvey, goal: EndingGoal):
 
 function* playPlan(trial: ScriptDriver, plan: Ending): Work<boolean> {
   try {
-    for (const step of plan.flat()) {
+    for (const instruction of plan.flat()) {
       yield;
-      if (playAction(trial, step) !== null) return false;
+      if (playAction(trial, instruction) !== null) return false;
     }
     return true;
   } catch (error) {
-    if (error instanceof StepError) return false;
+    if (error instanceof InstructionError) return false;
     throw error;
   }
 }

@@ -5,8 +5,8 @@ import { type Command, NO_OP } from '../../raft/command.ts';
 import type { Log } from '../../raft/log.ts';
 import type { Server } from '../../raft/server.ts';
 import { getLogCovering, hasEntry } from '../logs/entry-copies.ts';
-import { StepError } from './step-error.ts';
-import type { EntryReference } from './steps.ts';
+import { InstructionError } from './instruction-error.ts';
+import type { EntryReference } from './instructions.ts';
 
 export interface KnownEntry {
   readonly index: number;
@@ -155,14 +155,17 @@ export class KnownEntries {
   resolve(reference: EntryReference, log: Log | null): KnownEntry {
     const entries = this.list(reference);
     const entry = entries.findLast((other) => log !== null && this.isIn(log, other)) ?? entries.at(-1);
-    if (entry === undefined && reference.by === 'noop') throw new StepError({ key: 'unknownNoOp' }, reference);
-    if (entry === undefined) throw new StepError({ key: 'unknownEntry' }, reference);
+    if (entry === undefined && reference.by === 'noop') throw new InstructionError({ key: 'unknownNoOp' }, reference);
+    if (entry === undefined) throw new InstructionError({ key: 'unknownEntry' }, reference);
 
     const label = formatCommandLabel(entry.command);
     const hasSeveralValues =
       reference.by === 'command' && entries.some(({ command }) => formatCommandLabel(command) !== label);
     if (hasSeveralValues || (log === null && entries.length > 1))
-      throw new StepError({ key: 'whichEntry', expected: `entry ${entry.index} of term ${entry.term}` }, reference);
+      throw new InstructionError(
+        { key: 'whichEntry', expected: `entry ${entry.index} of term ${entry.term}` },
+        reference,
+      );
 
     this.lastMentioned = entry;
     return entry;

@@ -3,10 +3,10 @@ import type { ServerId } from '../../raft/configuration.ts';
 import type { EntryCopies } from '../logs/entry-copies.ts';
 import type { EntryVerdict, MembershipAssumption } from '../logs/entry-verdict.ts';
 import type { ElectionOutlook } from '../logs/winners.ts';
-import type { PlannedStep } from './steps.ts';
+import type { PlannedInstruction } from './instructions.ts';
 
 /** The lines of a script that have been played from a moment on. */
-export type Ending = readonly (readonly PlannedStep[])[];
+export type Ending = readonly (readonly PlannedInstruction[])[];
 
 /** Null where no such ending was found. */
 export interface EntryEndings {

@@ -1,6 +1,8 @@
 import type { Work } from '../../base/work.ts';
 import type { ClusterPlacedAction, World } from '../../engine/cluster/types.ts';
 import type { ScriptDriver } from './driver.ts';
+import { InstructionError } from './instruction-error.ts';
+import type { Clause, Instruction } from './instructions.ts';
 import { resolvePlaceholders } from './placeholders.ts';
 import { isAction } from './procedures/actions.ts';
 import { playAndExplain } from './procedures/assumptions.ts';
@@ -8,8 +10,6 @@ import { answerForecast, answerWhoWillWin } from './procedures/forecast.ts';
 import { answerQuestion } from './procedures/questions.ts';
 import type { Answer, Remark } from './remarks.ts';
 import { type DriverStart, startDriver } from './start.ts';
-import { StepError } from './step-error.ts';
-import type { Clause, Step } from './steps.ts';
 
 /** Clauses that get one verdict. Either all of them are trials, or none is. */
 export type Line = readonly Clause[];
@@ -33,20 +33,20 @@ interface PlayedLines {
   readonly losses: readonly number[];
   readonly world: World;
   /** The error in the line after the last verdict. */
-  readonly error: StepError | null;
+  readonly error: InstructionError | null;
   /** Returns a driver in which further lines follow these. Only if there is no error. */
   readonly resume: () => ScriptDriver;
 }
 
-/** Returns the line that states these steps, one after the other. */
-export function toLine(steps: readonly Step[]): Line {
-  return steps.map((step) => ({ steps: [step], mood: 'statement', isAttempt: false }));
+/** Returns the line that states these instructions, one after the other. */
+export function toLine(instructions: readonly Instruction[]): Line {
+  return instructions.map((instruction) => ({ instructions: [instruction], mood: 'statement', isAttempt: false }));
 }
 
 /** Plays lines from any moment of a Raft run, and then leaves the cluster to itself. */
 export function* playLines(start: DriverStart, lines: readonly Line[]): Work<PlayedLines> {
   let driver = startDriver(start);
-  let error: StepError | null = null;
+  let error: InstructionError | null = null;
   const verdicts: Verdict[] = [];
 
   for (const line of lines) {
@@ -58,7 +58,7 @@ export function* playLines(start: DriverStart, lines: readonly Line[]): Work<Pla
       verdicts.push({ status, remarks: driver.remarks, answer, world: driver.run.world() });
       if (status === 'refused') break;
     } catch (thrown) {
-      if (!(thrown instanceof StepError)) throw thrown;
+      if (!(thrown instanceof InstructionError)) throw thrown;
       error = thrown;
       driver = rewind();
       break;
@@ -89,7 +89,7 @@ function* playLine(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
   const { instead, isForecast } = line[0];
   if (isForecast === true && (yield* answerForecast(driver, line))) return 'answered';
   if (line.length === 1 && instead?.entries.every((entry) => driver.entries.list(entry).length > 0) === true)
-    return yield* playClauses(driver, [{ steps: [instead], mood: 'question', isAttempt: false }]);
+    return yield* playClauses(driver, [{ instructions: [instead], mood: 'question', isAttempt: false }]);
 
   const trial = driver.copy();
   const works = (yield* playClauses(trial, line)) === 'answered';
@@ -105,19 +105,23 @@ function* playLine(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
 }
 
 /** "Will A read x?" takes for granted that a client asks. */
-function isClientRequest({ steps }: Clause): boolean {
-  return steps.every(({ kind }) => kind === 'read' || kind === 'append');
+function isClientRequest({ instructions }: Clause): boolean {
+  return instructions.every(({ kind }) => kind === 'read' || kind === 'append');
 }
 
-/** Returns why the step is refused or the check is false, or else null. */
-function* playStep(driver: ScriptDriver, step: Step, clause: Clause): Work<readonly Remark[] | null> {
-  if (isAction(step)) return yield* playAndExplain(driver, step);
+/** Returns why the instruction is refused or the check is false, or else null. */
+function* playInstruction(
+  driver: ScriptDriver,
+  instruction: Instruction,
+  clause: Clause,
+): Work<readonly Remark[] | null> {
+  if (isAction(instruction)) return yield* playAndExplain(driver, instruction);
 
-  const isAboutWinners = step.kind === 'canWin' || step.kind === 'whoCanWin';
-  if (clause.isForecast !== true || !isAboutWinners) return yield* answerQuestion(driver, step);
+  const isAboutWinners = instruction.kind === 'canWin' || instruction.kind === 'whoCanWin';
+  if (clause.isForecast !== true || !isAboutWinners) return yield* answerQuestion(driver, instruction);
 
-  if (step.kind === 'whoCanWin') yield* answerWhoWillWin(driver);
-  else yield* answerForecast(driver, toLine([{ kind: 'elect', server: step.server, others: [], term: null }]));
+  if (instruction.kind === 'whoCanWin') yield* answerWhoWillWin(driver);
+  else yield* answerForecast(driver, toLine([{ kind: 'elect', server: instruction.server, others: [], term: null }]));
   return null;
 }
 
@@ -125,20 +129,20 @@ function* playClauses(driver: ScriptDriver, line: Line): Work<Verdict['status']>
   let status: Verdict['status'] = line.at(-1)?.mood === 'statement' ? 'done' : 'answered';
 
   for (const clause of line) {
-    const { steps, isAttempt, mustFail, mood } = clause;
+    const { instructions, isAttempt, mustFail, mood } = clause;
     const { answers } = driver;
     // A check beside a question is no part of its answer.
     if (mood === 'statement') driver.answers = [];
 
-    for (const step of resolvePlaceholders(driver, steps)) {
+    for (const instruction of resolvePlaceholders(driver, instructions)) {
       yield;
-      const refusal = yield* playStep(driver, step, clause);
+      const refusal = yield* playInstruction(driver, instruction, clause);
       driver.trials.check();
-      if (refusal === null && mustFail === true) throw new StepError({ key: 'attemptWorks' });
+      if (refusal === null && mustFail === true) throw new InstructionError({ key: 'attemptWorks' });
       if (refusal === null) continue;
 
-      // "It" now means the entry of the refused step, even if that has never come to exist.
-      const reference = 'entries' in step ? step.entries.at(-1) : undefined;
+      // "It" now means the entry of the refused instruction, even if that has never come to exist.
+      const reference = 'entries' in instruction ? instruction.entries.at(-1) : undefined;
       if (reference !== undefined) driver.entries.mentionIfKnown(driver.entries.list(reference).at(-1) ?? null);
 
       driver.remarks.push(...refusal);

@@ -161,7 +161,7 @@ export type Remark =
       readonly value?: string | number;
     };
 
-/** Thrown by a procedure when Raft does not do what the step says. */
+/** Thrown by a procedure when Raft does not do what the instruction says. */
 export class Refusal extends Error {
   readonly remarks: readonly Remark[];
 

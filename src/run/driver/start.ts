@@ -14,7 +14,7 @@ export interface DriverStart {
   readonly names?: readonly string[];
 }
 
-/** Returns a driver that has frozen the election timers, so that nothing happens unless a step asks for it. */
+/** Returns a driver that has frozen the election timers, so that nothing happens unless an instruction asks for it. */
 export function startDriver({ spec, world, names }: DriverStart): ScriptDriver {
   const servers = listRaftStates(world);
   const driver = new ScriptDriver(

@@ -1,9 +1,9 @@
 import { LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { Role } from '../../raft/server.ts';
-import { type Clause, type EntryReference, EVERYONE_ELSE, type MessageFate } from '../driver/steps.ts';
+import { type Clause, type EntryReference, EVERYONE_ELSE, type MessageFate } from '../driver/instructions.ts';
 
-/** What the slots and markers of a spelling have captured. The table of lines turns it into steps. */
+/** What the slots and markers of a spelling have captured. The table of lines turns it into instructions. */
 export interface Captures extends Pick<Clause, 'mood' | 'isAttempt'> {
   /** Who acts. */
   readonly subjects: readonly ServerId[];

@@ -1,6 +1,6 @@
 import type { ServerId } from '../../raft/configuration.ts';
+import type { InstructionKind } from '../driver/instructions.ts';
 import { changesRun } from '../driver/procedures/actions.ts';
-import type { StepKind } from '../driver/steps.ts';
 import type { Captures } from './captures.ts';
 import type { Reading } from './entry-syntax.ts';
 import type { Form } from './line-definition.ts';
@@ -10,7 +10,7 @@ import { SPELLINGS } from './vocabulary.ts';
 
 /** The tokens from `start` to before `end`, read as one form of the table of lines. */
 export interface MatchedClause {
-  readonly kind: StepKind;
+  readonly kind: InstructionKind;
   readonly form: Form;
   readonly captures: Captures;
   readonly repetitions: number;
@@ -20,7 +20,7 @@ export interface MatchedClause {
 
 /** How far a spelling has got before it failed or ended. */
 export interface PartialMatch {
-  readonly kind: StepKind;
+  readonly kind: InstructionKind;
   readonly start: number;
   readonly end: number;
   readonly isComplete: boolean;
@@ -50,7 +50,7 @@ function readRepetitions(tokens: readonly Token[], start: number, { isRepeatable
 }
 
 /** In "A starts an election and fails" nobody crashes, and in "A replicates x, but it is lost" the message is lost. */
-function refersToPreviousClause(tokens: readonly Token[], start: number, kind: StepKind): boolean {
+function refersToPreviousClause(tokens: readonly Token[], start: number, kind: InstructionKind): boolean {
   const stems = tokens[start]?.stems ?? [];
   return (kind === 'crash' && stems.includes('fail')) || (kind === 'isLost' && start > 0 && stems.includes('it'));
 }
@@ -64,7 +64,7 @@ function asksForTrial(tokens: readonly Token[]): boolean {
 function getMeaningKey(clauses: readonly MatchedClause[]): string {
   return JSON.stringify(
     clauses.map(({ form, captures, repetitions }) => [
-      form.toSteps(captures),
+      form.toInstructions(captures),
       captures.mood,
       captures.isAttempt,
       repetitions,

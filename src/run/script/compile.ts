@@ -7,10 +7,10 @@ import { formatAddress } from '../../engine/cluster/names.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Switches } from '../../raft/switches.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
+import type { InstructionError } from '../driver/instruction-error.ts';
+import type { InstructionKind } from '../driver/instructions.ts';
 import { playLines, type Verdict } from '../driver/play.ts';
 import { isAction } from '../driver/procedures/actions.ts';
-import type { StepError } from '../driver/step-error.ts';
-import type { StepKind } from '../driver/steps.ts';
 import {
   checkStateReachability,
   type DrawnClusterState,
@@ -58,7 +58,7 @@ export interface CompiledScript extends ScriptServers {
 
 /** Short, so that the messages of many lines fit into one election timeout, by which leases and CheckQuorum count. */
 const LATENCY_MS = 2;
-const LOG_QUESTIONS: readonly StepKind[] = [
+const LOG_QUESTIONS: readonly InstructionKind[] = [
   'whoCanWin',
   'canWin',
   'canBeLost',
@@ -66,8 +66,16 @@ const LOG_QUESTIONS: readonly StepKind[] = [
   'listSafe',
   'listCommitted',
 ];
-/** The steps that depend on what other servers decide. */
-const CONTESTED_STEPS: readonly StepKind[] = ['elect', 'requestVotes', 'vote', 'refuse', 'commit', 'read', 'handOver'];
+/** The instructions that depend on what other servers decide. */
+const CONTESTED_INSTRUCTIONS: readonly InstructionKind[] = [
+  'elect',
+  'requestVotes',
+  'vote',
+  'refuse',
+  'commit',
+  'read',
+  'handOver',
+];
 const MAX_TITLE_LENGTH = 200;
 /** Keeps the check of the starting logs fast enough for every keystroke. */
 const MAX_REACHABILITY_ATTEMPTS = 20_000;
@@ -131,15 +139,15 @@ function listLimitProblems(text: string): ScriptProblem[] {
 function* playScript(
   text: string,
   { firstComment, firstSkippedLine }: SplitScript,
-  { names, writtenNames, memberCount, setup, startingState, switches, broken, rules, steps }: ReadScript,
+  { names, writtenNames, memberCount, setup, startingState, switches, broken, rules, instructions }: ReadScript,
 ): Work<{ script: CompiledScript; problem: ScriptProblem | null }> {
-  const hasTitle = firstComment !== null && firstComment.line < (steps[0]?.line ?? Infinity);
+  const hasTitle = firstComment !== null && firstComment.line < (instructions[0]?.line ?? Infinity);
   const start = canonicalScenario({
     raftlight: 1,
     title: hasTitle ? firstComment.text.slice(0, MAX_TITLE_LENGTH) : '',
     servers: describeServers(names, startingState),
     configuration: names.slice(0, memberCount).map((_, index) => formatAddress(index + 1)),
-    raft: adaptSwitches(switches, steps),
+    raft: adaptSwitches(switches, instructions),
     broken: [...broken],
     rules,
     network: { latencyMs: LATENCY_MS },
@@ -147,22 +155,23 @@ function* playScript(
   const spec = scenarioToSpec(start);
   const initialWorld = openClusterRun(spec).world();
 
-  const clauses = steps.map((step) => step.clauses);
+  const clauses = instructions.map((instruction) => instruction.clauses);
   const { verdicts, actions, losses, world, error, resume } = yield* playLines(
     { spec, world: initialWorld, names },
     clauses,
   );
   const lines = verdicts.map((verdict, index): PlayedLine => {
-    const step = at(steps, index);
-    const asksAboutLogs = step.clauses.at(-1)?.steps.some(({ kind }) => LOG_QUESTIONS.includes(kind)) === true;
-    const isUncertain = step.clauses.some(
-      ({ steps: said, isAttempt }) =>
-        isAttempt || said.some((one) => !isAction(one) || CONTESTED_STEPS.includes(one.kind)),
+    const instruction = at(instructions, index);
+    const asksAboutLogs =
+      instruction.clauses.at(-1)?.instructions.some(({ kind }) => LOG_QUESTIONS.includes(kind)) === true;
+    const isUncertain = instruction.clauses.some(
+      ({ instructions: said, isAttempt }) =>
+        isAttempt || said.some((one) => !isAction(one) || CONTESTED_INSTRUCTIONS.includes(one.kind)),
     );
     return {
       ...verdict,
-      line: step.line,
-      text: step.text,
+      line: instruction.line,
+      text: instruction.text,
       lastStep: verdict.world.step,
       asksAboutLogs: asksAboutLogs && verdict.status === 'answered',
       invitesPrediction: isUncertain || verdict.status !== 'done',
@@ -192,10 +201,10 @@ function* playScript(
     warnings: listWarnings(setup, reachability),
     notes,
   };
-  return { script, problem: error === null ? null : locateStepError(error, at(steps, lines.length)) };
+  return { script, problem: error === null ? null : locateInstructionError(error, at(instructions, lines.length)) };
 }
 
-function locateStepError({ problem, entry }: StepError, { line, column }: SourceLine): ScriptProblem {
+function locateInstructionError({ problem, entry }: InstructionError, { line, column }: SourceLine): ScriptProblem {
   const source = entry?.source;
   return source === undefined
     ? { ...problem, line, column }
@@ -214,10 +223,10 @@ function describeServers(names: readonly string[], startingState: DrawnClusterSt
 
 /** Sessions would add entries that no line names, and without them a retry could run a command twice. */
 function adaptSwitches(switches: Switches, lines: readonly ParsedLine[]): Switches {
-  const steps = lines.flatMap(({ clauses }) => clauses).flatMap((clause) => clause.steps);
-  const changesMembers = steps.some(({ kind }) => kind === 'changeMembers');
+  const instructions = lines.flatMap(({ clauses }) => clauses).flatMap((clause) => clause.instructions);
+  const changesMembers = instructions.some(({ kind }) => kind === 'changeMembers');
   const membership = changesMembers && switches.membership === 'off' ? 'single' : switches.membership;
-  const leadershipTransfer = switches.leadershipTransfer || steps.some(({ kind }) => kind === 'handOver');
+  const leadershipTransfer = switches.leadershipTransfer || instructions.some(({ kind }) => kind === 'handOver');
   return {
     ...switches,
     membership,

@@ -1,5 +1,5 @@
 import { parseOperation } from '../../engine/cluster/parse-command.ts';
-import type { EntryReference } from '../driver/steps.ts';
+import type { EntryReference } from '../driver/instructions.ts';
 import type { Token } from './tokens.ts';
 import { isKeyword } from './vocabulary.ts';
 

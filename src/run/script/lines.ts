@@ -1,29 +1,31 @@
-import type { CampaignStage, StepArguments, StepKind } from '../driver/steps.ts';
+import type { CampaignStage, InstructionArguments, InstructionKind } from '../driver/instructions.ts';
 import { ENTRIES, type Form, forEachSubject, type LineDefinition, TERM } from './line-definition.ts';
 import { QUESTION_LINES } from './question-lines.ts';
 
-const toElections: Form<'elect'>['toSteps'] = forEachSubject((server, { others, except, term, mood, isRepeat }) => ({
-  kind: 'elect',
-  server,
-  others,
-  except,
-  term,
-  ifLeading: mood === 'trial' && term === null ? 'restart' : isRepeat ? 'refuse' : 'stay',
-}));
+const toElections: Form<'elect'>['toInstructions'] = forEachSubject(
+  (server, { others, except, term, mood, isRepeat }) => ({
+    kind: 'elect',
+    server,
+    others,
+    except,
+    term,
+    ifLeading: mood === 'trial' && term === null ? 'restart' : isRepeat ? 'refuse' : 'stay',
+  }),
+);
 
 function campaignForm(stage: CampaignStage, spelling: string): Form<'campaign'> {
   return {
     spellings: [spelling],
-    toSteps: forEachSubject((server, { term }) => ({ kind: 'campaign', server, term, stage })),
+    toInstructions: forEachSubject((server, { term }) => ({ kind: 'campaign', server, term, stage })),
     // A candidate that asks again stays in its election.
     isRepeatable: stage !== 'requests',
   };
 }
 
-function commitForm(appends: StepArguments['commit']['appends'], ...spellings: string[]): Form<'commit'> {
+function commitForm(appends: InstructionArguments['commit']['appends'], ...spellings: string[]): Form<'commit'> {
   return {
     spellings,
-    toSteps: forEachSubject((server, { others, except, entries, isExclusive }) => ({
+    toInstructions: forEachSubject((server, { others, except, entries, isExclusive }) => ({
       kind: 'commit',
       server,
       others,
@@ -38,15 +40,18 @@ function commitForm(appends: StepArguments['commit']['appends'], ...spellings: s
 function restartForm(crashesFirst: boolean, ...spellings: string[]): Form<'restart'> {
   return {
     spellings,
-    toSteps: forEachSubject((server) => ({ kind: 'restart', server, crashesFirst })),
+    toInstructions: forEachSubject((server) => ({ kind: 'restart', server, crashesFirst })),
     isRepeatable: true,
   };
 }
 
-function changeForm(change: StepArguments['changeMembers']['change'], ...spellings: string[]): Form<'changeMembers'> {
+function changeForm(
+  change: InstructionArguments['changeMembers']['change'],
+  ...spellings: string[]
+): Form<'changeMembers'> {
   return {
     spellings,
-    toSteps: forEachSubject((server, { others: [other = server] }) => ({
+    toInstructions: forEachSubject((server, { others: [other = server] }) => ({
       kind: 'changeMembers',
       server,
       other,
@@ -58,7 +63,7 @@ function changeForm(change: StepArguments['changeMembers']['change'], ...spellin
 function forcedVoteForm<Kind extends 'voteAnyway' | 'refuseAnyway'>(kind: Kind, spelling: string) {
   return {
     spellings: [spelling],
-    toSteps: forEachSubject((server, { others: [other = server], mood }) => ({
+    toInstructions: forEachSubject((server, { others: [other = server], mood }) => ({
       kind,
       server,
       other,
@@ -87,7 +92,7 @@ const FAR_SIDE = `({others}|network|${EVERYONE})`;
 const SNAPSHOT = '[a|an|its] (snapshot|installsnapshot)';
 
 /** Every kind of line that is played. The parser, its corrections and the manual are made from this table. */
-export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
+export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> } = {
   elect: {
     examples: ['A becomes leader', 'A becomes leader in term 4', 'A becomes leader with B, C'],
     meaning:
@@ -99,11 +104,12 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           `{others} elect {server} [[as] leader] ${TERM}`,
           `elect {server} ${TERM} ${VOTERS}`,
         ],
-        toSteps: toElections,
+        toInstructions: toElections,
       },
       {
         spellings: [`{subject} be [a] [new] leader (${TERM} ${VOTERS}|${VOTERS} ${TERM})`],
-        toSteps: (captures) => toElections(captures).map((step) => ({ ...step, readsAsState: true })),
+        toInstructions: (captures) =>
+          toElections(captures).map((instruction) => ({ ...instruction, readsAsState: true })),
         // "Only A is leader" is about the other servers too.
         adverbs: ['first', 'later'],
       },
@@ -133,7 +139,12 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           `{subject} ((request|ask for) [a] vote from|send [a] (requestvote|vote request) to) ${OTHERS}`,
           `{subject} ask ${OTHERS} for [a|its|their] vote`,
         ],
-        toSteps: forEachSubject((server, { others, except }) => ({ kind: 'requestVotes', server, others, except })),
+        toInstructions: forEachSubject((server, { others, except }) => ({
+          kind: 'requestVotes',
+          server,
+          others,
+          except,
+        })),
       },
     ],
   },
@@ -147,7 +158,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           '{subjects} (grant|give) {other} (a|its|their) vote',
           '{actor} (get|receive) [a] vote (from|of) {servers}',
         ],
-        toSteps: forEachSubject((server, { others: [other = server], term, mood }) => ({
+        toInstructions: forEachSubject((server, { others: [other = server], term, mood }) => ({
           kind: 'vote',
           server,
           other,
@@ -165,7 +176,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
         spellings: [
           '{subjects} ((refuse|reject|deny) [[its|their] vote (to|for)|vote request from]|refuse to vote for|vote against) {other}',
         ],
-        toSteps: forEachSubject((server, { others: [other = server], mood }) => ({
+        toInstructions: forEachSubject((server, { others: [other = server], mood }) => ({
           kind: 'refuse',
           server,
           other,
@@ -183,7 +194,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
         spellings: [
           '{subjects} ([has|have] (step|stepped) down [as leader|to follower]|(become|revert to|convert to) [a] follower)',
         ],
-        toSteps: forEachSubject((server) => ({ kind: 'stepDown', server })),
+        toInstructions: forEachSubject((server) => ({ kind: 'stepDown', server })),
       },
     ],
   },
@@ -200,12 +211,12 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           '{subject} add {entries} to [its] log',
           `${CLIENT} (send|write|submit|propose) {entries} ((to|at|on|via) {server}|<byLeader>)`,
         ],
-        toSteps: forEachSubject((server, { entries, term }) => ({ kind: 'append', server, entries, term })),
+        toInstructions: forEachSubject((server, { entries, term }) => ({ kind: 'append', server, entries, term })),
         isRepeatable: true,
       },
       {
         spellings: ['{subject} receive {entries}'],
-        toSteps: forEachSubject((server, { entries }) => ({
+        toInstructions: forEachSubject((server, { entries }) => ({
           kind: 'append',
           server,
           entries,
@@ -216,7 +227,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
       },
       {
         spellings: [`{subject} accept {entries} ${LOCALLY} ${TERM}`],
-        toSteps: forEachSubject((server, { entries, term }) => ({
+        toInstructions: forEachSubject((server, { entries, term }) => ({
           kind: 'append',
           server,
           entries,
@@ -239,7 +250,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           `{entries} (be (replicated|copied) (to|on)|reach) ${OTHERS} <byLeader> ${FATE}`,
           '{actors} catch up ((with|from) {server}|<byLeader>)',
         ],
-        toSteps: forEachSubject((server, { others, except, entries, isExclusive, fate }) => ({
+        toInstructions: forEachSubject((server, { others, except, entries, isExclusive, fate }) => ({
           kind: 'replicate',
           server,
           others,
@@ -260,7 +271,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           `{subject} send (${SNAPSHOT} to ${OTHERS}|{others} ${SNAPSHOT}) ${FATE}`,
           '{actors} (install|receive|get) [a] snapshot (from {server}|<byLeader>)',
         ],
-        toSteps: forEachSubject((server, { others, except, fate }) => ({
+        toInstructions: forEachSubject((server, { others, except, fate }) => ({
           kind: 'sendSnapshot',
           server,
           others,
@@ -294,7 +305,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           `{subject} (heartbeat [[to] ${OTHERS}]|send {others} [a] heartbeat) ${FATE}`,
           '{actors} (receive|get) [a] heartbeat from {server}',
         ],
-        toSteps: forEachSubject((server, { others, except, fate }) => ({
+        toInstructions: forEachSubject((server, { others, except, fate }) => ({
           kind: 'heartbeat',
           server,
           others,
@@ -315,7 +326,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           `${DELAYED} ((arrive|be delivered) [(at|to) {server}]|reach {server})`,
           `({subject} (receive|get)|deliver) ${DELAYED}`,
         ],
-        toSteps: ({ subjects: [to = null], others: [from = null], direction, isPlural }) => [
+        toInstructions: ({ subjects: [to = null], others: [from = null], direction, isPlural }) => [
           { kind: 'arrive', from, to, direction, isPlural },
         ],
       },
@@ -330,11 +341,11 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           '{subjects} ([has|have] (crash|die|fail)|stop|shut down|go (down|offline)|get (down|dead)|(be|get) killed)',
           '(crash|kill|stop) {servers}',
         ],
-        toSteps: forEachSubject((server) => ({ kind: 'crash', server })),
+        toInstructions: forEachSubject((server) => ({ kind: 'crash', server })),
       },
       {
         spellings: ['{subjects} be (down|dead)'],
-        toSteps: forEachSubject((server) => ({ kind: 'crash', server, mayBeDown: true })),
+        toInstructions: forEachSubject((server) => ({ kind: 'crash', server, mayBeDown: true })),
       },
     ],
   },
@@ -349,12 +360,16 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
   pause: {
     examples: ['A pauses'],
     meaning: 'A is frozen, as in a long garbage collection. It keeps its memory, and gets no messages.',
-    forms: [{ spellings: ['{subjects} ~pause'], toSteps: forEachSubject((server) => ({ kind: 'pause', server })) }],
+    forms: [
+      { spellings: ['{subjects} ~pause'], toInstructions: forEachSubject((server) => ({ kind: 'pause', server })) },
+    ],
   },
   resume: {
     examples: ['A resumes'],
     meaning: 'A continues where it paused. Its election timer counts as expired until a message resets it.',
-    forms: [{ spellings: ['{subjects} ~resume'], toSteps: forEachSubject((server) => ({ kind: 'resume', server })) }],
+    forms: [
+      { spellings: ['{subjects} ~resume'], toInstructions: forEachSubject((server) => ({ kind: 'resume', server })) },
+    ],
   },
   loseDisk: {
     examples: ['A loses its disk'],
@@ -362,7 +377,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
     forms: [
       {
         spellings: ['{subjects} lose (its|their) ~disk'],
-        toSteps: forEachSubject((server) => ({ kind: 'loseDisk', server })),
+        toInstructions: forEachSubject((server) => ({ kind: 'loseDisk', server })),
       },
     ],
   },
@@ -375,7 +390,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
         spellings: [
           '[network|cluster] [be] (partition|split) [network|cluster] ([into|:] {groups}|into {groupsWithAnd})',
         ],
-        toSteps: ({ groups }) => [{ kind: 'partition', groups }],
+        toInstructions: ({ groups }) => [{ kind: 'partition', groups }],
       },
     ],
   },
@@ -391,7 +406,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           'cut (link|connection) between {server} and {other}',
           '(link|connection) between {server} and {other} (fail|go down|be (cut|down|lost))',
         ],
-        toSteps: ({ subjects, others }) => [{ kind: 'isolate', servers: subjects, others }],
+        toInstructions: ({ subjects, others }) => [{ kind: 'isolate', servers: subjects, others }],
       },
     ],
   },
@@ -405,7 +420,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           '(network|[network] partition) (heal|recover|be (healed|repaired))',
           '(network be restored|partition end)',
         ],
-        toSteps: () => [{ kind: 'heal' }],
+        toInstructions: () => [{ kind: 'heal' }],
       },
     ],
   },
@@ -415,15 +430,17 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
     forms: [
       {
         spellings: ['{subjects} ((come|be) back [online]|recover|return|rejoin network)'],
-        toSteps: ({ subjects }) => [{ kind: 'restartOrHeal', servers: subjects, mayRestart: true }],
+        toInstructions: ({ subjects }) => [{ kind: 'restartOrHeal', servers: subjects, mayRestart: true }],
       },
       {
         spellings: ['{subjects} rejoin [cluster]'],
-        toSteps: ({ subjects }) => [{ kind: 'restartOrHeal', servers: subjects, mayRestart: true, asMembers: true }],
+        toInstructions: ({ subjects }) => [
+          { kind: 'restartOrHeal', servers: subjects, mayRestart: true, asMembers: true },
+        ],
       },
       {
         spellings: ['{subjects} (reconnect|be reconnected)', 'reconnect {servers}'],
-        toSteps: ({ subjects }) => [{ kind: 'restartOrHeal', servers: subjects, mayRestart: false }],
+        toInstructions: ({ subjects }) => [{ kind: 'restartOrHeal', servers: subjects, mayRestart: false }],
       },
     ],
   },
@@ -438,7 +455,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
           `${CLIENT} read {key} ((from|at|on|via) {server}|<byLeader>)`,
           'read {key} (from|at|on|via) {server}',
         ],
-        toSteps: forEachSubject((server, { key, isKeyReserved }) => ({
+        toInstructions: forEachSubject((server, { key, isKeyReserved }) => ({
           kind: 'read',
           server,
           key,
@@ -454,7 +471,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
     forms: [
       {
         spellings: ['{subjects} ([(take|make|create) [a]] snapshot|compact [[its|their] log]|trim [its|their] log)'],
-        toSteps: forEachSubject((server) => ({ kind: 'snapshot', server })),
+        toInstructions: forEachSubject((server) => ({ kind: 'snapshot', server })),
       },
     ],
   },
@@ -483,14 +500,14 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
     forms: [
       {
         spellings: ['{subject} ~hand over to {other}'],
-        toSteps: forEachSubject((server, { others: [other = server] }) => ({ kind: 'handOver', server, other })),
+        toInstructions: forEachSubject((server, { others: [other = server] }) => ({ kind: 'handOver', server, other })),
       },
     ],
   },
   settle: {
     examples: ['time passes'],
     meaning: 'The cluster [settles](#time-passes), in the same way for every seed.',
-    forms: [{ spellings: ['time ~pass'], toSteps: () => [{ kind: 'settle' }] }],
+    forms: [{ spellings: ['time ~pass'], toInstructions: () => [{ kind: 'settle' }] }],
   },
   voteAnyway: {
     examples: ['B votes for C anyway'],
@@ -511,7 +528,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
         spellings: [
           `{subject} replicate [${ENTRIES}] to ${OTHERS} ~anyway [, reply (lost <replyLost>|delayed <replyDelayed>)]`,
         ],
-        toSteps: forEachSubject((server, { others, except, entries, fate }) => ({
+        toInstructions: forEachSubject((server, { others, except, entries, fate }) => ({
           kind: 'replicateAnyway',
           server,
           others,
@@ -529,7 +546,7 @@ export const LINES: { readonly [Kind in StepKind]: LineDefinition<Kind> } = {
     forms: [
       {
         spellings: [`{subject} commit {entry} [with ${OTHERS}] ~anyway`],
-        toSteps: forEachSubject((server, { others, except, entries }) => ({
+        toInstructions: forEachSubject((server, { others, except, entries }) => ({
           kind: 'commitAnyway',
           server,
           others,

@@ -2,7 +2,7 @@ import { assert } from '../../base/assert.ts';
 import { isValidKey } from '../../engine/cluster/parse-command.ts';
 import { LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import type { EntryReference } from '../driver/steps.ts';
+import type { EntryReference } from '../driver/instructions.ts';
 import { type Captures, MARKERS, NO_CAPTURES } from './captures.ts';
 import { type Reading, readEntry } from './entry-syntax.ts';
 import type { Spelling, SpellingPart } from './spelling.ts';

@@ -1,5 +1,5 @@
+import type { Clause } from '../driver/instructions.ts';
 import type { Line } from '../driver/play.ts';
-import type { Clause } from '../driver/steps.ts';
 import { parseCondition } from '../query/compile.ts';
 import { MAX_PROBLEMS } from '../scenario/problem.ts';
 import { LIMITS } from '../scenario/schema.ts';
@@ -58,5 +58,5 @@ function parseExpectation(written: string, column: number, names: readonly strin
   const parsed = parseCondition(text, names);
   if ('problem' in parsed) throw new ScriptError({ key: 'query', problem: parsed.problem }, column + parsed.problem.at);
   if (parsed.query.usesEvents || parsed.query.usesViolations) throw new ScriptError({ key: 'aboutEvents' }, column);
-  return { steps: [{ kind: 'expect', condition: parsed.query }], mood: 'statement', isAttempt: false };
+  return { instructions: [{ kind: 'expect', condition: parsed.query }], mood: 'statement', isAttempt: false };
 }

@@ -1,4 +1,4 @@
-import type { StepProblem } from '../driver/step-error.ts';
+import type { InstructionProblem } from '../driver/instruction-error.ts';
 import type { QueryProblem } from '../query/syntax.ts';
 import type { ExampleCast } from './example-cast.ts';
 
@@ -64,7 +64,7 @@ export type ProblemKey =
   | 'noSessions';
 
 type ProblemCause =
-  | StepProblem
+  | InstructionProblem
   | { readonly key: 'query'; readonly problem: QueryProblem }
   | {
       readonly key: ProblemKey;

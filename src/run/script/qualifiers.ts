@@ -1,22 +1,22 @@
 import { at } from '../../base/assert.ts';
 import type { Mutable } from '../../base/mutable.ts';
 import { LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
+import { type Clause, EVERYONE_ELSE, type InstructionKind } from '../driver/instructions.ts';
 import type { Line } from '../driver/play.ts';
 import { changesRun } from '../driver/procedures/actions.ts';
-import { type Clause, EVERYONE_ELSE, type StepKind } from '../driver/steps.ts';
 import type { MatchedClause } from './clauses.ts';
 import { ScriptError } from './problems.ts';
 import type { Adverb, Token, TokenizedLine } from './tokens.ts';
 
 /**
  * Accounts for what stands between and around the words of a spelling: question marks, "but" and the adverbs. Each
- * either keeps the meaning where it stands, becomes part of the step, or makes the line an error.
+ * either keeps the meaning where it stands, becomes part of the instruction, or makes the line an error.
  */
 
 const ALL_ADVERBS: readonly Adverb['kind'][] = ['only', 'first', 'later'];
 const SENTENCE_ENDS = ['.', ';', '?'];
 const PLURALS = ['messages', 'requests', 'rpcs', 'heartbeats', 'replies', 'responses', 'acks'];
-const TRANSFERS: readonly StepKind[] = [
+const TRANSFERS: readonly InstructionKind[] = [
   'replicate',
   'sendSnapshot',
   'heartbeat',
@@ -27,7 +27,7 @@ const TRANSFERS: readonly StepKind[] = [
   'handOver',
 ];
 
-/** Turns the only reading of a line into steps. Throws a `ScriptError` if they would not mean what the line says. */
+/** Turns the only reading of a line into instructions. Throws a `ScriptError` if they would not mean what the line says. */
 export function qualifyClauses(matched: readonly MatchedClause[], line: TokenizedLine): Line {
   const isTrial = ({ captures }: MatchedClause): boolean => captures.mood === 'trial';
   if (matched.some(isTrial) && !matched.every(isTrial)) throw new ScriptError({ key: 'ambiguous' });
@@ -62,7 +62,12 @@ export function qualifyClauses(matched: readonly MatchedClause[], line: Tokenize
     const mustFail =
       isAttempt && line.tokens.slice(clause.end, matched[index + 1]?.start).some(({ word }) => word === 'but');
     const instead = clause.form.toQuestion?.(captures);
-    const qualified: Mutable<Clause> = { steps: clause.form.toSteps(captures), mood, isAttempt, mustFail };
+    const qualified: Mutable<Clause> = {
+      instructions: clause.form.toInstructions(captures),
+      mood,
+      isAttempt,
+      mustFail,
+    };
     if (instead !== undefined) qualified.instead = instead;
     if (mood !== 'statement' && asksAboutFuture(clause, line.tokens)) qualified.isForecast = true;
     for (let count = 0; count < clause.repetitions; count++) clauses.push(qualified);
@@ -138,7 +143,7 @@ function restrictsEntries({ kind, position }: Adverb, { captures }: MatchedClaus
 
 /**
  * A question mark turns a whole sentence into a question, unless its last clause is one anyway, as in "A crashes, who
- * can win?". A step has no such question: "A is leader?" must not elect A.
+ * can win?". An instruction has no such question: "A is leader?" must not elect A.
  */
 function findMood(matched: readonly MatchedClause[], index: number, tokens: readonly Token[]): Clause['mood'] {
   const { kind, captures, start } = at(matched, index);

@@ -1,4 +1,4 @@
-import type { QuestionArguments } from '../driver/steps.ts';
+import type { QuestionArguments } from '../driver/instructions.ts';
 import type { Captures } from './captures.ts';
 import { ENTRIES, forEachSubject, type LineDefinition, TERM } from './line-definition.ts';
 
@@ -30,7 +30,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
           `[expect] ${ENTRIES} be [still] (committed|(not [yet] committed [yet]|uncommitted) <not>)`,
           `be ${ENTRIES} [still] committed [yet] <question>`,
         ],
-        toSteps: (captures) => [{ kind: 'isCommitted', entries: captures.entries, claim: getClaim(captures) }],
+        toInstructions: (captures) => [{ kind: 'isCommitted', entries: captures.entries, claim: getClaim(captures) }],
       },
     ],
   },
@@ -44,7 +44,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
           `[expect] {subjects} [log] [still] ((do not|doesn't|don't|no longer) ${HAVE}|lack|be missing) {entries} ${IN_LOG} <not>`,
           `do {subjects} [log] ${HAVE} {entries} ${IN_LOG} <question>`,
         ],
-        toSteps: forEachSubject((server, captures) => ({
+        toInstructions: forEachSubject((server, captures) => ({
           kind: 'hasEntry',
           server,
           entries: captures.entries,
@@ -62,11 +62,11 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
           `[expect] {entries} (be ${GONE}|${IS_NOT} ${GONE} <not>)`,
           `(nobody|no (server|node)) ${HAVE} {entries}`,
         ],
-        toSteps: (captures) => [{ kind: 'isLost', entries: captures.entries, claim: getClaim(captures) }],
+        toInstructions: (captures) => [{ kind: 'isLost', entries: captures.entries, claim: getClaim(captures) }],
       },
       {
         spellings: [`${WHO} ${HAVE} {entries} <question>`],
-        toSteps: ({ entries }) => [{ kind: 'isLost', entries, claim: null, asksWho: true }],
+        toInstructions: ({ entries }) => [{ kind: 'isLost', entries, claim: null, asksWho: true }],
       },
     ],
   },
@@ -81,7 +81,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
           `(be {servers} [still]|do {servers} (remain|stay)) ${ROLE} ${TERM} <question>`,
           `${WHAT_IS} ({server} (role|state)|(role|state) of {servers}) <question>`,
         ],
-        toSteps: forEachSubject((server, captures) => ({
+        toInstructions: forEachSubject((server, captures) => ({
           kind: 'hasRole',
           server,
           role: captures.role,
@@ -97,9 +97,9 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
     forms: [
       {
         spellings: [`((${WHO} be|who's) [current] leader|who lead) <question>`],
-        toSteps: () => [{ kind: 'whoLeads', asksIfAny: false }],
+        toInstructions: () => [{ kind: 'whoLeads', asksIfAny: false }],
       },
-      { spellings: ['be there a leader <question>'], toSteps: () => [{ kind: 'whoLeads', asksIfAny: true }] },
+      { spellings: ['be there a leader <question>'], toInstructions: () => [{ kind: 'whoLeads', asksIfAny: true }] },
     ],
   },
   hasTerm: {
@@ -111,7 +111,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
           '[expect] {subjects} ((be [still]|remain|stay) (in|at) term|[current] term be [still]) {term}',
           `(${WHAT_IS} ({server} [current] term|term of {servers})|what term be {server} in|be {servers} [still] in term {term}) <question>`,
         ],
-        toSteps: forEachSubject((server, captures) => ({
+        toInstructions: forEachSubject((server, captures) => ({
           kind: 'hasTerm',
           server,
           term: captures.term,
@@ -126,7 +126,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
     forms: [
       {
         spellings: [`${WHAT_IS} [in] ({server} log|log of {servers}) <question>`],
-        toSteps: forEachSubject((server) => ({ kind: 'showLog', server })),
+        toInstructions: forEachSubject((server) => ({ kind: 'showLog', server })),
       },
     ],
   },
@@ -138,7 +138,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
         spellings: [
           `${WHAT_IS} ({server} (commit index|commitindex)|(commit index|commitindex) of {servers}) <question>`,
         ],
-        toSteps: forEachSubject((server) => ({ kind: 'showCommitIndex', server })),
+        toInstructions: forEachSubject((server) => ({ kind: 'showCommitIndex', server })),
       },
     ],
   },
@@ -151,13 +151,16 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
   listSafe: {
     examples: ['which entries are safe?'],
     meaning: 'Gives the verdict on every entry.',
-    forms: [{ spellings: ['(which|what) entries be ~safe <question>'], toSteps: () => [{ kind: 'listSafe' }] }],
+    forms: [{ spellings: ['(which|what) entries be ~safe <question>'], toInstructions: () => [{ kind: 'listSafe' }] }],
   },
   listCommitted: {
     examples: ['which entries are committed?'],
     meaning: 'Lists the committed entries, and those of the starting logs that may be.',
     forms: [
-      { spellings: ['(which|what) entries be committed <question>'], toSteps: () => [{ kind: 'listCommitted' }] },
+      {
+        spellings: ['(which|what) entries be committed <question>'],
+        toInstructions: () => [{ kind: 'listCommitted' }],
+      },
     ],
   },
   whoCanWin: {
@@ -167,7 +170,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
     forms: [
       {
         spellings: [`${WHO} (can|could|will|would) ${CAN_WIN} <question>`],
-        toSteps: () => [{ kind: 'whoCanWin' }],
+        toInstructions: () => [{ kind: 'whoCanWin' }],
         adverbs: ['later'],
       },
     ],
@@ -181,12 +184,12 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
           `(can|could) {server} ${CAN_WIN} <question>`,
           `(will|would) {server} ([still] ${WIN_NEXT}|${BE_NEXT_LEADER}) <question>`,
         ],
-        toSteps: forEachSubject((server) => ({ kind: 'canWin', server })),
+        toInstructions: forEachSubject((server) => ({ kind: 'canWin', server })),
         adverbs: ['later'],
       },
       {
         spellings: [`does {server} ([still] ${WIN_NEXT}|${BE_NEXT_LEADER}) <question>`],
-        toSteps: forEachSubject((server) => ({ kind: 'canWin', server, meansOpenElection: true })),
+        toInstructions: forEachSubject((server) => ({ kind: 'canWin', server, meansOpenElection: true })),
         adverbs: ['later'],
       },
     ],
@@ -202,12 +205,12 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
           `be ${ENTRIES} [still] ~safe <question>`,
           `what (can|could) ~happen to ${ENTRIES} <question>`,
         ],
-        toSteps: ({ entries }) => [{ kind: 'canBeLost', entries, asksIfLost: false }],
+        toInstructions: ({ entries }) => [{ kind: 'canBeLost', entries, asksIfLost: false }],
         adverbs: ['later'],
       },
       {
         spellings: [`be ${ENTRIES} (lost|overwritten) <question>`],
-        toSteps: ({ entries }) => [{ kind: 'canBeLost', entries, asksIfLost: true }],
+        toInstructions: ({ entries }) => [{ kind: 'canBeLost', entries, asksIfLost: true }],
       },
     ],
   },

@@ -22,17 +22,17 @@ export interface ReadScript extends ScriptServers {
   readonly switches: Switches;
   readonly broken: readonly BrokenRuleName[];
   readonly rules: NonNullable<Scenario['rules']>;
-  readonly steps: readonly ParsedLine[];
+  readonly instructions: readonly ParsedLine[];
 }
 
-/** Reads the setup and the steps in `sources`, which are the first of `allLines`. The problems are sorted by line. */
+/** Reads the setup and the instructions in `sources`, which are the first of `allLines`. The problems are sorted by line. */
 export function* readLines(
   sources: readonly SourceLine[],
   allLines: readonly SourceLine[],
 ): Work<Result<ReadScript, readonly ScriptProblem[]>> {
   const problems: ScriptProblem[] = [];
-  const { setup, stepSources } = separateSetup(sources, allLines, problems);
-  const servers = readServers(setup, stepSources, problems);
+  const { setup, instructionSources } = separateSetup(sources, allLines, problems);
+  const servers = readServers(setup, instructionSources, problems);
   const { writtenNames, memberCount } = servers;
   const failWithProblems = () =>
     fail(problems.toSorted((a, b) => a.line - b.line).map((problem) => addCast(problem, sources, writtenNames)));
@@ -43,14 +43,14 @@ export function* readLines(
   const broken = readBrokenRules(setup, problems);
   const rules = readCustomRules(setup, problems);
 
-  const steps: ParsedLine[] = [];
-  for (const source of stepSources) {
+  const instructions: ParsedLine[] = [];
+  for (const source of instructionSources) {
     yield;
-    steps.push(...readEachLine([source], problems, () => parseLine(source, writtenNames)));
+    instructions.push(...readEachLine([source], problems, () => parseLine(source, writtenNames)));
   }
   return problems.length > 0
     ? failWithProblems()
-    : ok({ ...servers, setup, startingState, switches, broken, rules, steps });
+    : ok({ ...servers, setup, startingState, switches, broken, rules, instructions });
 }
 
 export function addCast(
@@ -67,22 +67,22 @@ function separateSetup(
   sources: readonly SourceLine[],
   allLines: readonly SourceLine[],
   problems: ScriptProblem[],
-): { setup: SetupLine[]; stepSources: SourceLine[] } {
+): { setup: SetupLine[]; instructionSources: SourceLine[] } {
   const setup: SetupLine[] = [];
-  const stepSources: SourceLine[] = [];
+  const instructionSources: SourceLine[] = [];
 
   readEachLine(sources, problems, (source) => {
-    const [firstStep] = stepSources;
+    const [firstStep] = instructionSources;
     // The rows below such a header have no mistakes of their own.
     if (isNamelessLog(source) && problems.some(({ key }) => key === 'serversAsColumns')) return;
 
     let line = parseSetupOrHeader(source, allLines, firstStep === undefined);
     if (firstStep === undefined) line ??= parseEmptyRow(source, setup);
 
-    // Among the steps, "wait 5" is no attempt at a log.
-    const isStep = firstStep !== undefined && line?.kind === 'log' && /^\p{L}{2,} \d+$/u.test(source.text);
-    if (line === null || isStep) {
-      stepSources.push(source);
+    // Among the instructions, "wait 5" is no attempt at a log.
+    const isInstruction = firstStep !== undefined && line?.kind === 'log' && /^\p{L}{2,} \d+$/u.test(source.text);
+    if (line === null || isInstruction) {
+      instructionSources.push(source);
       return;
     }
     if (firstStep !== undefined) {
@@ -98,17 +98,17 @@ function separateSetup(
     if (line.kind === 'indexes' && setup.some(({ kind }) => kind === 'log')) rejectNamelessLog(source, allLines);
     setup.push(line);
   });
-  return { setup, stepSources };
+  return { setup, instructionSources };
 }
 
-/** Returns null for a step. Throws for a row that is meant as part of a table, but cannot be read as one. */
+/** Returns null for an instruction. Throws for a row that is meant as part of a table, but cannot be read as one. */
 function parseSetupOrHeader(
   source: SourceLine,
   allLines: readonly SourceLine[],
-  isBeforeSteps: boolean,
+  isBeforeInstructions: boolean,
 ): SetupLine | null {
   const next = allLines.find(({ line }) => line > source.line);
-  if (isBeforeSteps) rejectServersAsColumns(source, next);
+  if (isBeforeInstructions) rejectServersAsColumns(source, next);
   rejectOwnTerm(source);
 
   const header = parseIndexRow(source, allLines) ?? parseWordHeader(source, next);

@@ -1,11 +1,11 @@
 import type { ServerId } from '../../raft/configuration.ts';
-import type { StepKind } from '../driver/steps.ts';
+import type { InstructionKind } from '../driver/instructions.ts';
 import type { Form } from './line-definition.ts';
 import { LINES } from './lines.ts';
 import { listReservedWords, parseSpelling } from './spelling.ts';
 import { isAdverbOrIgnored, listStems } from './tokens.ts';
 
-export const SPELLINGS = (Object.keys(LINES) as StepKind[]).flatMap((kind) => {
+export const SPELLINGS = (Object.keys(LINES) as InstructionKind[]).flatMap((kind) => {
   const forms: readonly Form[] = LINES[kind].forms;
   return forms.flatMap((form) => form.spellings.map((notation) => ({ kind, form, spelling: parseSpelling(notation) })));
 });

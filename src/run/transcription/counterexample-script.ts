@@ -16,9 +16,9 @@ import {
   listSimplerOutlines,
   numberServersByAppearance,
   numberWritesByAppearance,
-  widenLastStep,
+  widenLastInstruction,
 } from './outline-edits.ts';
-import { mergeSteps } from './tidy.ts';
+import { mergeInstructions } from './tidy.ts';
 import {
   compileIfValid,
   type Opening,
@@ -31,13 +31,13 @@ import {
 } from './transcribe.ts';
 import { isWritableKind } from './write-run.ts';
 
-/** A script that violates a safety rule, and from which no single step can be deleted. Plain data. */
+/** A script that violates a safety rule, and from which no single instruction can be deleted. Plain data. */
 export interface ScriptedCounterexample {
   readonly text: string;
   readonly invariant: InvariantName;
-  /** The first of the steps that were found. The lines before it are the setup, or the script that they continue. */
+  /** The first of the instructions that were found. The lines before it are the setup, or the script that they continue. */
   readonly firstLine: number;
-  /** The last step, which violates the rule. Only checks follow it. */
+  /** The last instruction, which violates the rule. Only checks follow it. */
   readonly harmLine: number;
 }
 
@@ -103,25 +103,25 @@ function createCommandMapper(prefix: string, keepsReads: boolean): CommandMapper
 const MAX_DEPENDENT_LINES = 3;
 
 /**
- * Plays an outline without the steps that have become impossible, and returns it up to the step that violates the rule.
+ * Plays an outline without the instructions that have become impossible, and returns it up to the instruction that violates the rule.
  * Null if none does.
  */
 function* cutAfterHarm(outline: Outline, invariant: InvariantName): Work<Outline | null> {
   const openingLines = formatOpening(outline).length;
-  let { steps } = outline;
+  let { instructions } = outline;
 
   for (let deleted = 0; deleted <= MAX_DEPENDENT_LINES; deleted++) {
-    const { script, problems } = yield* compileDraft(formatOutline({ ...outline, steps }));
+    const { script, problems } = yield* compileDraft(formatOutline({ ...outline, instructions }));
     if (script === null) return null;
 
     const last = script.lines.at(-1);
     const failedLine = last?.status === 'refused' ? last.line : (problems[0]?.line ?? Infinity);
     const timeline = yield* replayScript(script);
     const harmLine = findHarm(timeline, invariant, openingLines)?.line ?? Infinity;
-    if (harmLine < failedLine) return { ...outline, steps: steps.slice(0, harmLine - openingLines) };
+    if (harmLine < failedLine) return { ...outline, instructions: instructions.slice(0, harmLine - openingLines) };
     if (failedLine === Infinity || failedLine <= openingLines) return null;
 
-    steps = steps.toSpliced(failedLine - openingLines - 1, 1);
+    instructions = instructions.toSpliced(failedLine - openingLines - 1, 1);
   }
   return null;
 }
@@ -163,7 +163,7 @@ function* shorten(start: Outline, invariant: InvariantName): Work<Outline> {
       continue;
     }
 
-    const shorter = yield* findFirst(listShorterOutlines(widenLastStep(outline)));
+    const shorter = yield* findFirst(listShorterOutlines(widenLastInstruction(outline)));
     if (shorter === null) return outline;
     outline = shorter;
   }
@@ -171,7 +171,9 @@ function* shorten(start: Outline, invariant: InvariantName): Work<Outline> {
 
 function* mergeLines(outline: Outline): Work<Outline> {
   const driver = yield* openDriver(outline);
-  return driver === null ? outline : { ...outline, steps: yield* mergeSteps(outline.steps, driver) };
+  return driver === null
+    ? outline
+    : { ...outline, instructions: yield* mergeInstructions(outline.instructions, driver) };
 }
 
 function* openDriver(outline: Outline): Work<Opening['driver'] | null> {
@@ -182,7 +184,7 @@ function* openDriver(outline: Outline): Work<Opening['driver'] | null> {
 
 function* finish(shortest: Outline, invariant: InvariantName): Work<ScriptedCounterexample | null> {
   const renumbered = numberWritesByAppearance(numberServersByAppearance(shortest));
-  const isKept = (yield* cutAfterHarm(renumbered, invariant))?.steps.length === shortest.steps.length;
+  const isKept = (yield* cutAfterHarm(renumbered, invariant))?.instructions.length === shortest.instructions.length;
   const outline = isKept ? renumbered : shortest;
 
   const openingLines = formatOpening(outline).length;

@@ -1,6 +1,6 @@
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import type { PlannedStep } from '../driver/steps.ts';
+import type { PlannedInstruction } from '../driver/instructions.ts';
 import type { StoryFact } from '../story/facts/types.ts';
 import { createLocalMove, Detail, type Move } from './moves.ts';
 
@@ -69,7 +69,7 @@ function listElections(facts: readonly StoryFact[]): Election[] {
 function createWin(election: Election, { step, counted }: NonNullable<Election['win']>, untilStep: number): Move {
   const { candidate: server, term, votes } = election;
   const cast = [...votes].filter(([voter, voteStep]) => counted.includes(voter) || voteStep < untilStep);
-  const elect = (voters: readonly ServerId[]): PlannedStep[] => [
+  const elect = (voters: readonly ServerId[]): PlannedInstruction[] => [
     { kind: 'elect', server, term, others: voters.toSorted((a, b) => a - b) },
   ];
 
@@ -91,7 +91,7 @@ function listSingleVotes({ candidate, term, startStep, votes }: Election): Move[
 
   const moves = [start];
   for (const [server, step] of votes) {
-    const vote: PlannedStep = { kind: 'vote', server, other: candidate, term: null, startsElection: false };
+    const vote: PlannedInstruction = { kind: 'vote', server, other: candidate, term: null, startsElection: false };
     moves.push({
       ...createLocalMove(server, step, vote),
       turns: new Map([
@@ -112,9 +112,9 @@ function createStepDown(
   const inTerm = elections.filter((election) => election.term === term);
   const candidate = (inTerm.find((election) => election.candidate === sender) ?? inTerm[0])?.candidate ?? sender;
 
-  const stepDown: PlannedStep = { kind: 'stepDown', server };
-  const campaign: PlannedStep = { kind: 'campaign', server: candidate, stage: 'candidate', term };
-  const request: PlannedStep = { kind: 'requestVotes', server: candidate, others: [sender] };
+  const stepDown: PlannedInstruction = { kind: 'stepDown', server };
+  const campaign: PlannedInstruction = { kind: 'campaign', server: candidate, stage: 'candidate', term };
+  const request: PlannedInstruction = { kind: 'requestVotes', server: candidate, others: [sender] };
 
   // The line for a win deposes the old leader too, if that is among the voters.
   const winStep = inTerm.find(({ win }) => win !== undefined)?.win?.step ?? 0;

@@ -2,7 +2,7 @@ import { assert } from '../../base/assert.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { Operation } from '../../raft/command.ts';
 import type { Log } from '../../raft/log.ts';
-import type { EntryReference } from '../driver/steps.ts';
+import type { EntryReference } from '../driver/instructions.ts';
 import type { StoryFact } from '../story/facts/types.ts';
 
 /** Gives the command that a script appends in place of one of the run. */

@@ -1,7 +1,7 @@
 import { listServerHosts } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import type { PlannedStep } from '../driver/steps.ts';
+import type { PlannedInstruction } from '../driver/instructions.ts';
 import type { StatementOf, StoryFact } from '../story/facts/types.ts';
 import { findPartition } from '../story/network.ts';
 import { createLocalMove, type Move } from './moves.ts';
@@ -9,7 +9,7 @@ import { createLocalMove, type Move } from './moves.ts';
 type Network = Pick<World, 'hosts' | 'links'>;
 type Pair = readonly [ServerId, ServerId];
 
-const HOST_FAULTS: Record<StatementOf<'hostFault'>['type'], ((server: ServerId) => PlannedStep) | null> = {
+const HOST_FAULTS: Record<StatementOf<'hostFault'>['type'], ((server: ServerId) => PlannedInstruction) | null> = {
   Crashed: (server) => ({ kind: 'crash', server }),
   Restarted: (server) => ({ kind: 'restart', server, crashesFirst: true }),
   Paused: (server) => ({ kind: 'pause', server }),
@@ -27,27 +27,27 @@ export function listFaultMoves(facts: readonly StoryFact[], start: Network): Mov
   for (const fact of facts) {
     const [step] = fact.steps;
     if (fact.kind === 'hostFault') {
-      const toStep = HOST_FAULTS[fact.type];
+      const toInstruction = HOST_FAULTS[fact.type];
       for (const server of fact.hosts)
-        if (toStep !== null) moves.push(createLocalMove(server, step.step, toStep(server)));
+        if (toInstruction !== null) moves.push(createLocalMove(server, step.step, toInstruction(server)));
     } else if (fact.kind === 'partition' || fact.kind === 'healed' || fact.kind === 'links') {
-      const steps = writeNetworkChange(network, step);
+      const instructions = writeNetworkChange(network, step);
       const turns = new Map(listServerHosts(step).map(({ address }) => [address, step.step]));
-      if (steps.length > 0) moves.push({ position: step.step, turns, wordings: [steps] });
+      if (instructions.length > 0) moves.push({ position: step.step, turns, wordings: [instructions] });
       network = step;
     }
   }
   return moves;
 }
 
-/** Returns the steps that bring a fresh cluster's servers and connections into the state in which a run starts. */
+/** Returns the instructions that bring a fresh cluster's servers and connections into the state in which a run starts. */
 export function listStartingFaults(start: World): Move[] {
   const intact = { ...start, links: start.links.map((link) => ({ ...link, cut: false })) };
   const crashes = listServerHosts(start)
     .filter(({ up }) => !up)
-    .map(({ address }): PlannedStep => ({ kind: 'crash', server: address }));
-  const steps = [...crashes, ...writeNetworkChange(intact, start)];
-  return steps.map((step) => ({ position: 0, turns: new Map(), wordings: [[step]] }));
+    .map(({ address }): PlannedInstruction => ({ kind: 'crash', server: address }));
+  const instructions = [...crashes, ...writeNetworkChange(intact, start)];
+  return instructions.map((instruction) => ({ position: 0, turns: new Map(), wordings: [[instruction]] }));
 }
 
 /** A script cuts a connection in both directions. A one-way cut only keeps messages away, and they are not written. */
@@ -58,7 +58,7 @@ function listCutPairs(network: Network): Pair[] {
   return servers.flatMap((a) => servers.filter((b) => a < b && isCut(a, b) && isCut(b, a)).map((b): Pair => [a, b]));
 }
 
-function writeNetworkChange(before: Network, after: Network): PlannedStep[] {
+function writeNetworkChange(before: Network, after: Network): PlannedInstruction[] {
   const earlier = listCutPairs(before).map(String);
   const cuts = listCutPairs(after);
   const added = cuts.filter((pair) => !earlier.includes(String(pair)));
@@ -72,6 +72,6 @@ function writeNetworkChange(before: Network, after: Network): PlannedStep[] {
     return [alone === undefined ? { kind: 'partition', groups } : { kind: 'isolate', servers: alone, others: [] }];
   }
 
-  const cut = ([a, b]: Pair): PlannedStep => ({ kind: 'isolate', servers: [a], others: [b] });
+  const cut = ([a, b]: Pair): PlannedInstruction => ({ kind: 'isolate', servers: [a], others: [b] });
   return isAnyRestored ? [{ kind: 'heal' }, ...cuts.map(cut)] : added.map(cut);
 }

@@ -4,7 +4,7 @@ import type { Operation } from '../../raft/command.ts';
 import type { Configuration, ServerId } from '../../raft/configuration.ts';
 import type { Log } from '../../raft/log.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
-import type { EntryReference, MessageFate, PlannedStep } from '../driver/steps.ts';
+import type { EntryReference, MessageFate, PlannedInstruction } from '../driver/instructions.ts';
 import type { StoryFact } from '../story/facts/types.ts';
 import { type EntrySpan, getReceived, getServerStates, type StoryStep } from '../story/story-step.ts';
 import type { EntryNamer } from './entry-namer.ts';
@@ -78,7 +78,7 @@ function listAppends(step: StoryStep, { log, first, last }: EntrySpan, entries: 
   for (let index = first; index <= last; index++) {
     const command = log.entryAt(index)?.command;
     const before = getRaftState(step.before)?.configuration;
-    let line: PlannedStep | null = null;
+    let line: PlannedInstruction | null = null;
     if (command?.kind === 'client') line = writeCommand(server, entries.getOperation(log, index));
     if (command?.kind === 'configuration' && before?.old === null)
       line = writeChange(server, before, command.configuration);
@@ -87,12 +87,12 @@ function listAppends(step: StoryStep, { log, first, last }: EntrySpan, entries: 
   return moves;
 }
 
-function writeCommand(server: ServerId, operation: Operation): PlannedStep {
+function writeCommand(server: ServerId, operation: Operation): PlannedInstruction {
   if (operation.kind === 'get') return { kind: 'read', server, key: operation.key };
   return { kind: 'append', server, term: null, entries: [{ by: 'command', operation }] };
 }
 
-function writeChange(server: ServerId, before: Configuration, after: Configuration): PlannedStep | null {
+function writeChange(server: ServerId, before: Configuration, after: Configuration): PlannedInstruction | null {
   const findNew = (now: readonly ServerId[], earlier: readonly ServerId[]): ServerId | undefined =>
     now.find((id) => !earlier.includes(id));
 
@@ -116,7 +116,7 @@ function createCommit(step: StoryStep, { log, last }: EntrySpan, entries: EntryN
   const matches = leader?.role === 'leader' ? Object.entries(leader.matchIndex) : [];
   const holders = matches.filter(([, index]) => index >= last).map(([id]) => Number(id));
   // `commits` would also send the leader's later entries, if this one is from an older term.
-  const commit = (others: readonly ServerId[]): PlannedStep[] => [
+  const commit = (others: readonly ServerId[]): PlannedInstruction[] => [
     { kind: 'replicate', server, others, entries: [entries.refer(log, last)], fate: null },
   ];
 
@@ -158,8 +158,8 @@ function indexReplies(steps: readonly StoryStep[]): ReadonlySet<number> {
 function createTransfer(step: StoryStep, request: ClusterEnvelope, isAnswered: boolean, context: Context): Move[] {
   const { from, to, sentStep } = request;
   const sentAt = sentStep + SEND_OFFSET;
-  const transfer = (fate: MessageFate | null): PlannedStep[] => [writeTransfer(request, fate, context.entries)];
-  const arrival: PlannedStep = { kind: 'arrive', from, to, direction: 'request', isPlural: false };
+  const transfer = (fate: MessageFate | null): PlannedInstruction[] => [writeTransfer(request, fate, context.entries)];
+  const arrival: PlannedInstruction = { kind: 'arrive', from, to, direction: 'request', isPlural: false };
 
   // The script that is being continued has delayed this message.
   if (sentStep < (context.steps[0]?.step ?? 0)) return [createLocalMove(to, step.step, arrival)];
@@ -181,7 +181,7 @@ function writeTransfer(
   { from, to, message }: ClusterEnvelope,
   fate: MessageFate | null,
   namer: EntryNamer,
-): PlannedStep {
+): PlannedInstruction {
   const route = { server: from, others: [to], fate };
   if (message.type !== 'AppendEntriesRequest') return { kind: 'sendSnapshot', ...route };
 

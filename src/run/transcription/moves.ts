@@ -1,6 +1,6 @@
 import type { ServerId } from '../../raft/configuration.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
-import type { PlannedStep } from '../driver/steps.ts';
+import type { PlannedInstruction } from '../driver/instructions.ts';
 
 /**
  * Something that happens in a run and that lines can say. In the run it may take several steps on several servers, and
@@ -12,7 +12,7 @@ export interface Move {
   /** The step at which each server takes part. A server's own order of events is kept wherever that is possible. */
   readonly turns: ReadonlyMap<ServerId, number>;
   /** The ways to say it, the most exact first. The first that Raft plays is written. */
-  readonly wordings: readonly (readonly PlannedStep[])[];
+  readonly wordings: readonly (readonly PlannedInstruction[])[];
   /** Whether earlier lines have had this effect already. */
   readonly isDone?: (driver: ScriptDriver) => boolean;
 }
@@ -30,6 +30,6 @@ export const Detail = {
 export type Detail = (typeof Detail)[keyof typeof Detail];
 
 /** Returns a move of one server at one step. */
-export function createLocalMove(server: ServerId, position: number, step: PlannedStep): Move {
-  return { position, turns: new Map([[server, position]]), wordings: [[step]] };
+export function createLocalMove(server: ServerId, position: number, instruction: PlannedInstruction): Move {
+  return { position, turns: new Map([[server, position]]), wordings: [[instruction]] };
 }

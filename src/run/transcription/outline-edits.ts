@@ -1,7 +1,7 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { Operation } from '../../raft/command.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import type { EntryReference, PlannedStep } from '../driver/steps.ts';
+import type { EntryReference, PlannedInstruction } from '../driver/instructions.ts';
 import { toLabel } from './entry-namer.ts';
 import type { Outline, Setup } from './outline.ts';
 
@@ -10,34 +10,35 @@ import type { Outline, Setup } from './outline.ts';
 /** Two servers have no minority, so a run with them would hardly look like Raft. */
 const MIN_SERVERS = 3;
 
-/** Lists the outlines that lack some neighbouring steps, the shortest first. */
+/** Lists the outlines that lack some neighbouring instructions, the shortest first. */
 export function* listShorterOutlines(outline: Outline): Generator<Outline> {
-  const { steps } = outline;
-  for (let size = Math.ceil(steps.length / 2); size > 0; size = size > 2 ? Math.ceil(size / 2) : size - 1)
-    for (let end = steps.length; end > 0; end -= size > 2 ? size : 1)
-      yield { ...outline, steps: steps.toSpliced(Math.max(0, end - size), Math.min(size, end)) };
+  const { instructions } = outline;
+  for (let size = Math.ceil(instructions.length / 2); size > 0; size = size > 2 ? Math.ceil(size / 2) : size - 1)
+    for (let end = instructions.length; end > 0; end -= size > 2 ? size : 1)
+      yield { ...outline, instructions: instructions.toSpliced(Math.max(0, end - size), Math.min(size, end)) };
 }
 
 /** Lists the outlines that are simpler by one edit, the largest edits first. */
 export function* listSimplerOutlines(outline: Outline): Generator<Outline> {
-  const { steps } = outline;
+  const { instructions } = outline;
   yield* listShorterOutlines(outline);
   if (typeof outline.opening !== 'string') yield* listSimplerSetups(outline, outline.opening);
 
-  for (const [position, step] of steps.entries())
-    for (const plainer of listPlainerSteps(step)) yield { ...outline, steps: steps.with(position, plainer) };
+  for (const [position, instruction] of instructions.entries())
+    for (const plainer of listPlainerInstructions(instruction))
+      yield { ...outline, instructions: instructions.with(position, plainer) };
 }
 
 /**
- * Lets the last step send its entries to every server. The harm may then hit one that fewer steps have prepared, and
+ * Lets the last instruction send its entries to every server. The harm may then hit one that fewer instructions have prepared, and
  * later edits take the other recipients out again.
  */
-export function widenLastStep(outline: Outline): Outline {
-  const last = outline.steps.at(-1);
+export function widenLastInstruction(outline: Outline): Outline {
+  const last = outline.instructions.at(-1);
   if (last?.kind !== 'replicate') return outline;
 
   const others = outline.names.map((_, position) => position + 1).filter((server) => server !== last.server);
-  return { ...outline, steps: outline.steps.with(-1, { ...last, others }) };
+  return { ...outline, instructions: outline.instructions.with(-1, { ...last, others }) };
 }
 
 function* listSimplerSetups(outline: Outline, setup: Setup): Generator<Outline> {
@@ -60,30 +61,31 @@ function listPairs(servers: readonly ServerId[]): ServerId[][] {
   return servers.flatMap((server, position) => servers.slice(position + 1).map((other) => [server, other]));
 }
 
-function listPlainerSteps(step: PlannedStep): PlannedStep[] {
-  const plainer: PlannedStep[] = [];
-  if ('fate' in step && step.fate !== null) plainer.push({ ...step, fate: null });
-  if ((step.kind === 'elect' || step.kind === 'campaign') && step.term !== null) plainer.push({ ...step, term: null });
-  if (step.kind === 'arrive' && step.from !== null) plainer.push({ ...step, from: null });
+function listPlainerInstructions(instruction: PlannedInstruction): PlannedInstruction[] {
+  const plainer: PlannedInstruction[] = [];
+  if ('fate' in instruction && instruction.fate !== null) plainer.push({ ...instruction, fate: null });
+  if ((instruction.kind === 'elect' || instruction.kind === 'campaign') && instruction.term !== null)
+    plainer.push({ ...instruction, term: null });
+  if (instruction.kind === 'arrive' && instruction.from !== null) plainer.push({ ...instruction, from: null });
 
-  // Without any names, a step would mean all servers.
-  if ('others' in step && step.others.length > 1)
-    for (const server of step.others)
-      plainer.push({ ...step, others: step.others.filter((other) => other !== server) });
+  // Without any names, an instruction would mean all servers.
+  if ('others' in instruction && instruction.others.length > 1)
+    for (const server of instruction.others)
+      plainer.push({ ...instruction, others: instruction.others.filter((other) => other !== server) });
   return plainer;
 }
 
 /** Keeps only these servers, and numbers them in this order. */
-function keepServers({ steps }: Outline, setup: Setup, kept: readonly ServerId[]): Outline {
+function keepServers({ instructions }: Outline, setup: Setup, kept: readonly ServerId[]): Outline {
   return {
     opening: { ...setup, memberCount: kept.filter((server) => server <= setup.memberCount).length },
     names: kept.map((_, position) => formatAddress(position + 1)),
-    steps: steps.flatMap((step) => renumberStep(step, kept) ?? []),
+    instructions: instructions.flatMap((instruction) => renumberInstruction(instruction, kept) ?? []),
   };
 }
 
-/** Null if the step cannot do without a server that is not kept. */
-function renumberStep(step: PlannedStep, kept: readonly ServerId[]): PlannedStep | null {
+/** Null if the instruction cannot do without a server that is not kept. */
+function renumberInstruction(instruction: PlannedInstruction, kept: readonly ServerId[]): PlannedInstruction | null {
   const renumber = (server: ServerId): ServerId => kept.indexOf(server) + 1;
   const renumberAll = (servers: readonly ServerId[]): ServerId[] =>
     servers
@@ -91,8 +93,8 @@ function renumberStep(step: PlannedStep, kept: readonly ServerId[]): PlannedStep
       .filter((server) => server > 0)
       .sort((a, b) => a - b);
 
-  const renumbered: Record<string, unknown> = { ...step };
-  for (const [field, value] of Object.entries(step)) {
+  const renumbered: Record<string, unknown> = { ...instruction };
+  for (const [field, value] of Object.entries(instruction)) {
     if (SERVER_FIELDS.includes(field) && typeof value === 'number') {
       if (!kept.includes(value)) return null;
       renumbered[field] = renumber(value);
@@ -103,19 +105,21 @@ function renumberStep(step: PlannedStep, kept: readonly ServerId[]): PlannedStep
     }
   }
 
-  if (step.kind !== 'partition') return renumbered as PlannedStep;
-  return { ...step, groups: step.groups.map(renumberAll).filter(({ length }) => length > 0) };
+  if (instruction.kind !== 'partition') return renumbered as PlannedInstruction;
+  return { ...instruction, groups: instruction.groups.map(renumberAll).filter(({ length }) => length > 0) };
 }
 
-/** The members of a step that hold a server or a list of them, the actor first. */
+/** The members of an instruction that hold a server or a list of them, the actor first. */
 const SERVER_FIELDS: readonly string[] = ['server', 'servers', 'other', 'others', 'from', 'to'];
 
 /** Numbers the servers in the order in which they act, so that S1 acts first. Members stay before those that join. */
 export function numberServersByAppearance(outline: Outline): Outline {
-  const { opening, names, steps } = outline;
+  const { opening, names, instructions } = outline;
   if (typeof opening === 'string' || opening.state.length > 0) return outline;
 
-  const actors = steps.flatMap((step) => (step.kind === 'elect' || step.kind === 'campaign' ? step.server : []));
+  const actors = instructions.flatMap((instruction) =>
+    instruction.kind === 'elect' || instruction.kind === 'campaign' ? instruction.server : [],
+  );
   const all = [...new Set([...actors, ...names.map((_, position) => position + 1)])];
   const members = all.filter((server) => server <= opening.memberCount);
   const newcomers = all.filter((server) => server > opening.memberCount).sort((a, b) => a - b);
@@ -143,8 +147,8 @@ export function numberWritesByAppearance(outline: Outline): Outline {
     return { by: 'command', operation };
   };
 
-  const steps = outline.steps.map((step) =>
-    'entries' in step ? { ...step, entries: step.entries.map(renumber) } : step,
+  const instructions = outline.instructions.map((instruction) =>
+    'entries' in instruction ? { ...instruction, entries: instruction.entries.map(renumber) } : instruction,
   );
-  return { ...outline, steps };
+  return { ...outline, instructions };
 }

@@ -3,19 +3,19 @@ import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import type { Switches, SwitchName } from '../../raft/switches.ts';
-import type { PlannedStep } from '../driver/steps.ts';
+import type { PlannedInstruction } from '../driver/instructions.ts';
 import { scenarioToSpec } from '../scenario/spec.ts';
 import type { Scenario } from '../scenario/types.ts';
-import { formatLine } from '../script/writing/format-steps.ts';
+import { formatLine } from '../script/writing/format-instructions.ts';
 import { writeStartingLogs } from '../script/writing/from-run.ts';
 import { formatRuleLines, listNonDefaultSwitches } from '../script/writing/rule-lines.ts';
 
-/** A script that is being written: its beginning, and typed steps with a line each. */
+/** A script that is being written: its beginning, and typed instructions with a line each. */
 export interface Outline {
-  /** Either a setup, or the text of a script that the steps continue. */
+  /** Either a setup, or the text of a script that the instructions continue. */
   readonly opening: Setup | string;
   readonly names: readonly string[];
-  readonly steps: readonly PlannedStep[];
+  readonly instructions: readonly PlannedInstruction[];
 }
 
 export interface Setup {
@@ -65,7 +65,7 @@ function formatStartingState(start: World, members: readonly string[]): string[]
   return lines;
 }
 
-export function formatOpening({ opening, names }: Omit<Outline, 'steps'>): string[] {
+export function formatOpening({ opening, names }: Omit<Outline, 'instructions'>): string[] {
   if (typeof opening === 'string') return opening.split('\n');
 
   const { memberCount, switches, switchNames, broken, rules, state } = opening;
@@ -78,5 +78,8 @@ export function formatOpening({ opening, names }: Omit<Outline, 'steps'>): strin
 
 export function formatOutline(outline: Outline): string {
   const name = (server: number): string => outline.names[server - 1] ?? `S${server}`;
-  return [...formatOpening(outline), ...outline.steps.map((step) => formatLine([step], name))].join('\n');
+  return [
+    ...formatOpening(outline),
+    ...outline.instructions.map((instruction) => formatLine([instruction], name)),
+  ].join('\n');
 }

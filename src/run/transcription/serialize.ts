@@ -1,32 +1,32 @@
 import { at } from '../../base/assert.ts';
 import type { Work } from '../../base/work.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
+import { InstructionError } from '../driver/instruction-error.ts';
+import type { PlannedInstruction } from '../driver/instructions.ts';
 import { playAction } from '../driver/procedures/actions.ts';
-import { StepError } from '../driver/step-error.ts';
-import type { PlannedStep } from '../driver/steps.ts';
 import type { Move } from './moves.ts';
 
 /** Only moves this close to each other can overlap in a way that matters. */
 const WINDOW = 40;
 
-/** Plays steps in a copy of the driver. Null if Raft refuses one, or it makes no sense at this moment. */
-export function tryPlaying(driver: ScriptDriver, steps: readonly PlannedStep[]): ScriptDriver | null {
+/** Plays instructions in a copy of the driver. Null if Raft refuses one, or it makes no sense at this moment. */
+export function tryPlaying(driver: ScriptDriver, instructions: readonly PlannedInstruction[]): ScriptDriver | null {
   const trial = driver.copy();
   try {
-    return steps.every((step) => playAction(trial, step) === null) ? trial : null;
+    return instructions.every((instruction) => playAction(trial, instruction) === null) ? trial : null;
   } catch (error) {
-    if (error instanceof StepError) return null;
+    if (error instanceof InstructionError) return null;
     throw error;
   }
 }
 
 /**
- * Puts overlapping moves into one order, and returns the steps of those that Raft plays in that order. Whether the rest
+ * Puts overlapping moves into one order, and returns the instructions of those that Raft plays in that order. Whether the rest
  * was needed shows when the script is compared with the run.
  */
-export function* serializeMoves(moves: readonly Move[], start: ScriptDriver): Work<PlannedStep[]> {
+export function* serializeMoves(moves: readonly Move[], start: ScriptDriver): Work<PlannedInstruction[]> {
   const pending = moves.toSorted((a, b) => a.position - b.position);
-  const steps: PlannedStep[] = [];
+  const instructions: PlannedInstruction[] = [];
   let driver = start;
 
   const play = (move: Move): boolean => {
@@ -35,7 +35,7 @@ export function* serializeMoves(moves: readonly Move[], start: ScriptDriver): Wo
       const after = tryPlaying(driver, wording);
       if (after === null) continue;
       driver = after;
-      steps.push(...wording);
+      instructions.push(...wording);
       return true;
     }
     return false;
@@ -47,7 +47,7 @@ export function* serializeMoves(moves: readonly Move[], start: ScriptDriver): Wo
     pending.splice(pending.indexOf(taken), 1);
     yield;
   }
-  return steps;
+  return instructions;
 }
 
 /**

@@ -1,54 +1,63 @@
 import type { Work } from '../../base/work.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
-import type { PlannedStep } from '../driver/steps.ts';
+import type { PlannedInstruction } from '../driver/instructions.ts';
 import { tryPlaying } from './serialize.ts';
 
-/** Rewrites steps as a person would write them. A rewrite is kept only if it leaves every server in the same state. */
+/** Rewrites instructions as a person would write them. A rewrite is kept only if it leaves every server in the same state. */
 
-/** Says in one step what neighbours do together, such as an append and its copies. */
-export function* mergeSteps(steps: readonly PlannedStep[], start: ScriptDriver): Work<PlannedStep[]> {
-  // An append can be merged with its copies only once they are one step.
-  return yield* mergeNeighbours(yield* mergeNeighbours(steps, start), start);
+/** Says in one instruction what neighbours do together, such as an append and its copies. */
+export function* mergeInstructions(
+  instructions: readonly PlannedInstruction[],
+  start: ScriptDriver,
+): Work<PlannedInstruction[]> {
+  // An append can be merged with its copies only once they are one instruction.
+  return yield* mergeNeighbours(yield* mergeNeighbours(instructions, start), start);
 }
 
 /** Leaves out the terms, voters and recipients that a line would choose by itself. */
-export function* omitDefaults(steps: readonly PlannedStep[], start: ScriptDriver): Work<readonly PlannedStep[]> {
-  const tidied: PlannedStep[] = [];
+export function* omitDefaults(
+  instructions: readonly PlannedInstruction[],
+  start: ScriptDriver,
+): Work<readonly PlannedInstruction[]> {
+  const tidied: PlannedInstruction[] = [];
   let before = start;
-  for (const exact of steps) {
+  for (const exact of instructions) {
     const after = tryPlaying(before, [exact]);
-    if (after === null) return steps;
+    if (after === null) return instructions;
 
-    let step = exact;
+    let instruction = exact;
     for (const omit of [omitTerm, omitOthers]) {
-      const plainer = omit(step);
-      if (plainer !== null && summarize(tryPlaying(before, [plainer])) === summarize(after)) step = plainer;
+      const plainer = omit(instruction);
+      if (plainer !== null && summarize(tryPlaying(before, [plainer])) === summarize(after)) instruction = plainer;
     }
-    tidied.push(step);
+    tidied.push(instruction);
     before = after;
     yield;
   }
   return tidied;
 }
 
-function* mergeNeighbours(steps: readonly PlannedStep[], start: ScriptDriver): Work<PlannedStep[]> {
-  const result: PlannedStep[] = [];
+function* mergeNeighbours(
+  instructions: readonly PlannedInstruction[],
+  start: ScriptDriver,
+): Work<PlannedInstruction[]> {
+  const result: PlannedInstruction[] = [];
   let beforeLast = start;
   let driver = start;
 
-  for (const step of steps) {
-    const after = tryPlaying(driver, [step]);
-    if (after === null) return [...steps];
+  for (const instruction of instructions) {
+    const after = tryPlaying(driver, [instruction]);
+    if (after === null) return [...instructions];
 
     const last = result.at(-1);
-    const merged = last === undefined ? null : combine(last, step);
+    const merged = last === undefined ? null : combine(last, instruction);
     const afterMerged = merged && tryPlaying(beforeLast, [merged]);
     if (merged !== null && afterMerged !== null && summarize(afterMerged) === summarize(after)) {
       result[result.length - 1] = merged;
       driver = afterMerged;
     } else {
-      result.push(step);
+      result.push(instruction);
       beforeLast = driver;
       driver = after;
     }
@@ -71,29 +80,32 @@ function unite(a: readonly ServerId[], b: readonly ServerId[]): ServerId[] {
   return [...new Set([...a, ...b])].sort((left, right) => left - right);
 }
 
-/** Returns one step that may do the work of two. */
-function combine(step: PlannedStep, next: PlannedStep): PlannedStep | null {
-  if (step.kind === 'campaign' && next.kind === 'vote' && next.other === step.server)
-    return { kind: 'elect', server: step.server, others: [next.server], term: step.term };
-  if (!('server' in step && 'server' in next) || step.server !== next.server) return null;
+/** Returns one instruction that may do the work of two. */
+function combine(instruction: PlannedInstruction, next: PlannedInstruction): PlannedInstruction | null {
+  if (instruction.kind === 'campaign' && next.kind === 'vote' && next.other === instruction.server)
+    return { kind: 'elect', server: instruction.server, others: [next.server], term: instruction.term };
+  if (!('server' in instruction && 'server' in next) || instruction.server !== next.server) return null;
 
-  if (step.kind === 'heartbeat' && next.kind === 'heartbeat')
-    return { ...next, others: unite(step.others, next.others) };
+  if (instruction.kind === 'heartbeat' && next.kind === 'heartbeat')
+    return { ...next, others: unite(instruction.others, next.others) };
   if (next.kind !== 'replicate') return null;
-  if (step.kind === 'replicate') return { ...next, others: unite(step.others, next.others) };
+  if (instruction.kind === 'replicate') return { ...next, others: unite(instruction.others, next.others) };
 
   // `commits` appends only a write. It takes a word such as `shl` for an existing entry.
   const isWrite = next.entries.every((entry) => entry.by === 'command' && entry.operation.kind === 'set');
-  const isSameCommand = 'entries' in step && JSON.stringify(step.entries) === JSON.stringify(next.entries);
+  const isSameCommand =
+    'entries' in instruction && JSON.stringify(instruction.entries) === JSON.stringify(next.entries);
   if (!isSameCommand || !isWrite) return null;
-  const others = step.kind === 'commit' ? unite(step.others, next.others) : next.others;
+  const others = instruction.kind === 'commit' ? unite(instruction.others, next.others) : next.others;
   return { kind: 'commit', server: next.server, entries: next.entries, others, appends: 'unknown' };
 }
 
-function omitTerm(step: PlannedStep): PlannedStep | null {
-  return (step.kind === 'elect' || step.kind === 'campaign') && step.term !== null ? { ...step, term: null } : null;
+function omitTerm(instruction: PlannedInstruction): PlannedInstruction | null {
+  return (instruction.kind === 'elect' || instruction.kind === 'campaign') && instruction.term !== null
+    ? { ...instruction, term: null }
+    : null;
 }
 
-function omitOthers(step: PlannedStep): PlannedStep | null {
-  return step.kind === 'elect' || step.kind === 'commit' ? { ...step, others: [] } : null;
+function omitOthers(instruction: PlannedInstruction): PlannedInstruction | null {
+  return instruction.kind === 'elect' || instruction.kind === 'commit' ? { ...instruction, others: [] } : null;
 }

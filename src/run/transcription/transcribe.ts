@@ -21,7 +21,7 @@ import { listLogMoves } from './log-moves.ts';
 import type { Detail } from './moves.ts';
 import { deriveSetup, formatOpening, formatOutline, type Outline } from './outline.ts';
 import { serializeMoves } from './serialize.ts';
-import { mergeSteps } from './tidy.ts';
+import { mergeInstructions } from './tidy.ts';
 
 /** The part of a run that is to be written, as the story sees it. */
 export interface RunExcerpt {
@@ -57,8 +57,8 @@ export function* readExcerpt(timeline: Timeline, firstStep: number, lastStep: nu
   return { timeline, firstStep, steps, facts };
 }
 
-/** An outline without steps, and the cluster on which its steps are played. */
-export interface Opening extends Omit<Outline, 'steps'> {
+/** An outline without instructions, and the cluster on which its instructions are played. */
+export interface Opening extends Omit<Outline, 'instructions'> {
   readonly driver: ScriptDriver;
 }
 
@@ -95,7 +95,7 @@ export function* compileIfValid(text: string): Work<CompiledScript | null> {
   return problems.length === 0 ? script : null;
 }
 
-/** Turns the facts of a run into the steps of a script. They may or may not have the same outcome. */
+/** Turns the facts of a run into the instructions of a script. They may or may not have the same outcome. */
 export function* transcribe(
   { timeline, firstStep, steps, facts }: RunExcerpt,
   { driver, ...opening }: Opening,
@@ -111,7 +111,7 @@ export function* transcribe(
   if (typeof opening.opening !== 'string') moves.push(...listStartingFaults(start));
 
   const serialized = yield* serializeMoves(moves, driver);
-  return { ...opening, steps: yield* mergeSteps(serialized, driver) };
+  return { ...opening, instructions: yield* mergeInstructions(serialized, driver) };
 }
 
 /** An outline's text, compiled and played to its end. */

@@ -37,9 +37,12 @@ export function* writeRun(scenario: Scenario, timeline: Timeline, lastStep: numb
 
   for (const detail of Object.values(Detail)) {
     const outline = yield* transcribe(excerpt, opening, detail, (operation) => operation);
-    if (outline.steps.length >= LIMITS.scriptLines) return fail('tooLong');
+    if (outline.instructions.length >= LIMITS.scriptLines) return fail('tooLong');
 
-    const played = yield* playOutline({ ...outline, steps: yield* omitDefaults(outline.steps, opening.driver) });
+    const played = yield* playOutline({
+      ...outline,
+      instructions: yield* omitDefaults(outline.instructions, opening.driver),
+    });
     const isComplete = played?.script.lines.every(({ status }) => status === 'done') === true;
     if (isComplete && hasSameOutcome(timeline, lastStep, played.timeline)) return ok(withTitle(played.text, scenario));
   }

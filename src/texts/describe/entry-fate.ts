@@ -1,6 +1,6 @@
 import type { Ending, EntryEndings, EntryFate, Refusals } from '../../run/driver/fate-types.ts';
 import type { EntryCopies } from '../../run/logs/entry-copies.ts';
-import { formatLine } from '../../run/script/writing/format-steps.ts';
+import { formatLine } from '../../run/script/writing/format-instructions.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import { type EventTextContext, formatHostList } from './event-context.ts';
 

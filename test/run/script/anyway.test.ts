@@ -1,13 +1,13 @@
 import { assert, expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
-import type { PlannedStep } from '../../../src/run/driver/steps.ts';
+import type { PlannedInstruction } from '../../../src/run/driver/instructions.ts';
 import { surveyLogs } from '../../../src/run/logs/entry-verdict.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { compileScript } from '../../../src/run/script/compile.ts';
 import { LINES } from '../../../src/run/script/lines.ts';
 import { parseLine } from '../../../src/run/script/parse.ts';
 import { findForcedLine } from '../../../src/run/script/writing/allow-line.ts';
-import { formatLine } from '../../../src/run/script/writing/format-steps.ts';
+import { formatLine } from '../../../src/run/script/writing/format-instructions.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const TWO_CANDIDATES = 'servers: A B C\nA times out\nC times out\nB votes for A';
@@ -57,7 +57,9 @@ test('steps are written as their examples', () => {
   const kinds = [settle, pause, resume, loseDisk, handOver, voteAnyway, refuseAnyway, replicateAnyway, commitAnyway];
 
   for (const text of [...kinds.flatMap(({ examples }) => examples), 'A adds D as a learner', 'A promotes D']) {
-    const steps = parseLine({ text, line: 1, column: 1 }, names).clauses.flatMap((clause) => clause.steps);
-    expect(formatLine(steps as PlannedStep[], (server) => names[server - 1] ?? '')).toBe(text);
+    const instructions = parseLine({ text, line: 1, column: 1 }, names).clauses.flatMap(
+      (clause) => clause.instructions,
+    );
+    expect(formatLine(instructions as PlannedInstruction[], (server) => names[server - 1] ?? '')).toBe(text);
   }
 });

@@ -28,7 +28,7 @@ function compile(lines: string): DescribedScript {
 test.each(Object.entries(LINES))('the examples of %s are read as that kind', (kind, { examples }) => {
   for (const text of examples) {
     const { clauses } = parseLine({ line: 1, column: 1, text }, ['A', 'B', 'C', 'D']);
-    expect(clauses.map(({ steps }) => steps[0]?.kind)).toEqual([kind]);
+    expect(clauses.map(({ instructions }) => instructions[0]?.kind)).toEqual([kind]);
   }
 });
 

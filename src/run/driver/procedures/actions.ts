@@ -1,6 +1,6 @@
 import type { ScriptDriver } from '../driver.ts';
+import type { ActionArguments, Instruction, InstructionKind } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
-import type { ActionArguments, Step, StepKind } from '../steps.ts';
 import * as anyway from './anyway.ts';
 import * as commands from './commands.ts';
 import * as elections from './elections.ts';
@@ -13,9 +13,9 @@ type ActionKind = keyof ActionArguments;
 
 interface Procedure<Arguments> {
   /** Throws a `Refusal` if Raft does not go along. */
-  readonly play: (driver: ScriptDriver, step: Arguments) => void;
-  /** Confirms the step from the cluster's state. */
-  readonly postcondition: (driver: ScriptDriver, step: Arguments) => boolean;
+  readonly play: (driver: ScriptDriver, instruction: Arguments) => void;
+  /** Confirms the instruction from the cluster's state. */
+  readonly postcondition: (driver: ScriptDriver, instruction: Arguments) => boolean;
 }
 
 const PROCEDURES: { readonly [Kind in ActionKind]: Procedure<ActionArguments[Kind]> } = {
@@ -57,27 +57,27 @@ const PROCEDURES: { readonly [Kind in ActionKind]: Procedure<ActionArguments[Kin
   commitAnyway: { play: anyway.commitAnyway, postcondition: commands.hasCommitted },
 };
 
-export function changesRun(kind: StepKind): kind is ActionKind {
+export function changesRun(kind: InstructionKind): kind is ActionKind {
   return kind in PROCEDURES;
 }
 
-export function isAction(step: Step): step is Step<ActionKind> {
-  return changesRun(step.kind);
+export function isAction(instruction: Instruction): instruction is Instruction<ActionKind> {
+  return changesRun(instruction.kind);
 }
 
-/** Plays a step that changes the run. Returns why Raft refuses it, or null if it has happened. */
+/** Plays an instruction that changes the run. Returns why Raft refuses it, or null if it has happened. */
 export function playAction<Kind extends ActionKind>(
   driver: ScriptDriver,
-  step: { readonly kind: Kind } & ActionArguments[Kind],
+  instruction: { readonly kind: Kind } & ActionArguments[Kind],
 ): readonly Remark[] | null {
-  const { play, postcondition } = PROCEDURES[step.kind];
+  const { play, postcondition } = PROCEDURES[instruction.kind];
   driver.since = driver.run.step;
   driver.events = [];
 
   let refusal: readonly Remark[] | null = null;
   try {
-    play(driver, step);
-    if (!postcondition(driver, step)) throw new Refusal();
+    play(driver, instruction);
+    if (!postcondition(driver, instruction)) throw new Refusal();
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     refusal = error.remarks.length > 0 ? error.remarks : [{ key: 'notDone' }];

@@ -5,9 +5,9 @@ import type { ServerId } from '../../../raft/configuration.ts';
 import type { RuleId } from '../../../raft/rules.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
+import { InstructionError } from '../instruction-error.ts';
+import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
-import { StepError } from '../step-error.ts';
-import type { StepArguments } from '../steps.ts';
 import { appendOperation, commitEntry, isNew, toOperation } from './commands.ts';
 import { explainRefusal, hasVoted, passPreVote, refuseVote, startElectionIfFollower, vote } from './elections.ts';
 import { listDefaultRecipients, replicate, requestAcknowledgement, requireEntry } from './replication.ts';
@@ -51,7 +51,7 @@ function overruleNextRule(driver: ScriptDriver, envelope: ClusterEnvelope, answe
   return null;
 }
 
-/** Plays a step in which messages get the answers that `getAnswers` asks for. Returns what Raft had decided instead. */
+/** Plays an instruction in which messages get the answers that `getAnswers` asks for. Returns what Raft had decided instead. */
 function playWithAnswers(
   driver: ScriptDriver,
   getAnswers: (envelope: ClusterEnvelope) => Answers,
@@ -89,44 +89,46 @@ function isVoteRequest({ from, to, message }: ClusterEnvelope, voter: ServerId, 
   return message.type === 'RequestVoteRequest' && from === candidate && to === voter;
 }
 
-export function voteAnyway(driver: ScriptDriver, step: StepArguments['voteAnyway']): void {
-  const { server, other: candidate } = step;
-  if (server === candidate) throw new StepError({ key: 'itself' });
+export function voteAnyway(driver: ScriptDriver, instruction: InstructionArguments['voteAnyway']): void {
+  const { server, other: candidate } = instruction;
+  if (server === candidate) throw new InstructionError({ key: 'itself' });
   driver.requireRunning(server);
-  if (step.startsElection) startElectionIfFollower(driver, candidate);
-  if (catchRefusal(() => passPreVote(driver, candidate)) !== null) throw new StepError({ key: 'cannotForcePreVote' });
+  if (instruction.startsElection) startElectionIfFollower(driver, candidate);
+  if (catchRefusal(() => passPreVote(driver, candidate)) !== null)
+    throw new InstructionError({ key: 'cannotForcePreVote' });
 
   const state = driver.state(candidate);
   if (state.role !== 'follower' && !hasVoted(driver, server, candidate)) {
     const found = driver.names[candidate - 1] ?? '';
-    if (driver.state(server).currentTerm > state.currentTerm) throw new StepError({ key: 'cannotForceOldTerm', found });
+    if (driver.state(server).currentTerm > state.currentTerm)
+      throw new InstructionError({ key: 'cannotForceOldTerm', found });
     if (state.role === 'candidate' && state.votesRefused.includes(server))
-      throw new StepError({ key: 'alreadyAnswered', found });
+      throw new InstructionError({ key: 'alreadyAnswered', found });
   }
 
   const getAnswers = (envelope: ClusterEnvelope): Answers =>
     isVoteRequest(envelope, server, candidate) ? GRANTS_VOTE : {};
-  const overruled = playWithAnswers(driver, getAnswers, () => vote(driver, { ...step, term: null }));
+  const overruled = playWithAnswers(driver, getAnswers, () => vote(driver, { ...instruction, term: null }));
   reportOverride(driver, overruled);
 }
 
-export function refuseAnyway(driver: ScriptDriver, step: StepArguments['refuseAnyway']): void {
-  const { server, other: candidate } = step;
-  if (server === candidate) throw new StepError({ key: 'itself' });
-  if (catchRefusal(() => refuseVote(driver.copy(), step)) === null) {
-    refuseVote(driver, step);
+export function refuseAnyway(driver: ScriptDriver, instruction: InstructionArguments['refuseAnyway']): void {
+  const { server, other: candidate } = instruction;
+  if (server === candidate) throw new InstructionError({ key: 'itself' });
+  if (catchRefusal(() => refuseVote(driver.copy(), instruction)) === null) {
+    refuseVote(driver, instruction);
     reportOverride(driver, []);
     return;
   }
 
   driver.requireRunning(server);
-  if (step.startsElection) startElectionIfFollower(driver, candidate);
-  if (driver.state(candidate).role === 'pre-candidate') throw new StepError({ key: 'cannotForcePreVote' });
+  if (instruction.startsElection) startElectionIfFollower(driver, candidate);
+  if (driver.state(candidate).role === 'pre-candidate') throw new InstructionError({ key: 'cannotForcePreVote' });
 
   const { length } = driver.remarks;
   const getAnswers = (envelope: ClusterEnvelope): Answers =>
     isVoteRequest(envelope, server, candidate) ? { voteRule: false } : {};
-  playWithAnswers(driver, getAnswers, () => refuseVote(driver, step));
+  playWithAnswers(driver, getAnswers, () => refuseVote(driver, instruction));
   driver.remarks.splice(length, Infinity, { key: 'forcedRefusal', server, others: [candidate] });
 }
 
@@ -142,18 +144,18 @@ function getAnswersToEntries(driver: ScriptDriver, { to, message }: ClusterEnvel
   return hasPrevious ? { staleRequestRule: false, logMatchingCheck: true } : { staleRequestRule: false };
 }
 
-export function replicateAnyway(driver: ScriptDriver, step: StepArguments['replicateAnyway']): void {
-  const { server, others } = step;
+export function replicateAnyway(driver: ScriptDriver, instruction: InstructionArguments['replicateAnyway']): void {
+  const { server, others } = instruction;
   driver.requireLeader(server);
   const unreachable = others.flatMap((other) => driver.explainUnreachable(server, other));
   if (unreachable.length > 0) throw new Refusal(...unreachable);
 
   const play = (): void => {
-    const refusal = catchRefusal(() => replicate(driver, step));
+    const refusal = catchRefusal(() => replicate(driver, instruction));
     if (refusal === null) return;
     // Once a request has arrived, only a missing earlier entry can be in the way.
     const hasArrived = driver.events.some(({ fact }) => fact.type === 'MessageReceived');
-    throw hasArrived ? new StepError({ key: 'cannotForceEntries' }) : refusal;
+    throw hasArrived ? new InstructionError({ key: 'cannotForceEntries' }) : refusal;
   };
   const overruled = playWithAnswers(driver, (envelope) => getAnswersToEntries(driver, envelope), play);
 
@@ -169,7 +171,7 @@ function commitOnOwnWrite(driver: ScriptDriver, server: ServerId, append: (on: S
   if (refusal !== null) orderAnswer(driver, server, 'commitRule', true);
 
   append(driver);
-  if (driver.state(server).commitIndex < entry.index) throw new StepError({ key: 'cannotForceCommit' });
+  if (driver.state(server).commitIndex < entry.index) throw new InstructionError({ key: 'cannotForceCommit' });
   reportOverride(driver, refusal?.remarks ?? []);
 }
 
@@ -180,17 +182,20 @@ function commitOnAcknowledgement(driver: ScriptDriver, server: ServerId, { index
   const [witness] = listDefaultRecipients(driver, server)
     .filter((follower) => getMatchIndex(follower) >= index)
     .sort((a, b) => getMatchIndex(a) - getMatchIndex(b));
-  if (witness === undefined) throw new StepError({ key: 'cannotForceCommit' });
+  if (witness === undefined) throw new InstructionError({ key: 'cannotForceCommit' });
 
   driver.answerClients();
   driver.dropLeftovers();
   const reply = requestAcknowledgement(driver, server, witness, index);
-  if (reply === null) throw new StepError({ key: 'cannotForceCommit' });
+  if (reply === null) throw new InstructionError({ key: 'cannotForceCommit' });
   driver.perform({ do: 'decide', message: toMessageRef(reply), answer: true });
   driver.completeWrites(server);
 }
 
-export function commitAnyway(driver: ScriptDriver, { server, others, entries }: StepArguments['commitAnyway']): void {
+export function commitAnyway(
+  driver: ScriptDriver,
+  { server, others, entries }: InstructionArguments['commitAnyway'],
+): void {
   const reference = at(entries, 0);
   const leader = driver.requireLeader(server);
   const unreachable = others.flatMap((other) => driver.explainUnreachable(server, other));

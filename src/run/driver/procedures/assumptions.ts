@@ -1,48 +1,54 @@
 import type { Work } from '../../../base/work.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
+import type { ActionArguments, Instruction, InstructionKind } from '../instructions.ts';
 import type { Remark } from '../remarks.ts';
-import type { ActionArguments, Step, StepKind } from '../steps.ts';
 import { TrialBudget } from '../trial-budget.ts';
 import { playAction } from './actions.ts';
 import { reportSettling, reportSkippedElections } from './settling-report.ts';
 import { findBlockingLeader } from './winners.ts';
 
-/** What a step needed or left out, although its line does not say so. An ordinary step gets no remark. */
+/** What an instruction needed or left out, although its line does not say so. An ordinary instruction gets no remark. */
 
-const RECONNECTING_STEPS: readonly StepKind[] = ['heal', 'partition', 'restartOrHeal'];
+const RECONNECTING_INSTRUCTIONS: readonly InstructionKind[] = ['heal', 'partition', 'restartOrHeal'];
 
-/** Plays a step like `playAction`, and adds these remarks to its verdict. */
+/** Plays an instruction like `playAction`, and adds these remarks to its verdict. */
 export function* playAndExplain(
   driver: ScriptDriver,
-  step: Step<keyof ActionArguments>,
+  instruction: Instruction<keyof ActionArguments>,
 ): Work<readonly Remark[] | null> {
-  if (step.kind === 'elect') return playElection(driver, step);
+  if (instruction.kind === 'elect') return playElection(driver, instruction);
 
-  const beforeSettling = step.kind === 'settle' ? driver.copy() : null;
-  const refusal = playAction(driver, step);
+  const beforeSettling = instruction.kind === 'settle' ? driver.copy() : null;
+  const refusal = playAction(driver, instruction);
   if (refusal !== null) return refusal;
 
   if (beforeSettling !== null) driver.remarks.push(...(yield* reportSettling(beforeSettling, driver)));
-  if (RECONNECTING_STEPS.includes(step.kind)) driver.remarks.push(...(yield* reportSkippedElections(driver)));
+  if (RECONNECTING_INSTRUCTIONS.includes(instruction.kind))
+    driver.remarks.push(...(yield* reportSkippedElections(driver)));
   return null;
 }
 
-function playElection(driver: ScriptDriver, step: Step<'elect'>): readonly Remark[] | null {
-  const { server } = step;
+function playElection(driver: ScriptDriver, instruction: Instruction<'elect'>): readonly Remark[] | null {
+  const { server } = instruction;
   const before = driver.state(server);
-  // This trial is no longer than the step, so the limit on actions bounds it, and it is not charged to the questions.
+  // This trial is no longer than the instruction, so the limit on actions bounds it, and it is not charged to the questions.
   const silentLeader = before.role === 'leader' ? null : findBlockingLeader(driver, server, new TrialBudget());
-  const isFirstStep = driver.actions.every((action) => action.do === 'freezeTimer');
-  const mayMeanSetup = step.readsAsState === true && isFirstStep && canStartAsLeader(driver, server);
+  const isFirstInstruction = driver.actions.every((action) => action.do === 'freezeTimer');
+  const mayMeanSetup = instruction.readsAsState === true && isFirstInstruction && canStartAsLeader(driver, server);
   const advice: Remark[] = mayMeanSetup ? [{ key: 'howToStartAsLeader', server, value: before.currentTerm }] : [];
 
-  const refusal = playAction(driver, step);
+  const refusal = playAction(driver, instruction);
   if (refusal !== null) return [...refusal, ...advice];
 
   const { currentTerm } = driver.state(server);
   if (silentLeader !== null) driver.remarks.push(explainSilence(driver, server, silentLeader));
-  if (step.readsAsState !== true || step.term !== null || before.role !== 'follower' || before.currentTerm === 0)
+  if (
+    instruction.readsAsState !== true ||
+    instruction.term !== null ||
+    before.role !== 'follower' ||
+    before.currentTerm === 0
+  )
     return null;
 
   driver.remarks.push({ key: 'wins', server, value: currentTerm }, ...advice);

@@ -2,8 +2,8 @@ import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, formatMissingEntry } from '../entries.ts';
+import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
-import type { StepArguments } from '../steps.ts';
 
 /** The lines that state or ask what is the case. Each verdict gives the actual value. */
 
@@ -32,7 +32,7 @@ export function explainRole(driver: ScriptDriver, server: ServerId): Remark {
   return { key: ROLE_REMARKS[state.role], server, value: state.currentTerm };
 }
 
-export function checkRole(driver: ScriptDriver, { server, role, term, claim }: StepArguments['hasRole']): void {
+export function checkRole(driver: ScriptDriver, { server, role, term, claim }: InstructionArguments['hasRole']): void {
   const state = driver.serverAt(server);
   const holds = state !== null && state.role === role && (term === null || term === state.currentTerm);
   report(driver, claim, holds, explainRole(driver, server));
@@ -61,7 +61,7 @@ function explainDeposingRequest(driver: ScriptDriver, leader: ServerId): Remark[
   return [];
 }
 
-export function answerWhoLeads(driver: ScriptDriver, { asksIfAny }: StepArguments['whoLeads']): void {
+export function answerWhoLeads(driver: ScriptDriver, { asksIfAny }: InstructionArguments['whoLeads']): void {
   const leaders = listLeaders(driver);
   for (const server of leaders)
     driver.remarks.push(explainRole(driver, server), ...explainDeposingRequest(driver, server));
@@ -69,13 +69,16 @@ export function answerWhoLeads(driver: ScriptDriver, { asksIfAny }: StepArgument
   if (asksIfAny) recordAnswer(driver, leaders.length > 0);
 }
 
-export function checkTerm(driver: ScriptDriver, { server, term, claim }: StepArguments['hasTerm']): void {
+export function checkTerm(driver: ScriptDriver, { server, term, claim }: InstructionArguments['hasTerm']): void {
   const { currentTerm } = driver.state(server);
   report(driver, claim, currentTerm === term, { key: 'termIs', server, value: currentTerm });
   if (term !== null) recordAnswer(driver, currentTerm === term);
 }
 
-export function checkHasEntry(driver: ScriptDriver, { server, entries, claim }: StepArguments['hasEntry']): void {
+export function checkHasEntry(
+  driver: ScriptDriver,
+  { server, entries, claim }: InstructionArguments['hasEntry'],
+): void {
   const { log } = driver.state(server);
   for (const reference of entries) {
     const entry = driver.entries.resolve(reference, log);
@@ -87,7 +90,10 @@ export function checkHasEntry(driver: ScriptDriver, { server, entries, claim }: 
   }
 }
 
-export function checkWhoHasEntry(driver: ScriptDriver, { entries, claim, asksWho }: StepArguments['isLost']): void {
+export function checkWhoHasEntry(
+  driver: ScriptDriver,
+  { entries, claim, asksWho }: InstructionArguments['isLost'],
+): void {
   for (const reference of entries) {
     const entry = driver.entries.resolve(reference, null);
     const others = driver.servers.filter((server) => driver.entries.isStoredOn(driver.state(server), entry));
@@ -97,21 +103,21 @@ export function checkWhoHasEntry(driver: ScriptDriver, { entries, claim, asksWho
   }
 }
 
-export function answerCommitIndex(driver: ScriptDriver, { server }: StepArguments['showCommitIndex']): void {
+export function answerCommitIndex(driver: ScriptDriver, { server }: InstructionArguments['showCommitIndex']): void {
   const state = driver.serverAt(server);
   driver.remarks.push(
     state === null ? { key: 'isDown', server } : { key: 'commitIndexIs', server, value: state.commitIndex },
   );
 }
 
-export function answerLog(driver: ScriptDriver, { server }: StepArguments['showLog']): void {
+export function answerLog(driver: ScriptDriver, { server }: InstructionArguments['showLog']): void {
   const { log } = driver.state(server);
   const cells = log.toArray().map(({ term, command }) => `[${term} ${formatCommandLabel(command)}]`);
   if (log.baseIndex > 0) driver.remarks.push({ key: 'compactedUpTo', server, value: log.baseIndex });
   driver.remarks.push({ key: cells.length > 0 ? 'logIs' : 'logIsEmpty', server, value: cells.join(' ') });
 }
 
-export function checkCondition({ run }: ScriptDriver, { condition }: StepArguments['expect']): void {
+export function checkCondition({ run }: ScriptDriver, { condition }: InstructionArguments['expect']): void {
   const scope = { step: run.step, nowUs: run.nowUs, hosts: run.hosts, event: null, broken: [] };
   if (condition.read(scope) !== true) throw new Refusal({ key: 'isFalse' });
 }

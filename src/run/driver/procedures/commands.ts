@@ -9,10 +9,10 @@ import { isActionRefusal } from '../../timeline/changes.ts';
 import { findFinishedOperation } from '../../timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry, NO_OP_NAME } from '../entries.ts';
+import { InstructionError } from '../instruction-error.ts';
+import type { EntryReference, InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from '../run-driver.ts';
-import { StepError } from '../step-error.ts';
-import type { EntryReference, StepArguments } from '../steps.ts';
 import { adviseCommittingChange, adviseHeartbeat } from './advice.ts';
 import {
   explainLostEntries,
@@ -42,9 +42,9 @@ export function toOperation(driver: ScriptDriver, { log, currentTerm }: Leader, 
     driver.remarks.push({ key: 'noOpCommand' });
     return { kind: 'run', name: NO_OP_NAME };
   }
-  if (reference.by !== 'new' && reference.by !== 'index') throw new StepError({ key: 'notACommand' }, reference);
+  if (reference.by !== 'new' && reference.by !== 'index') throw new InstructionError({ key: 'notACommand' }, reference);
   if (reference.by === 'index' && (reference.index !== index || (reference.term ?? currentTerm) !== currentTerm))
-    throw new StepError({ key: 'wrongIndex', expected: `entry ${index} of term ${currentTerm}` }, reference);
+    throw new InstructionError({ key: 'wrongIndex', expected: `entry ${index} of term ${currentTerm}` }, reference);
   return { kind: 'run', name: `e${index}` };
 }
 
@@ -79,14 +79,17 @@ function rejectPossibleCopy(driver: ScriptDriver, server: ServerId, reference: E
 
   for (const entry of driver.entries.list(reference)) {
     const isElsewhere = driver.servers.some((other) => other !== server && stores(other, entry));
-    if (isElsewhere && !(isLeader && stores(server, entry))) throw new StepError({ key: 'whoSends' }, reference);
+    if (isElsewhere && !(isLeader && stores(server, entry))) throw new InstructionError({ key: 'whoSends' }, reference);
   }
 }
 
-export function append(driver: ScriptDriver, { server, entries, term, mayMeanCopy }: StepArguments['append']): void {
+export function append(
+  driver: ScriptDriver,
+  { server, entries, term, mayMeanCopy }: InstructionArguments['append'],
+): void {
   for (const reference of entries) {
-    const isFollowerStep = mayMeanCopy === 'unlessLeader' && driver.state(server).role !== 'leader';
-    if (mayMeanCopy === 'always' || isFollowerStep) rejectPossibleCopy(driver, server, reference);
+    const isFollowerInstruction = mayMeanCopy === 'unlessLeader' && driver.state(server).role !== 'leader';
+    if (mayMeanCopy === 'always' || isFollowerInstruction) rejectPossibleCopy(driver, server, reference);
 
     const leader = driver.requireLeader(server);
     if (term !== null && term !== leader.currentTerm)
@@ -149,17 +152,17 @@ function requireNothingEarlier(
   driver: ScriptDriver,
   server: ServerId,
   upTo: number,
-  step: StepArguments['commit'],
+  instruction: InstructionArguments['commit'],
 ): void {
   const { log, commitIndex } = driver.state(server);
-  const named = step.entries.flatMap((reference) => driver.entries.list(reference));
+  const named = instruction.entries.flatMap((reference) => driver.entries.list(reference));
   const earlier = driver.entries.findUnnamed(log, commitIndex + 1, upTo, named);
   if (earlier !== null) throw new Refusal({ key: 'commitsEarlier', server, value: formatEntry(earlier) });
 }
 
 export function isNew(
   driver: ScriptDriver,
-  { server, appends }: Pick<StepArguments['commit'], 'server' | 'appends'>,
+  { server, appends }: Pick<InstructionArguments['commit'], 'server' | 'appends'>,
   reference: EntryReference,
 ): boolean {
   if (appends === 'all') return true;
@@ -173,20 +176,21 @@ export function isNew(
 /** "A commits 3 entries" could mean those that are waiting. */
 function rejectAmbiguousCount({ log, commitIndex }: Leader): void {
   const waiting = log.toArray().slice(commitIndex - log.baseIndex);
-  if (waiting.some(({ command }) => command.kind === 'client')) throw new StepError({ key: 'noCount' });
+  if (waiting.some(({ command }) => command.kind === 'client')) throw new InstructionError({ key: 'noCount' });
 }
 
-export function commit(driver: ScriptDriver, step: StepArguments['commit']): void {
-  const { server, others, entries, appends } = step;
+export function commit(driver: ScriptDriver, instruction: InstructionArguments['commit']): void {
+  const { server, others, entries, appends } = instruction;
   driver.requireRunning(server);
   if (appends === 'counted') rejectAmbiguousCount(driver.requireLeader(server));
   const index = Math.max(1, driver.state(server).log.lastIndex);
   const last: EntryReference = { by: 'index', index, term: null };
 
   for (const reference of entries.length > 0 ? entries : [last]) {
-    if (isNew(driver, step, reference)) {
+    if (isNew(driver, instruction, reference)) {
       const operation = toOperation(driver, driver.requireLeader(server), reference);
-      if (step.isExclusive === true) requireNothingEarlier(driver, server, driver.state(server).log.lastIndex, step);
+      if (instruction.isExclusive === true)
+        requireNothingEarlier(driver, server, driver.state(server).log.lastIndex, instruction);
       const appended = appendOperation(driver, server, operation, true);
       commitEntry(driver, server, others, appended);
       if (appends === 'all') driver.remarks.push({ key: 'committed', value: formatEntry(appended) });
@@ -194,7 +198,7 @@ export function commit(driver: ScriptDriver, step: StepArguments['commit']): voi
     }
 
     const entry = requireEntry(driver, server, reference);
-    if (step.isExclusive === true) requireNothingEarlier(driver, server, entry.index - 1, step);
+    if (instruction.isExclusive === true) requireNothingEarlier(driver, server, entry.index - 1, instruction);
     if (driver.state(server).commitIndex < entry.index || others.length > 0) commitEntry(driver, server, others, entry);
     else driver.remarks.push(...explainAlreadyCommitted(driver, server, entry));
   }
@@ -211,10 +215,10 @@ function explainAlreadyCommitted(driver: ScriptDriver, server: ServerId, entry: 
   return remarks;
 }
 
-export function hasCommitted(driver: ScriptDriver, step: { readonly server: ServerId }): boolean {
+export function hasCommitted(driver: ScriptDriver, instruction: { readonly server: ServerId }): boolean {
   return (
-    isAppended(driver, step) &&
-    driver.state(step.server).commitIndex >= (driver.entries.lastMentioned?.index ?? Infinity)
+    isAppended(driver, instruction) &&
+    driver.state(instruction.server).commitIndex >= (driver.entries.lastMentioned?.index ?? Infinity)
   );
 }
 
@@ -281,12 +285,12 @@ function readThroughLog(driver: ScriptDriver, server: ServerId, operation: Opera
   }
 }
 
-export function read(driver: ScriptDriver, step: StepArguments['read']): void {
-  const { server } = step;
-  if (step.mustExist === true && !driver.entries.hasKey(step.key))
-    throw new StepError({ key: 'unknownKey', found: step.key });
+export function read(driver: ScriptDriver, instruction: InstructionArguments['read']): void {
+  const { server } = instruction;
+  if (instruction.mustExist === true && !driver.entries.hasKey(instruction.key))
+    throw new InstructionError({ key: 'unknownKey', found: instruction.key });
 
-  const key = driver.entries.spellKey(step.key);
+  const key = driver.entries.spellKey(instruction.key);
   const operation: Operation = { kind: 'get', key };
   const { raft, clients } = driver.engine.spec;
   if (clients === 0) throw new Refusal({ key: 'noClient' });
@@ -312,18 +316,18 @@ export function giveOrder(driver: ScriptDriver, server: ServerId, order: Order, 
   if (event !== undefined) throw new Refusal({ key: 'event', event }, ...advice);
 }
 
-export function takeSnapshot(driver: ScriptDriver, { server }: StepArguments['snapshot']): void {
+export function takeSnapshot(driver: ScriptDriver, { server }: InstructionArguments['snapshot']): void {
   giveOrder(driver, server, { type: 'TakeSnapshot' }, adviseHeartbeat(driver, server));
 }
 
-export function hasSnapshot(driver: ScriptDriver, { server }: StepArguments['snapshot']): boolean {
+export function hasSnapshot(driver: ScriptDriver, { server }: InstructionArguments['snapshot']): boolean {
   const { snapshot, lastApplied } = driver.state(server);
   return snapshot?.lastIndex === lastApplied;
 }
 
 export function changeMembers(
   driver: ScriptDriver,
-  { server, other, change: kind }: StepArguments['changeMembers'],
+  { server, other, change: kind }: InstructionArguments['changeMembers'],
 ): void {
   const { log, configuration } = driver.requireLeader(server);
   const { lastIndex } = log;
@@ -342,7 +346,7 @@ export function changeMembers(
 
 export function areMembersChanged(
   driver: ScriptDriver,
-  { server, other, change }: StepArguments['changeMembers'],
+  { server, other, change }: InstructionArguments['changeMembers'],
 ): boolean {
   const { voters, learners } = driver.state(server).configuration;
   if (change === 'addLearner') return learners.includes(other);

@@ -10,15 +10,15 @@ import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
 import { findVoteObjection } from '../../../raft/rules/votes.ts';
 import { peersOf } from '../../../raft/server.ts';
 import { type Ballot, isRefusalForLeader, type ScriptDriver } from '../driver.ts';
+import { InstructionError } from '../instruction-error.ts';
+import type { CampaignStage, InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
-import { StepError } from '../step-error.ts';
-import type { CampaignStage, StepArguments } from '../steps.ts';
 import { adviseCommittingChange } from './advice.ts';
 import { explainRole } from './checks.ts';
 import { restart } from './faults.ts';
 import { runTransfer } from './replication.ts';
 
-type Election = StepArguments['elect'];
+type Election = InstructionArguments['elect'];
 
 /** One election to learn the newest term, one in which the votes may be taken, and one that only the logs decide. */
 const MAX_ELECTIONS = 3;
@@ -54,7 +54,7 @@ function leaveOffice(driver: ScriptDriver, server: ServerId, preferred: readonly
   if (leads(driver, server)) throw new Refusal({ key: 'stillLeads', server, value: currentTerm });
 }
 
-export function stepDown(driver: ScriptDriver, { server }: StepArguments['stepDown']): void {
+export function stepDown(driver: ScriptDriver, { server }: InstructionArguments['stepDown']): void {
   driver.requireRunning(server);
   if (driver.state(server).role === 'follower') {
     driver.remarks.push({ key: 'alreadyFollows', server });
@@ -284,7 +284,7 @@ export function elect(driver: ScriptDriver, { server, others, term, ifLeading = 
     driver.remarks.push({ key: 'alreadyLeads', server, value: currentTerm });
   } else {
     const voters = others.filter((other) => other !== server);
-    if (others.length > 0 && voters.length === 0) throw new StepError({ key: 'itself' });
+    if (others.length > 0 && voters.length === 0) throw new InstructionError({ key: 'itself' });
     leaveOffice(driver, server, voters);
     campaign(driver, { server, others: voters, term });
   }
@@ -312,10 +312,10 @@ function continuesElection(driver: ScriptDriver, server: ServerId, stage: Campai
   return !stopsAtTimeout(stage) && last?.state === driver.state(server) && last.stage !== stage;
 }
 
-export function becomeCandidate(driver: ScriptDriver, step: StepArguments['campaign']): void {
-  const { server, term, stage } = step;
+export function becomeCandidate(driver: ScriptDriver, instruction: InstructionArguments['campaign']): void {
+  const { server, term, stage } = instruction;
   const election: Election = { server, others: [], term };
-  if (stage === 'preVote' && !driver.engine.spec.raft.preVote) throw new StepError({ key: 'noPreVote' });
+  if (stage === 'preVote' && !driver.engine.spec.raft.preVote) throw new InstructionError({ key: 'noPreVote' });
   driver.requireRunning(server);
   const waits = isSilent(driver);
 
@@ -326,7 +326,7 @@ export function becomeCandidate(driver: ScriptDriver, step: StepArguments['campa
     timeOut(driver, server, waits);
   }
   if (!stopsAtTimeout(stage)) advanceToTerm(driver, election, waits, 'grantsFirst');
-  if (!isCandidate(driver, step)) throw new Refusal(...explainDefeat(driver, election));
+  if (!isCandidate(driver, instruction)) throw new Refusal(...explainDefeat(driver, election));
 
   const state = driver.state(server);
   driver.campaigns.set(server, { stage, state });
@@ -334,7 +334,7 @@ export function becomeCandidate(driver: ScriptDriver, step: StepArguments['campa
   if (state.role === 'candidate' && stage === 'requests') driver.remarks.push({ key: 'requestsWait', server });
 }
 
-export function isCandidate(driver: ScriptDriver, { server, term, stage }: StepArguments['campaign']): boolean {
+export function isCandidate(driver: ScriptDriver, { server, term, stage }: InstructionArguments['campaign']): boolean {
   const { role } = driver.state(server);
   // The only voter of a cluster wins at once.
   return role === 'pre-candidate' ? stopsAtTimeout(stage) : role !== 'follower' && isInTerm(driver, server, term);
@@ -383,8 +383,8 @@ function isInSameElection(driver: ScriptDriver, voter: ServerId, candidate: Serv
   return driver.reaches(candidate, voter) && driver.state(voter).currentTerm === driver.state(candidate).currentTerm;
 }
 
-export function requestVotes(driver: ScriptDriver, { server, others }: StepArguments['requestVotes']): void {
-  if (others.includes(server)) throw new StepError({ key: 'itself' });
+export function requestVotes(driver: ScriptDriver, { server, others }: InstructionArguments['requestVotes']): void {
+  if (others.includes(server)) throw new InstructionError({ key: 'itself' });
   driver.requireRunning(server);
   startElectionIfFollower(driver, server);
   passPreVote(driver, server);
@@ -402,13 +402,16 @@ export function requestVotes(driver: ScriptDriver, { server, others }: StepArgum
   }
 }
 
-export function areVotesRequested(driver: ScriptDriver, { server, others }: StepArguments['requestVotes']): boolean {
+export function areVotesRequested(
+  driver: ScriptDriver,
+  { server, others }: InstructionArguments['requestVotes'],
+): boolean {
   return others.every((voter) => driver.findBallot(voter, server)?.isPreVote === false);
 }
 
 export function vote(
   driver: ScriptDriver,
-  { server, other: candidate, term, startsElection }: StepArguments['vote'],
+  { server, other: candidate, term, startsElection }: InstructionArguments['vote'],
 ): void {
   driver.requireRunning(server);
   if (startsElection) startElectionIfFollower(driver, candidate);
@@ -423,13 +426,16 @@ export function vote(
     throw new Refusal({ key: 'otherTerm', server: candidate, value: driver.state(candidate).currentTerm });
 }
 
-export function isVoteGiven(driver: ScriptDriver, { server, other: candidate }: StepArguments['voteAnyway']): boolean {
+export function isVoteGiven(
+  driver: ScriptDriver,
+  { server, other: candidate }: InstructionArguments['voteAnyway'],
+): boolean {
   return hasVoted(driver, server, candidate);
 }
 
 export function refuseVote(
   driver: ScriptDriver,
-  { server, other: candidate, startsElection }: StepArguments['refuse'],
+  { server, other: candidate, startsElection }: InstructionArguments['refuse'],
 ): void {
   driver.requireRunning(server);
   if (startsElection) startElectionIfFollower(driver, candidate);
@@ -447,6 +453,9 @@ export function refuseVote(
   throw new Refusal(...explainMissingRequest(driver, server, candidate));
 }
 
-export function isVoteRefused(driver: ScriptDriver, { server, other: candidate }: StepArguments['refuse']): boolean {
+export function isVoteRefused(
+  driver: ScriptDriver,
+  { server, other: candidate }: InstructionArguments['refuse'],
+): boolean {
   return driver.findBallot(server, candidate)?.isGranted === false;
 }

@@ -2,9 +2,9 @@ import { at } from '../../../base/assert.ts';
 import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import { membersOf, type ServerId } from '../../../raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
+import { InstructionError } from '../instruction-error.ts';
+import type { InstructionArguments } from '../instructions.ts';
 import { Refusal } from '../remarks.ts';
-import { StepError } from '../step-error.ts';
-import type { StepArguments } from '../steps.ts';
 
 type Link = readonly [from: ServerId, to: ServerId];
 
@@ -20,7 +20,7 @@ export function needsRepairs(driver: ScriptDriver): boolean {
   return driver.servers.some((server) => !driver.isRunning(server)) || listCutLinks(driver).length > 0;
 }
 
-export function crash(driver: ScriptDriver, { server, mayBeDown }: StepArguments['crash']): void {
+export function crash(driver: ScriptDriver, { server, mayBeDown }: InstructionArguments['crash']): void {
   if (mayBeDown === true && !driver.run.host(server).up) return;
   if (!driver.run.host(server).paused) driver.requireRunning(server);
   // The timer of a crashed server cannot be unfrozen, so it would never fire after a restart in free play.
@@ -28,7 +28,7 @@ export function crash(driver: ScriptDriver, { server, mayBeDown }: StepArguments
   driver.perform({ do: 'crash', server });
 }
 
-export function restart(driver: ScriptDriver, { server, crashesFirst }: StepArguments['restart']): void {
+export function restart(driver: ScriptDriver, { server, crashesFirst }: InstructionArguments['restart']): void {
   if (driver.run.host(server).up && crashesFirst) crash(driver, { server });
   if (driver.isRunning(server)) throw new Refusal({ key: 'isRunning', server });
   if (driver.run.host(server).paused) {
@@ -40,26 +40,26 @@ export function restart(driver: ScriptDriver, { server, crashesFirst }: StepArgu
   driver.freeze(server);
 }
 
-export function pause(driver: ScriptDriver, { server }: StepArguments['pause']): void {
+export function pause(driver: ScriptDriver, { server }: InstructionArguments['pause']): void {
   driver.requireRunning(server);
   // The script may end during the pause, when the timer cannot be unfrozen.
   driver.unfreeze(server);
   driver.perform({ do: 'pause', server });
 }
 
-export function resume(driver: ScriptDriver, { server }: StepArguments['resume']): void {
+export function resume(driver: ScriptDriver, { server }: InstructionArguments['resume']): void {
   const { up, paused } = driver.run.host(server);
   if (!paused) throw new Refusal({ key: up ? 'notPaused' : 'isDown', server });
   restart(driver, { server, crashesFirst: false });
 }
 
-export function loseDisk(driver: ScriptDriver, { server }: StepArguments['loseDisk']): void {
+export function loseDisk(driver: ScriptDriver, { server }: InstructionArguments['loseDisk']): void {
   driver.unfreeze(server);
   driver.perform({ do: 'wipe', server });
   driver.remarks.push({ key: 'diskLost', server });
 }
 
-export function isDiskLost(driver: ScriptDriver, { server }: StepArguments['loseDisk']): boolean {
+export function isDiskLost(driver: ScriptDriver, { server }: InstructionArguments['loseDisk']): boolean {
   const { log, currentTerm, votedFor } = driver.state(server);
   return !driver.run.host(server).up && log.lastIndex === 0 && currentTerm === 0 && votedFor === null;
 }
@@ -67,14 +67,14 @@ export function isDiskLost(driver: ScriptDriver, { server }: StepArguments['lose
 /** "A comes back" undoes whichever has happened to it: a crash or a pause, or else a partition. */
 export function restartOrHeal(
   driver: ScriptDriver,
-  { servers, mayRestart, asMembers }: StepArguments['restartOrHeal'],
+  { servers, mayRestart, asMembers }: InstructionArguments['restartOrHeal'],
 ): void {
   const configuration = findCurrentLeader(driver.run)?.raft.configuration;
   for (const server of servers) {
     const isRemoved = !membersOf(configuration ?? driver.state(server).configuration).includes(server);
     const hasOtherFault = !driver.isRunning(server) || listCutLinks(driver).some((link) => link.includes(server));
     if (isRemoved && (asMembers === true || !hasOtherFault))
-      throw new StepError({ key: 'wasRemoved', found: at(driver.names, server - 1) });
+      throw new InstructionError({ key: 'wasRemoved', found: at(driver.names, server - 1) });
   }
 
   const stopped = mayRestart ? servers.filter((server) => !driver.isRunning(server)) : [];
@@ -84,7 +84,7 @@ export function restartOrHeal(
 
   const cuts = listCutLinks(driver);
   if (!cuts.every((link) => link.some((server) => servers.includes(server))))
-    throw new StepError({ key: 'whichConnections' });
+    throw new InstructionError({ key: 'whichConnections' });
   if (cuts.length > 0) heal(driver);
   else if (stopped.length === 0)
     driver.remarks.push(...servers.map((server) => ({ key: 'isRunning' as const, server })));
@@ -95,48 +95,51 @@ export function heal(driver: ScriptDriver): void {
   for (const [from, to] of listCutLinks(driver)) driver.perform({ do: 'setLink', from, to, change: { lossPpm: 0 } });
 }
 
-export function partition(driver: ScriptDriver, { groups }: StepArguments['partition']): void {
+export function partition(driver: ScriptDriver, { groups }: InstructionArguments['partition']): void {
   const named = groups.flat();
   const omitted = driver.servers.filter((server) => !named.includes(server) && !driver.run.host(server).up);
   const misplaced = driver.servers.filter(
     (server) => !omitted.includes(server) && named.filter((other) => other === server).length !== 1,
   );
   if (misplaced.length > 0)
-    throw new StepError({ key: 'badGroups', found: misplaced.map((server) => driver.names[server - 1]).join(', ') });
+    throw new InstructionError({
+      key: 'badGroups',
+      found: misplaced.map((server) => driver.names[server - 1]).join(', '),
+    });
 
   driver.perform({ do: 'partition', groups: [...groups, ...omitted.map((server) => [server])] });
   if (omitted.length > 0) driver.remarks.push({ key: 'inNoGroup', others: omitted });
 }
 
-export function isPartitioned(driver: ScriptDriver, { groups }: StepArguments['partition']): boolean {
+export function isPartitioned(driver: ScriptDriver, { groups }: InstructionArguments['partition']): boolean {
   return listLinks(driver).every(
     ([from, to]) => driver.isOpen(from, to) === groups.some((group) => group.includes(from) && group.includes(to)),
   );
 }
 
-function listFarSide(driver: ScriptDriver, { servers, others }: StepArguments['isolate']): readonly ServerId[] {
+function listFarSide(driver: ScriptDriver, { servers, others }: InstructionArguments['isolate']): readonly ServerId[] {
   return others.length > 0 ? others : driver.servers.filter((server) => !servers.includes(server));
 }
 
-function listLinksToCut(driver: ScriptDriver, step: StepArguments['isolate']): Link[] {
-  const farSide = listFarSide(driver, step);
+function listLinksToCut(driver: ScriptDriver, instruction: InstructionArguments['isolate']): Link[] {
+  const farSide = listFarSide(driver, instruction);
   const crosses = (link: Link): boolean =>
-    link.some((end) => step.servers.includes(end)) && link.some((end) => farSide.includes(end));
+    link.some((end) => instruction.servers.includes(end)) && link.some((end) => farSide.includes(end));
   return listLinks(driver).filter((link) => crosses(link) && driver.isOpen(...link));
 }
 
 /** Unlike `partition`, this keeps the cuts that there are. */
-export function isolate(driver: ScriptDriver, step: StepArguments['isolate']): void {
-  const { servers } = step;
-  const farSide = listFarSide(driver, step);
+export function isolate(driver: ScriptDriver, instruction: InstructionArguments['isolate']): void {
+  const { servers } = instruction;
+  const farSide = listFarSide(driver, instruction);
   if (farSide.length === 0 || farSide.some((server) => servers.includes(server)))
-    throw new StepError({ key: 'itself' });
+    throw new InstructionError({ key: 'itself' });
 
   const isPartition = servers.length + farSide.length === driver.servers.length && listCutLinks(driver).length === 0;
   if (isPartition) driver.perform({ do: 'partition', groups: [servers, farSide] });
-  for (const [from, to] of listLinksToCut(driver, step)) driver.perform({ do: 'cut', from, to });
+  for (const [from, to] of listLinksToCut(driver, instruction)) driver.perform({ do: 'cut', from, to });
 }
 
-export function isIsolated(driver: ScriptDriver, step: StepArguments['isolate']): boolean {
-  return listLinksToCut(driver, step).length === 0;
+export function isIsolated(driver: ScriptDriver, instruction: InstructionArguments['isolate']): boolean {
+  return listLinksToCut(driver, instruction).length === 0;
 }

@@ -7,9 +7,9 @@ import type { Server } from '../../../raft/server.ts';
 import { BALLOT_EVENTS, type ScriptDriver } from '../driver.ts';
 import type { KnownEntry } from '../entries.ts';
 import { type FreeRun, type FreeRunObserver, hasFiredElectionTimer, runFreely } from '../free-run.ts';
+import type { Clause, Instruction } from '../instructions.ts';
 import { resolvePlaceholders } from '../placeholders.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
-import type { Clause, Step } from '../steps.ts';
 import { playAction } from './actions.ts';
 import { appendOperation, isNew, toOperation } from './commands.ts';
 import { hasVoted, startElectionIfFollower } from './elections.ts';
@@ -45,7 +45,7 @@ class GoalObserver implements FreeRunObserver {
   }
 }
 
-/** Answers in `driver`. Returns false, and answers nothing, if the steps are not of a kind that happens by itself. */
+/** Answers in `driver`. Returns false, and answers nothing, if the instructions are not of a kind that happens by itself. */
 export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): Work<boolean> {
   const start = driver.copy();
   const groups = listGoalGroups(start, line);
@@ -82,17 +82,23 @@ function summarizeRuns(runs: readonly FreeRun<GoalObserver>[]): Answer {
   return failed.some(({ ending }) => ending === 'quiet') ? 'depends' : 'unknown';
 }
 
-/** Gives the reason why a single step fails even if a line asks for it. */
+/** Gives the reason why a single instruction fails even if a line asks for it. */
 function explainObstacle(driver: ScriptDriver, line: readonly Clause[]): readonly Remark[] {
-  const [step, ...more] = line.flatMap(({ steps }) => steps);
-  if (step === undefined || more.length > 0 || !('server' in step) || step.server === LEADER_PLACEHOLDER) return [];
+  const [instruction, ...more] = line.flatMap(({ instructions }) => instructions);
+  if (
+    instruction === undefined ||
+    more.length > 0 ||
+    !('server' in instruction) ||
+    instruction.server === LEADER_PLACEHOLDER
+  )
+    return [];
 
-  if (step.kind === 'elect') return explainDefeat(driver, step.server) ?? [];
-  const isByLeader = step.kind === 'commit' && driver.serverAt(step.server)?.role === 'leader';
-  if (step.kind !== 'vote' && step.kind !== 'refuse' && !isByLeader) return [];
+  if (instruction.kind === 'elect') return explainDefeat(driver, instruction.server) ?? [];
+  const isByLeader = instruction.kind === 'commit' && driver.serverAt(instruction.server)?.role === 'leader';
+  if (instruction.kind !== 'vote' && instruction.kind !== 'refuse' && !isByLeader) return [];
 
   const trial = driver.copy();
-  const [resolved] = resolvePlaceholders(trial, [step]) as Step<'vote' | 'refuse' | 'commit'>[];
+  const [resolved] = resolvePlaceholders(trial, [instruction]) as Instruction<'vote' | 'refuse' | 'commit'>[];
   return (resolved === undefined ? null : playAction(trial, resolved)) ?? [];
 }
 
@@ -100,12 +106,12 @@ function explainObstacle(driver: ScriptDriver, line: readonly Clause[]): readonl
 function listGoalGroups(start: ScriptDriver, line: readonly Clause[]): Goal[][] | null {
   const groups: Goal[][] = [];
   try {
-    for (const { steps } of line) {
+    for (const { instructions } of line) {
       const goals: Goal[] = [];
-      for (const step of steps) {
-        const ofStep = listGoals(start, step);
-        if (ofStep === null) return null;
-        goals.push(...ofStep);
+      for (const instruction of instructions) {
+        const ofInstruction = listGoals(start, instruction);
+        if (ofInstruction === null) return null;
+        goals.push(...ofInstruction);
       }
       groups.push(goals);
     }
@@ -116,41 +122,44 @@ function listGoalGroups(start: ScriptDriver, line: readonly Clause[]): Goal[][] 
   return groups;
 }
 
-function listGoals(start: ScriptDriver, written: Step): Goal[] | null {
+function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
   // "Will x=1 be committed?" and "will B catch up?" do not care who leads by then.
   const isByAnyLeader = 'server' in written && written.server === LEADER_PLACEHOLDER;
   if (written.kind === 'commit' && isByAnyLeader && !written.entries.some((entry) => isNew(start, written, entry)))
     return listCommitGoals(start, written);
 
-  const [step = written] = resolvePlaceholders(start, [written]);
-  if ('fate' in step && step.fate !== null) return null;
+  const [instruction = written] = resolvePlaceholders(start, [written]);
+  if ('fate' in instruction && instruction.fate !== null) return null;
 
-  switch (step.kind) {
+  switch (instruction.kind) {
     case 'elect':
-      return [createElectionGoal(step), ...step.others.map((voter) => createVoteGoal(start, voter, step.server))];
+      return [
+        createElectionGoal(instruction),
+        ...instruction.others.map((voter) => createVoteGoal(start, voter, instruction.server)),
+      ];
     case 'campaign':
-      return [createCampaignGoal(step)];
+      return [createCampaignGoal(instruction)];
     case 'stepDown':
-      return [createStepDownGoal(start, step.server)];
+      return [createStepDownGoal(start, instruction.server)];
     case 'vote':
-      startElectionIfFollower(start, step.other);
-      return [createVoteGoal(start, step.server, step.other)];
+      startElectionIfFollower(start, instruction.other);
+      return [createVoteGoal(start, instruction.server, instruction.other)];
     case 'refuse':
-      startElectionIfFollower(start, step.other);
-      return [createRefusalGoal(step.server, step.other)];
+      startElectionIfFollower(start, instruction.other);
+      return [createRefusalGoal(instruction.server, instruction.other)];
     case 'requestVotes':
-      return listDeliveryGoals(step, 'RequestVoteRequest');
+      return listDeliveryGoals(instruction, 'RequestVoteRequest');
     case 'heartbeat':
-      return listDeliveryGoals(step, 'AppendEntriesRequest');
+      return listDeliveryGoals(instruction, 'AppendEntriesRequest');
     case 'sendSnapshot':
-      return step.others.map((other) => onEvent(other, (fact) => fact.type === 'SnapshotInstalled'));
+      return instruction.others.map((other) => onEvent(other, (fact) => fact.type === 'SnapshotInstalled'));
     case 'snapshot':
       if (start.engine.spec.raft.snapshotEntries === 0) return null;
-      return [onEvent(step.server, (fact) => fact.type === 'SnapshotTaken')];
+      return [onEvent(instruction.server, (fact) => fact.type === 'SnapshotTaken')];
     case 'replicate':
-      return listReplicationGoals(start, step, isByAnyLeader);
+      return listReplicationGoals(start, instruction, isByAnyLeader);
     case 'commit':
-      return listCommitGoals(start, step);
+      return listCommitGoals(start, instruction);
     default:
       return null;
   }
@@ -164,7 +173,7 @@ function onEvent(server: ServerId, matches: (fact: TraceEvent['fact'], run: Clus
 }
 
 /** A server that leads already, and goes on leading, is "the leader" of that future too. */
-function createElectionGoal({ server, term }: Step<'elect'>): Goal {
+function createElectionGoal({ server, term }: Instruction<'elect'>): Goal {
   const holdsAtEnd = (run: ClusterRun): boolean => {
     const state = getRaftState(run.host(server));
     return state?.role === 'leader' && !run.host(server).paused && state.currentTerm === (term ?? state.currentTerm);
@@ -176,7 +185,7 @@ function createElectionGoal({ server, term }: Step<'elect'>): Goal {
   return { ...goal, holdsAtEnd };
 }
 
-function createCampaignGoal({ server, term, stage }: Step<'campaign'>): Goal {
+function createCampaignGoal({ server, term, stage }: Instruction<'campaign'>): Goal {
   const needsTimeout = stage === 'timeout' || stage === 'preVote';
   return onEvent(server, (fact, run) => {
     if (fact.type !== 'RoleChanged') return false;
@@ -204,7 +213,10 @@ function createRefusalGoal(voter: ServerId, candidate: ServerId): Goal {
 }
 
 /** Without named recipients, any one will do. */
-function listDeliveryGoals({ server, others }: Step<'requestVotes' | 'heartbeat'>, type: WireMessage['type']): Goal[] {
+function listDeliveryGoals(
+  { server, others }: Instruction<'requestVotes' | 'heartbeat'>,
+  type: WireMessage['type'],
+): Goal[] {
   const createGoal = (recipient: ServerId | null): Goal => ({
     isReached: false,
     isReachedBy: ({ record: { envelope, after } }) =>
@@ -226,23 +238,33 @@ function onState(start: ScriptDriver, holds: (state: Server) => boolean, sender:
   };
 }
 
-/** Returns the entries that a step names, or else the last one of the server's log. Null if that is empty. */
-function resolveEntries(start: ScriptDriver, step: Step<'replicate' | 'commit'>): KnownEntry[] | null {
-  const log = step.server === LEADER_PLACEHOLDER ? null : start.state(step.server).log;
-  if (step.entries.length === 0) {
+/** Returns the entries that an instruction names, or else the last one of the server's log. Null if that is empty. */
+function resolveEntries(start: ScriptDriver, instruction: Instruction<'replicate' | 'commit'>): KnownEntry[] | null {
+  const log = instruction.server === LEADER_PLACEHOLDER ? null : start.state(instruction.server).log;
+  if (instruction.entries.length === 0) {
     const last = log === null ? null : start.entries.findAt(log, log.lastIndex);
     return last === null ? null : [last];
   }
 
-  return step.entries.map((reference) => {
-    if (step.kind !== 'commit' || !isNew(start, step, reference)) return start.entries.resolve(reference, log);
-    return appendOperation(start, step.server, toOperation(start, start.requireLeader(step.server), reference), false);
+  return instruction.entries.map((reference) => {
+    if (instruction.kind !== 'commit' || !isNew(start, instruction, reference))
+      return start.entries.resolve(reference, log);
+    return appendOperation(
+      start,
+      instruction.server,
+      toOperation(start, start.requireLeader(instruction.server), reference),
+      false,
+    );
   });
 }
 
-function listReplicationGoals(start: ScriptDriver, step: Step<'replicate'>, isByAnyLeader: boolean): Goal[] | null {
-  const { server, others } = step;
-  const entries = resolveEntries(start, step);
+function listReplicationGoals(
+  start: ScriptDriver,
+  instruction: Instruction<'replicate'>,
+  isByAnyLeader: boolean,
+): Goal[] | null {
+  const { server, others } = instruction;
+  const entries = resolveEntries(start, instruction);
   if (entries === null) return null;
 
   const followers = membersOf(start.state(server).configuration).filter((other) => other !== server);
@@ -261,9 +283,9 @@ function createCopyGoal(
   return onState(start, hasEntries, sender);
 }
 
-function listCommitGoals(start: ScriptDriver, step: Step<'commit'>): Goal[] | null {
-  const { server } = step;
-  const entries = resolveEntries(start, step);
+function listCommitGoals(start: ScriptDriver, instruction: Instruction<'commit'>): Goal[] | null {
+  const { server } = instruction;
+  const entries = resolveEntries(start, instruction);
   if (entries === null) return null;
 
   const goals = entries.map((entry): Goal => {
@@ -275,7 +297,7 @@ function listCommitGoals(start: ScriptDriver, step: Step<'commit'>): Goal[] | nu
     );
     return { ...goal, isReached: goal.isReached || (isByAnyone && start.hasCommitted(entry)) };
   });
-  return [...goals, ...step.others.map((other) => createCopyGoal(start, other, entries, null))];
+  return [...goals, ...instruction.others.map((other) => createCopyGoal(start, other, entries, null))];
 }
 
 class FirstWinnerObserver implements FreeRunObserver {

@@ -1,15 +1,15 @@
 import type { ClusterEnvelope } from '../../../engine/cluster/types.ts';
 import type { ScriptDriver } from '../driver.ts';
+import { InstructionError } from '../instruction-error.ts';
+import type { InstructionArguments } from '../instructions.ts';
 import { Refusal } from '../remarks.ts';
-import { StepError } from '../step-error.ts';
-import type { StepArguments } from '../steps.ts';
 import { giveOrder } from './commands.ts';
 import { finishElection } from './elections.ts';
 import { transferOrRefuse } from './replication.ts';
 
 /** A leadership transfer: the leader brings its successor up to date, and tells it to start an election. */
-export function handOver(driver: ScriptDriver, { server, other: successor }: StepArguments['handOver']): void {
-  if (successor === server) throw new StepError({ key: 'itself' });
+export function handOver(driver: ScriptDriver, { server, other: successor }: InstructionArguments['handOver']): void {
+  if (successor === server) throw new InstructionError({ key: 'itself' });
   const { log, configuration } = driver.requireLeader(server);
   if (!configuration.voters.includes(successor)) throw new Refusal({ key: 'notVoter', server: successor });
   if (!driver.reaches(server, successor)) throw new Refusal(...driver.explainUnreachable(server, successor));
@@ -30,6 +30,6 @@ export function handOver(driver: ScriptDriver, { server, other: successor }: Ste
   driver.remarks.push({ key: 'isLeader', server: successor, value: driver.state(successor).currentTerm });
 }
 
-export function isHandedOver(driver: ScriptDriver, { server, other }: StepArguments['handOver']): boolean {
+export function isHandedOver(driver: ScriptDriver, { server, other }: InstructionArguments['handOver']): boolean {
   return driver.state(other).role === 'leader' && driver.state(server).role !== 'leader';
 }

@@ -6,8 +6,8 @@ import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
 import { buildLogTable, findEntryFate } from '../entry-fate.ts';
 import type { EntryFate } from '../fate-types.ts';
+import type { Instruction, QuestionArguments } from '../instructions.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
-import type { QuestionArguments, Step } from '../steps.ts';
 import * as checks from './checks.ts';
 import { explainUncommitted } from './commands.ts';
 import { answerCanWin, explainWhoCanWin } from './winners.ts';
@@ -15,16 +15,16 @@ import { answerCanWin, explainWhoCanWin } from './winners.ts';
 /** Answers a question or a check in `driver.remarks`. Returns why a check is false, or else null. */
 export function* answerQuestion(
   driver: ScriptDriver,
-  step: Step<keyof QuestionArguments>,
+  instruction: Instruction<keyof QuestionArguments>,
 ): Work<readonly Remark[] | null> {
   try {
-    if (step.kind === 'isCommitted') yield* checkCommitted(driver, step);
-    else if (step.kind === 'canBeLost') yield* answerFate(driver, step);
-    else if (step.kind === 'listCommitted') yield* answerCommittedEntries(driver);
-    else if (step.kind === 'listSafe') {
+    if (instruction.kind === 'isCommitted') yield* checkCommitted(driver, instruction);
+    else if (instruction.kind === 'canBeLost') yield* answerFate(driver, instruction);
+    else if (instruction.kind === 'listCommitted') yield* answerCommittedEntries(driver);
+    else if (instruction.kind === 'listSafe') {
       const survey = yield* driver.survey();
       driver.remarks.push({ key: 'safeEntries', table: yield* buildLogTable(driver, survey) });
-    } else answerAtOnce(driver, step);
+    } else answerAtOnce(driver, instruction);
     return null;
   } catch (error) {
     if (error instanceof Refusal) return error.remarks;
@@ -34,7 +34,9 @@ export function* answerQuestion(
 
 type QuickKind = Exclude<keyof QuestionArguments, 'isCommitted' | 'canBeLost' | 'listCommitted' | 'listSafe'>;
 
-const QUICK_ANSWERS: { readonly [Kind in QuickKind]: (driver: ScriptDriver, step: QuestionArguments[Kind]) => void } = {
+const QUICK_ANSWERS: {
+  readonly [Kind in QuickKind]: (driver: ScriptDriver, instruction: QuestionArguments[Kind]) => void;
+} = {
   hasEntry: checks.checkHasEntry,
   isLost: checks.checkWhoHasEntry,
   hasRole: checks.checkRole,
@@ -49,9 +51,9 @@ const QUICK_ANSWERS: { readonly [Kind in QuickKind]: (driver: ScriptDriver, step
 
 function answerAtOnce<Kind extends QuickKind>(
   driver: ScriptDriver,
-  step: { readonly kind: Kind } & QuestionArguments[Kind],
+  instruction: { readonly kind: Kind } & QuestionArguments[Kind],
 ): void {
-  QUICK_ANSWERS[step.kind](driver, step);
+  QUICK_ANSWERS[instruction.kind](driver, instruction);
 }
 
 function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArguments['isCommitted']): Work {

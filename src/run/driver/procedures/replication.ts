@@ -5,9 +5,9 @@ import type { ServerId } from '../../../raft/configuration.ts';
 import { followersOf, type Leader } from '../../../raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, formatMissingEntry, type KnownEntry } from '../entries.ts';
+import { InstructionError } from '../instruction-error.ts';
+import type { EntryReference, InstructionArguments, MessageFate } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
-import { StepError } from '../step-error.ts';
-import type { EntryReference, MessageFate, StepArguments } from '../steps.ts';
 
 /** What a leader sends to its followers. */
 interface Transfer {
@@ -180,14 +180,14 @@ export function explainNewerTerms(driver: ScriptDriver, leader: Leader): Remark[
   });
 }
 
-/** Plays a transfer to the servers that the step names, or else to `unnamed`, and refuses unless all complete it. */
+/** Plays a transfer to the servers that the instruction names, or else to `unnamed`, and refuses unless all complete it. */
 export function transferOrRefuse(
   driver: ScriptDriver,
-  { server, others, fate }: StepArguments['heartbeat'],
+  { server, others, fate }: InstructionArguments['heartbeat'],
   upTo: number | null,
   unnamed: readonly ServerId[],
 ): void {
-  if (others.includes(server)) throw new StepError({ key: 'itself' });
+  if (others.includes(server)) throw new InstructionError({ key: 'itself' });
 
   const leader = driver.requireLeader(server);
   const followers = followersOf(leader);
@@ -249,15 +249,15 @@ export function requireEntry(driver: ScriptDriver, server: ServerId, reference: 
   return entry;
 }
 
-export function replicate(driver: ScriptDriver, step: StepArguments['replicate']): void {
-  const { server, entries } = step;
+export function replicate(driver: ScriptDriver, instruction: InstructionArguments['replicate']): void {
+  const { server, entries } = instruction;
   const named = entries.map((reference) => requireEntry(driver, server, reference));
   const { log } = driver.requireLeader(server);
   const upTo = named.length === 0 ? log.lastIndex : Math.max(...named.map(({ index }) => index));
   const defaultRecipients = listDefaultRecipients(driver, server);
 
-  if (step.isExclusive === true) {
-    for (const other of step.others.length > 0 ? step.others : defaultRecipients) {
+  if (instruction.isExclusive === true) {
+    for (const other of instruction.others.length > 0 ? instruction.others : defaultRecipients) {
       let shared = upTo;
       while (shared > 0 && !hasEntryOf(driver, other, server, shared)) shared--;
       const earlier = driver.entries.findUnnamed(log, shared + 1, upTo, named);
@@ -266,7 +266,7 @@ export function replicate(driver: ScriptDriver, step: StepArguments['replicate']
   }
 
   driver.entries.lastMentioned = driver.entries.findAt(log, upTo);
-  transferOrRefuse(driver, step, upTo, defaultRecipients);
+  transferOrRefuse(driver, instruction, upTo, defaultRecipients);
 }
 
 function hasEntryOf(driver: ScriptDriver, follower: ServerId, leader: ServerId, index: number): boolean {
@@ -274,12 +274,12 @@ function hasEntryOf(driver: ScriptDriver, follower: ServerId, leader: ServerId, 
   return entry !== null && driver.entries.isIn(driver.state(follower).log, entry);
 }
 
-export function isReplicated(driver: ScriptDriver, step: StepArguments['replicate']): boolean {
-  const { fate } = step;
+export function isReplicated(driver: ScriptDriver, instruction: InstructionArguments['replicate']): boolean {
+  const { fate } = instruction;
   const entry = driver.entries.lastMentioned;
   if (entry === null || fate === 'delayed' || fate === 'lost') return true;
 
-  const recipients = driver.servers.filter((other) => step.others.includes(other) || hasReceived(driver, other));
+  const recipients = driver.servers.filter((other) => instruction.others.includes(other) || hasReceived(driver, other));
   return recipients.every((other) => driver.entries.isIn(driver.state(other).log, entry));
 }
 
@@ -287,24 +287,24 @@ function hasReceived({ events }: ScriptDriver, receiver: ServerId): boolean {
   return events.some(({ server, fact }) => server === receiver && fact.type === 'MessageReceived');
 }
 
-export function sendSnapshot(driver: ScriptDriver, step: StepArguments['sendSnapshot']): void {
-  const { server } = step;
+export function sendSnapshot(driver: ScriptDriver, instruction: InstructionArguments['sendSnapshot']): void {
+  const { server } = instruction;
   const { snapshot } = driver.requireLeader(server);
   if (snapshot === null) throw new Refusal({ key: 'noSnapshot', server });
 
   // The requests that find out that the snapshot is needed must arrive, so a lost one is delayed first.
-  const isWithheld = step.fate === 'delayed' || step.fate === 'lost';
+  const isWithheld = instruction.fate === 'delayed' || instruction.fate === 'lost';
   const delayedBefore = driver.delayed.length;
-  transferOrRefuse(driver, isWithheld ? { ...step, fate: 'delayed' } : step, snapshot.lastIndex, []);
+  transferOrRefuse(driver, isWithheld ? { ...instruction, fate: 'delayed' } : instruction, snapshot.lastIndex, []);
 
   const withheld = driver.delayed
     .slice(delayedBefore)
     .filter(({ message }) => message.type === 'InstallSnapshotRequest');
-  const others = step.others.filter(
+  const others = instruction.others.filter(
     (other) => !hasInstalled(driver, other) && !withheld.some(({ to }) => to === other),
   );
   if (others.length > 0) throw new Refusal({ key: 'snapshotNotNeeded', others });
-  if (step.fate === 'lost')
+  if (instruction.fate === 'lost')
     for (const envelope of driver.delayed.splice(delayedBefore)) intercept(driver, envelope, 'lost');
 }
 
@@ -314,26 +314,26 @@ function hasInstalled({ events }: ScriptDriver, receiver: ServerId): boolean {
 
 export function isSnapshotInstalled(
   driver: ScriptDriver,
-  { server, others, fate }: StepArguments['sendSnapshot'],
+  { server, others, fate }: InstructionArguments['sendSnapshot'],
 ): boolean {
   if (fate === 'delayed' || fate === 'lost') return !others.some((other) => hasInstalled(driver, other));
   return others.every((other) => driver.state(other).snapshot?.lastIndex === driver.state(server).snapshot?.lastIndex);
 }
 
-export function sendHeartbeat(driver: ScriptDriver, step: StepArguments['heartbeat']): void {
-  const { server } = step;
+export function sendHeartbeat(driver: ScriptDriver, instruction: InstructionArguments['heartbeat']): void {
+  const { server } = instruction;
   const reachable = followersOf(driver.requireLeader(server)).filter((other) => driver.reaches(server, other));
-  transferOrRefuse(driver, step, null, reachable);
+  transferOrRefuse(driver, instruction, null, reachable);
   driver.remarks.push(...explainStaleTerm(driver, server));
 }
 
-export function isHeartbeatSent(driver: ScriptDriver, step: StepArguments['heartbeat']): boolean {
-  const { fate } = step;
+export function isHeartbeatSent(driver: ScriptDriver, instruction: InstructionArguments['heartbeat']): boolean {
+  const { fate } = instruction;
   const shallArrive = fate !== 'delayed' && fate !== 'lost';
-  return step.others.every((other) => hasReceived(driver, other) === shallArrive);
+  return instruction.others.every((other) => hasReceived(driver, other) === shallArrive);
 }
 
-export function deliverDelayed(driver: ScriptDriver, wanted: StepArguments['arrive']): void {
+export function deliverDelayed(driver: ScriptDriver, wanted: InstructionArguments['arrive']): void {
   const matching = listDelayed(driver, wanted);
   if (matching.length === 0) throw new Refusal({ key: 'nothingDelayed' });
 
@@ -344,7 +344,7 @@ export function deliverDelayed(driver: ScriptDriver, wanted: StepArguments['arri
   }
 }
 
-function listDelayed({ delayed, run }: ScriptDriver, wanted: StepArguments['arrive']): ClusterEnvelope[] {
+function listDelayed({ delayed, run }: ScriptDriver, wanted: InstructionArguments['arrive']): ClusterEnvelope[] {
   const matching = delayed.filter(({ from, to, message }) => {
     const hasDirection =
       wanted.direction === null || message.type.endsWith('Response') === (wanted.direction === 'reply');

@@ -3,8 +3,8 @@ import type { ServerId } from '../../../raft/configuration.ts';
 import { type ElectionOutlook, getElectionOutlook } from '../../logs/winners.ts';
 import type { ClusterView } from '../../timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
+import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
-import type { StepArguments } from '../steps.ts';
 import { playAction } from './actions.ts';
 import { elect, hasVoted } from './elections.ts';
 import { heal, needsRepairs, restart } from './faults.ts';
@@ -119,7 +119,10 @@ export function explainWhoCanWin(driver: ScriptDriver): Remark[] {
   return [...remarks, { key: later.length > 0 ? 'canWinLater' : 'nobodyCanWinLater', others: later }];
 }
 
-export function answerCanWin(driver: ScriptDriver, { server, meansOpenElection }: StepArguments['canWin']): void {
+export function answerCanWin(
+  driver: ScriptDriver,
+  { server, meansOpenElection }: InstructionArguments['canWin'],
+): void {
   const { remarks, answers } = driver;
   const others = [server];
   const election = tryElection(driver, server);

@@ -83,7 +83,7 @@ export function requireServerLine(line: SetupLine, logs: readonly SetupLine[], o
   const hasColon = ({ text }: SourceLine): boolean => text.includes(':');
   const siblings = logs.filter((other) => other !== line && getFamily(other.name) === family);
   const hasSibling = siblings.some((other) => !isWord || (other.value !== '' && hasColon(other) === hasColon(line)));
-  // A step that says S1 would mean this line's server, as in "n: 5" above "S1 wins".
+  // An instruction that says S1 would mean this line's server, as in "n: 5" above "S1 wins".
   const isSymbol = SYMBOLIC_NAME.test(found) && terms.length > 0 && (logs.length > 1 || !isMentioned('S1', others));
 
   if (isParameter(line, siblings) || (!hasSibling && isIndexRow(line, logs)))

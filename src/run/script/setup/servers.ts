@@ -93,7 +93,7 @@ function arrange(names: readonly string[]): string[] {
 
 export function readServers(
   setup: readonly SetupLine[],
-  steps: readonly SourceLine[],
+  instructions: readonly SourceLine[],
   problems: ScriptProblem[],
 ): ScriptServers {
   const declaration = setup.find(({ kind }) => kind === 'servers');
@@ -103,7 +103,7 @@ export function readServers(
   let names: string[] = [];
   if (sources.length === 0) names.push(...DEFAULT_NAMES);
   readEachLine(sources, problems, (line) => {
-    const others = [...setup, ...steps].filter((other) => other !== line);
+    const others = [...setup, ...instructions].filter((other) => other !== line);
     if (line === declaration) {
       for (const name of listDeclaredNames(line, others)) addName(names, name, line);
     } else {
@@ -114,7 +114,7 @@ export function readServers(
   });
 
   const memberCount = names.length;
-  readEachLine(steps, problems, (line) => {
+  readEachLine(instructions, problems, (line) => {
     for (const name of listAddedServers(line.text)) {
       if (findServer(names, name) !== null) continue;
       if (name.toLowerCase() === 'leader') throw new ScriptError({ key: 'keywordName', found: name });

@@ -2,11 +2,11 @@ import { at } from '../../../base/assert.ts';
 import type { Work } from '../../../base/work.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
-import { EVERYONE_ELSE, type PlannedStep, type Step } from '../../driver/steps.ts';
+import { EVERYONE_ELSE, type Instruction, type PlannedInstruction } from '../../driver/instructions.ts';
 import { type CompiledScript, compileDraft } from '../compile.ts';
 import { parseLine } from '../parse.ts';
 import { splitLines } from '../source-lines.ts';
-import { formatLine } from './format-steps.ts';
+import { formatLine } from './format-instructions.ts';
 
 export interface ChangedScript {
   readonly text: string;
@@ -37,19 +37,20 @@ export function* findAllowingRule(text: string, { lines }: Pick<CompiledScript, 
   return null;
 }
 
-/** Writes a step that Raft has refused as the line that forces it. Null if there is no such line. */
-function formatForcedStep(step: Step, names: readonly string[]): string | null {
+/** Writes an instruction that Raft has refused as the line that forces it. Null if there is no such line. */
+function formatForcedInstruction(instruction: Instruction, names: readonly string[]): string | null {
   const name = (server: ServerId): string =>
     names[server - 1] ?? (server === EVERYONE_ELSE ? 'everyone' : 'the leader');
-  const format = (forced: PlannedStep): string => formatLine([forced], name);
+  const format = (forced: PlannedInstruction): string => formatLine([forced], name);
 
-  if (step.kind === 'vote' && step.term === null) return format({ ...step, kind: 'voteAnyway' });
-  if (step.kind === 'refuse') return format({ ...step, kind: 'refuseAnyway' });
-  if (step.kind !== 'commit' && step.kind !== 'replicate') return null;
+  if (instruction.kind === 'vote' && instruction.term === null) return format({ ...instruction, kind: 'voteAnyway' });
+  if (instruction.kind === 'refuse') return format({ ...instruction, kind: 'refuseAnyway' });
+  if (instruction.kind !== 'commit' && instruction.kind !== 'replicate') return null;
 
-  if (step.isExclusive === true || (step.except ?? []).length > 0) return null;
-  if (step.kind === 'commit') return step.appends === 'unknown' ? format({ ...step, kind: 'commitAnyway' }) : null;
-  return step.fate === null ? format({ ...step, kind: 'replicateAnyway', fate: null }) : null;
+  if (instruction.isExclusive === true || (instruction.except ?? []).length > 0) return null;
+  if (instruction.kind === 'commit')
+    return instruction.appends === 'unknown' ? format({ ...instruction, kind: 'commitAnyway' }) : null;
+  return instruction.fate === null ? format({ ...instruction, kind: 'replicateAnyway', fate: null }) : null;
 }
 
 /** Returns the script with `anyway` in its refused line, if that makes the line happen. */
@@ -63,8 +64,9 @@ export function* findForcedLine(
 
   // The user's own words are kept if they take an "anyway".
   const candidates = [source.text.replace(/[.!]?$/, ' anyway')];
-  const [step, ...more] = parseLine(source, writtenNames).clauses.flatMap(({ steps }) => steps);
-  const respelled = step !== undefined && more.length === 0 ? formatForcedStep(step, writtenNames) : null;
+  const [instruction, ...more] = parseLine(source, writtenNames).clauses.flatMap(({ instructions }) => instructions);
+  const respelled =
+    instruction !== undefined && more.length === 0 ? formatForcedInstruction(instruction, writtenNames) : null;
   if (respelled !== null) candidates.push(respelled);
 
   const { line } = source;

@@ -4,10 +4,10 @@ import { openClusterRun } from '../../../engine/cluster/cluster.ts';
 import { formatAddress } from '../../../engine/cluster/names.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
 import { playLines, toLine } from '../../driver/play.ts';
-import { listPlanSteps } from '../../reachability/plan-steps.ts';
+import { listPlanInstructions } from '../../reachability/plan-instructions.ts';
 import type { DrawnClusterState, TermPlan } from '../../reachability/reachability.ts';
 import { addChecksums } from '../../timeline/source-map.ts';
-import { formatLine } from './format-steps.ts';
+import { formatLine } from './format-instructions.ts';
 
 /** Builds a run that reaches the drawn state, with its script attached. `spec` is a freshly started cluster. */
 export function buildRunFromTermPlans(
@@ -15,12 +15,15 @@ export function buildRunFromTermPlans(
   terms: readonly TermPlan[],
   drawn: DrawnClusterState,
 ): ClusterSpec {
-  const plan = listPlanSteps(terms, drawn);
+  const plan = listPlanInstructions(terms, drawn);
   const played = runToCompletion(playLines({ spec, world: openClusterRun(spec).world() }, plan.map(toLine)));
   assert(played.error === null && played.verdicts.every(({ status }) => status === 'done'), 'Raft follows a plan');
 
   const { verdicts, actions, losses } = played;
-  const text = [`servers: ${spec.servers}`, ...plan.map((steps) => formatLine(steps, formatAddress))].join('\n');
+  const text = [
+    `servers: ${spec.servers}`,
+    ...plan.map((instructions) => formatLine(instructions, formatAddress)),
+  ].join('\n');
   const lines = verdicts.map(({ world }, index) => ({ line: index + 2, lastStep: world.step }));
   return { ...spec, actions, script: { text, lines: addChecksums({ ...spec, actions }, lines), losses } };
 }
@@ -31,6 +34,8 @@ export function writeTermPlans(
   { logs }: DrawnClusterState,
   names: readonly string[],
 ): string {
-  const lines = listPlanSteps(terms, { logs }).map((steps) => formatLine(steps, (server) => at(names, server - 1)));
+  const lines = listPlanInstructions(terms, { logs }).map((instructions) =>
+    formatLine(instructions, (server) => at(names, server - 1)),
+  );
   return [`servers: ${names.slice(0, logs.length).join(' ')}`, ...lines].join('\n');
 }

@@ -6,9 +6,9 @@ import { isClient, LEADER_PLACEHOLDER, type MessageRef } from '../../../engine/s
 import { messagesInFlight } from '../../../engine/simulation/world.ts';
 import type { Operation } from '../../../raft/command.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
-import type { PlannedStep } from '../../driver/steps.ts';
+import type { PlannedInstruction } from '../../driver/instructions.ts';
 import { findTermAt } from '../../logs/entry-copies.ts';
-import { formatLine } from './format-steps.ts';
+import { formatLine } from './format-instructions.ts';
 import type { ScriptMoment } from './next-lines.ts';
 
 /** Writes the logs of a run as starting logs, by default those of all servers. Null if all are empty. */
@@ -31,16 +31,17 @@ export function writeStartingLogs(world: World, names?: readonly string[]): stri
 
 /** Writes the actions of a button as lines that follow a script. Null if no line says the same. */
 export function writeActions(actions: readonly ClusterAction[], { writtenNames, world }: ScriptMoment): string | null {
-  const linkStep = toLinkStep(actions, world);
-  const steps = linkStep === null ? actions.map((action) => toStep(action, world)) : [linkStep];
-  if (!steps.every((step) => step !== null)) return null;
+  const linkInstruction = toLinkInstruction(actions, world);
+  const instructions =
+    linkInstruction === null ? actions.map((action) => toInstruction(action, world)) : [linkInstruction];
+  if (!instructions.every((instruction) => instruction !== null)) return null;
 
   const name = (server: ServerId): string => writtenNames[server - 1] ?? 'the leader';
-  return steps.map((step) => formatLine([step], name)).join('\n');
+  return instructions.map((instruction) => formatLine([instruction], name)).join('\n');
 }
 
 /** Lines cut connections in both directions, and restore those of one server or all. */
-function toLinkStep(actions: readonly ClusterAction[], world: World): PlannedStep | null {
+function toLinkInstruction(actions: readonly ClusterAction[], world: World): PlannedInstruction | null {
   const isCutting = actions[0]?.do === 'cut';
   const links = actions.flatMap((action) =>
     action.do === (isCutting ? 'cut' : 'heal') && 'from' in action ? action : [],
@@ -69,7 +70,7 @@ function toLinkStep(actions: readonly ClusterAction[], world: World): PlannedSte
   return { kind: 'isolate', servers: [server], others: isIsolated ? [] : others };
 }
 
-function toStep(action: ClusterAction, world: World): PlannedStep | null {
+function toInstruction(action: ClusterAction, world: World): PlannedInstruction | null {
   switch (action.do) {
     case 'crash':
     case 'pause':
@@ -84,19 +85,19 @@ function toStep(action: ClusterAction, world: World): PlannedStep | null {
     case 'partition':
       return { kind: 'partition', groups: action.groups.map((group) => group.filter((host) => !isClient(host))) };
     case 'fireTimer':
-      return toTimerStep(action.server, action.timer);
+      return toTimerInstruction(action.server, action.timer);
     case 'release':
     case 'deliver':
-      return toArrivalStep(action.message, world);
+      return toArrivalInstruction(action.message, world);
     case 'tell':
-      return toOrderStep(action, listServerHosts(world).length);
+      return toOrderInstruction(action, listServerHosts(world).length);
     default:
       return null;
   }
 }
 
 /** A line can only name the oldest of the delayed messages between two servers. */
-function toArrivalStep(ref: MessageRef, world: World): PlannedStep | null {
+function toArrivalInstruction(ref: MessageRef, world: World): PlannedInstruction | null {
   const { from, to } = ref;
   const delayed = messagesInFlight(world).filter((other) => other.held && other.from === from && other.to === to);
   const [oldest] = delayed.toSorted((a, b) => a.sentStep - b.sentStep);
@@ -106,17 +107,17 @@ function toArrivalStep(ref: MessageRef, world: World): PlannedStep | null {
   return { kind: 'arrive', from, to, direction, isPlural: false };
 }
 
-function toTimerStep(server: ServerId, timer: number): PlannedStep | null {
+function toTimerInstruction(server: ServerId, timer: number): PlannedInstruction | null {
   if (isClient(server)) return null;
   if (timer === ELECTION_TIMER) return { kind: 'campaign', server, term: null, stage: 'timeout' };
   return timer === HEARTBEAT_TIMER ? { kind: 'heartbeat', server, others: [], fate: null } : null;
 }
 
-function toOrderStep(
+function toOrderInstruction(
   { address, order }: Extract<ClusterAction, { do: 'tell' }>,
   serverCount: number,
-): PlannedStep | null {
-  if ('operation' in order) return toCommandStep(order.server ?? LEADER_PLACEHOLDER, order.operation);
+): PlannedInstruction | null {
+  if ('operation' in order) return toCommandInstruction(order.server ?? LEADER_PLACEHOLDER, order.operation);
   if (!('type' in order)) return null;
   if (order.type === 'TakeSnapshot') return { kind: 'snapshot', server: address };
   if (order.type === 'TransferLeadership') return { kind: 'handOver', server: address, other: order.to };
@@ -127,7 +128,7 @@ function toOrderStep(
   return { kind: 'changeMembers', server: address, other: change.server, change: change.kind };
 }
 
-function toCommandStep(server: ServerId, operation: Operation): PlannedStep | null {
+function toCommandInstruction(server: ServerId, operation: Operation): PlannedInstruction | null {
   if (operation.kind === 'get') return { kind: 'read', server, key: operation.key };
   if (operation.kind !== 'set') return null;
   return { kind: 'append', server, entries: [{ by: 'command', operation }], term: null };

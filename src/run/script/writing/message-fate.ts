@@ -4,13 +4,13 @@ import { isSameMessage } from '../../../engine/simulation/choice.ts';
 import { isClient } from '../../../engine/simulation/types.ts';
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
 import type { Server } from '../../../raft/server.ts';
-import type { EntryReference, MessageFate, PlannedStep, Step } from '../../driver/steps.ts';
+import type { EntryReference, Instruction, MessageFate, PlannedInstruction } from '../../driver/instructions.ts';
 import { scenarioToSpec } from '../../scenario/spec.ts';
 import { findScriptLine, isScaffoldingStep } from '../../timeline/source-map.ts';
 import type { CompiledScript } from '../compile.ts';
 import { parseLine } from '../parse.ts';
 import { type LineEdit, replaceLine } from './edit-lines.ts';
-import { formatLine } from './format-steps.ts';
+import { formatLine } from './format-instructions.ts';
 import { getMomentAfterLine } from './next-lines.ts';
 
 /** Rewrites the line that sends a message, so that the message is lost or delayed. */
@@ -45,7 +45,7 @@ export function writeMessageFate(
 
   // A vote request may wait for a later line.
   const spec = scenarioToSpec(script.scenario);
-  const line = findScriptLine(spec, isVote ? findArrivalStep(spec, envelope) : envelope.sentStep);
+  const line = findScriptLine(spec, isVote ? findArrivalInstruction(spec, envelope) : envelope.sentStep);
   const played = script.lines.find((other) => other.line === line);
   if (played === undefined) return null;
 
@@ -58,14 +58,16 @@ export function writeMessageFate(
   if (before === null || after === null || !recipients.includes(peer)) return null;
 
   const { clauses } = parseLine({ ...played, column: 1 }, script.writtenNames);
-  const steps = clauses.flatMap((clause) => clause.steps);
+  const instructions = clauses.flatMap((clause) => clause.instructions);
   const voters = recipients.filter((other) => findServer(played.world, other)?.votedFor === sender);
   const exchange = { before, after, recipients, voters, peer, fate: isReply ? REPLY_FATES[fate] : fate };
-  const rewritten = rewriteSteps(steps, (step) => (isVote ? withoutVoter : withFate)(step, exchange));
+  const rewritten = rewriteInstructions(instructions, (instruction) =>
+    (isVote ? withoutVoter : withFate)(instruction, exchange),
+  );
   if (rewritten === null) return null;
 
   const name = (server: ServerId): string => script.writtenNames[server - 1] ?? 'the leader';
-  const lines = rewritten.map((step) => formatLine([step], name));
+  const lines = rewritten.map((instruction) => formatLine([instruction], name));
   const text = spec.script?.text ?? '';
   return replaceLine(text, played.line, lines.length > 0 ? lines : [`# ${played.text}`]);
 }
@@ -76,7 +78,7 @@ function findServer({ hosts }: World, server: ServerId): Server | null {
 }
 
 /** Zero if the script never delivers the message. */
-function findArrivalStep({ actions }: ClusterSpec, envelope: ClusterEnvelope): number {
+function findArrivalInstruction({ actions }: ClusterSpec, envelope: ClusterEnvelope): number {
   return actions.findIndex(({ action }) => action.do === 'takeMessage' && isSameMessage(envelope, action.message)) + 1;
 }
 
@@ -89,40 +91,44 @@ function listRecipients(spec: ClusterSpec, sender: ServerId, afterStep: number, 
   return [...recipients].sort((a, b) => a - b);
 }
 
-/** Rewrites the one step that sends the message. Null unless there is exactly one, and the others can be written. */
-function rewriteSteps(steps: readonly Step[], rewrite: (step: Step) => PlannedStep[] | null): PlannedStep[] | null {
-  const rewritten = steps.map(rewrite);
+/** Rewrites the one instruction that sends the message. Null unless there is exactly one, and the others can be written. */
+function rewriteInstructions(
+  instructions: readonly Instruction[],
+  rewrite: (instruction: Instruction) => PlannedInstruction[] | null,
+): PlannedInstruction[] | null {
+  const rewritten = instructions.map(rewrite);
   if (rewritten.filter((result) => result !== null).length !== 1) return null;
 
-  const result: PlannedStep[] = [];
-  for (const [index, step] of steps.entries()) {
+  const result: PlannedInstruction[] = [];
+  for (const [index, instruction] of instructions.entries()) {
     const replacement = rewritten[index] ?? null;
     if (replacement !== null) result.push(...replacement);
-    else if (keepsMeaningWhenWritten(step)) result.push(step);
+    else if (keepsMeaningWhenWritten(instruction)) result.push(instruction);
     else return null;
   }
   return result;
 }
 
-function keepsMeaningWhenWritten(step: Step): step is Step & PlannedStep {
-  if (step.kind === 'elect' || step.kind === 'commit' || step.kind === 'replicate')
-    return step.others.every((other) => other > 0);
-  if (step.kind === 'restart') return !step.crashesFirst;
-  return ['append', 'crash', 'heal', 'partition', 'isolate'].includes(step.kind);
+function keepsMeaningWhenWritten(instruction: Instruction): instruction is Instruction & PlannedInstruction {
+  if (instruction.kind === 'elect' || instruction.kind === 'commit' || instruction.kind === 'replicate')
+    return instruction.others.every((other) => other > 0);
+  if (instruction.kind === 'restart') return !instruction.crashesFirst;
+  return ['append', 'crash', 'heal', 'partition', 'isolate'].includes(instruction.kind);
 }
 
-/** Gives the peer a step of its own, with the fate. */
-function withFate(step: Step, exchange: Exchange): PlannedStep[] | null {
+/** Gives the peer an instruction of its own, with the fate. */
+function withFate(instruction: Instruction, exchange: Exchange): PlannedInstruction[] | null {
   const { after, recipients, peer, fate } = exchange;
-  if (step.kind === 'commit') return splitCommit(step, exchange);
-  if (step.kind !== 'replicate' && step.kind !== 'heartbeat' && step.kind !== 'sendSnapshot') return null;
+  if (instruction.kind === 'commit') return splitCommit(instruction, exchange);
+  if (instruction.kind !== 'replicate' && instruction.kind !== 'heartbeat' && instruction.kind !== 'sendSnapshot')
+    return null;
 
   const others = recipients.filter((other) => other !== peer);
-  const affected = { ...step, server: after.id, others: [peer], fate };
-  return others.length === 0 ? [affected] : [{ ...step, server: after.id, others }, affected];
+  const affected = { ...instruction, server: after.id, others: [peer], fate };
+  return others.length === 0 ? [affected] : [{ ...instruction, server: after.id, others }, affected];
 }
 
-function splitCommit(step: Step<'commit'>, exchange: Exchange): PlannedStep[] {
+function splitCommit(instruction: Instruction<'commit'>, exchange: Exchange): PlannedInstruction[] {
   const { before, after } = exchange;
   const server = after.id;
 
@@ -134,7 +140,7 @@ function splitCommit(step: Step<'commit'>, exchange: Exchange): PlannedStep[] {
 
   // An inherited entry is committed along with a later one, so the line may have sent more than it names.
   const hasCommitted = after.commitIndex > before.commitIndex;
-  const sent = hasCommitted ? [referToEntry(after, after.commitIndex)] : step.entries;
+  const sent = hasCommitted ? [referToEntry(after, after.commitIndex)] : instruction.entries;
   const entries = appended.length > 0 ? appended.slice(-1) : sent;
   const copies = withFate({ kind: 'replicate', server, entries, others: [], fate: null }, exchange) ?? [];
   return appended.length === 0 ? copies : [{ kind: 'append', server, entries: appended, term: null }, ...copies];
@@ -147,16 +153,19 @@ function referToEntry({ log }: Server, index: number): EntryReference {
 }
 
 /** The lines of an election have no modifiers. They name the voters whose votes arrive. */
-function withoutVoter(step: Step, { after, recipients, voters, peer }: Exchange): PlannedStep[] | null {
-  if (step.kind === 'vote' || step.kind === 'refuse') return step.server === peer ? [] : null;
-  if (step.kind !== 'elect' && step.kind !== 'requestVotes') return null;
+function withoutVoter(
+  instruction: Instruction,
+  { after, recipients, voters, peer }: Exchange,
+): PlannedInstruction[] | null {
+  if (instruction.kind === 'vote' || instruction.kind === 'refuse') return instruction.server === peer ? [] : null;
+  if (instruction.kind !== 'elect' && instruction.kind !== 'requestVotes') return null;
 
   const server = after.id;
   const others = recipients.filter((other) => other !== peer);
-  const requests: PlannedStep[] = others.length === 0 ? [] : [{ kind: 'requestVotes', server, others }];
-  if (step.kind === 'requestVotes') return requests;
+  const requests: PlannedInstruction[] = others.length === 0 ? [] : [{ kind: 'requestVotes', server, others }];
+  if (instruction.kind === 'requestVotes') return requests;
 
   const remaining = voters.filter((other) => other !== peer);
-  if (isQuorum(after.configuration, [server, ...remaining])) return [{ ...step, server, others: remaining }];
-  return [{ kind: 'campaign', server, term: step.term, stage: 'candidate' }, ...requests];
+  if (isQuorum(after.configuration, [server, ...remaining])) return [{ ...instruction, server, others: remaining }];
+  return [{ kind: 'campaign', server, term: instruction.term, stage: 'candidate' }, ...requests];
 }

@@ -15,7 +15,7 @@ const MAX_POSSIBLE_LINES = 6;
 
 /** A script as it stands after one of its lines. */
 export interface ScriptMoment extends Pick<CompiledScript, 'scenario' | 'world' | 'names' | 'writtenNames'> {
-  /** Whether no step has been played, so that a setup line can follow. */
+  /** Whether no instruction has been played, so that a setup line can follow. */
   readonly isInSetup: boolean;
 }
 
@@ -42,8 +42,8 @@ function nameLastEntry({ log }: Server): string {
   return isAssignment ? formatCommandLabel(command) : `entry ${log.lastIndex}`;
 }
 
-/** Lists the usual steps of a server in its role. Raft may refuse them. */
-function listMainSteps(script: ScriptMoment, id: ServerId): string[] {
+/** Lists the usual instructions of a server in its role. Raft may refuse them. */
+function listMainInstructions(script: ScriptMoment, id: ServerId): string[] {
   const { writtenNames: names, world } = script;
   const name = names[id - 1];
   const running = listRunningServers(world);
@@ -58,16 +58,16 @@ function listMainSteps(script: ScriptMoment, id: ServerId): string[] {
 
   const { lastIndex } = server.log;
   const behind = running.filter(({ log }) => log.termAt(lastIndex) !== server.log.termAt(lastIndex));
-  const steps = [`${name} appends ${suggestCommand(script)}`];
-  if (server.commitIndex < lastIndex) steps.push(`${name} commits ${nameLastEntry(server)}`);
-  return [...steps, `${name} crashes`, ...behind.map((other) => `${name} replicates to ${names[other.id - 1]}`)];
+  const instructions = [`${name} appends ${suggestCommand(script)}`];
+  if (server.commitIndex < lastIndex) instructions.push(`${name} commits ${nameLastEntry(server)}`);
+  return [...instructions, `${name} crashes`, ...behind.map((other) => `${name} replicates to ${names[other.id - 1]}`)];
 }
 
 export function listServerLines(script: ScriptMoment, id: ServerId): string[] {
   const name = script.writtenNames[id - 1];
   if (name === undefined) return [];
 
-  const main = listMainSteps(script, id);
+  const main = listMainInstructions(script, id);
   const server = listRunningServers(script.world).find((other) => other.id === id);
   if (server === undefined || script.world.hosts[id - 1]?.paused === true) return [...main, `can ${name} win?`];
 
@@ -100,7 +100,7 @@ export function* listPossibleLines(script: ScriptMoment): Work<string[]> {
     ...leaders.map(({ id }) => id),
     ...[...crashed, ...listServerHosts(world)].map(({ address }) => address),
   ]);
-  const candidates = [...servers].flatMap((id) => listMainSteps(script, id));
+  const candidates = [...servers].flatMap((id) => listMainInstructions(script, id));
   if (world.links.some(({ cut }) => cut)) candidates.unshift('heal');
 
   const start = { spec: scenarioToSpec(scenario), world, names };

@@ -1,12 +1,12 @@
 import type { ServerId } from '../../raft/configuration.ts';
-import type { PlannedStep } from '../driver/steps.ts';
+import type { PlannedInstruction } from '../driver/instructions.ts';
 import type { DrawnClusterState, TermPlan } from './reachability.ts';
 
-/** Returns the steps that carry out the plans in a fresh cluster, grouped into the lines of a script. */
-export function listPlanSteps(
+/** Returns the instructions that carry out the plans in a fresh cluster, grouped into the lines of a script. */
+export function listPlanInstructions(
   terms: readonly TermPlan[],
   { logs, currentTerms = [] }: DrawnClusterState,
-): PlannedStep[][] {
+): PlannedInstruction[][] {
   const planner = new StepPlanner(logs.length);
   for (const plan of terms) planner.addTerm(plan);
   for (const [index, term] of currentTerms.entries()) planner.reachTerm(index + 1, term ?? 0);
@@ -14,7 +14,7 @@ export function listPlanSteps(
 }
 
 class StepPlanner {
-  readonly lines: PlannedStep[][] = [];
+  readonly lines: PlannedInstruction[][] = [];
   private readonly isAlone: boolean;
   private readonly terms = new Map<ServerId, number>();
   private readonly leaders = new Set<ServerId>();

@@ -12,7 +12,7 @@ import type { Query } from '../query/compile.ts';
 /** In `others`, stands for every member of the acting server's configuration but itself. */
 export const EVERYONE_ELSE = -1;
 
-/** How a step refers to a log entry. */
+/** How an instruction refers to a log entry. */
 export type EntryReference = TaggedUnion<
   'by',
   {
@@ -67,7 +67,7 @@ interface AboutEntries {
 }
 
 interface UpToEntries extends AboutEntries {
-  /** Whether the step is refused if it would also affect an earlier entry. */
+  /** Whether the instruction is refused if it would also affect an earlier entry. */
   readonly isExclusive?: boolean;
 }
 
@@ -77,11 +77,11 @@ interface InTerm {
 }
 
 interface Check {
-  /** Whether the step claims that this is so, or that it is not. Null if it only asks. */
+  /** Whether the instruction claims that this is so, or that it is not. Null if it only asks. */
   readonly claim: boolean | null;
 }
 
-/** The arguments of each kind of step that changes the run. */
+/** The arguments of each kind of instruction that changes the run. */
 export interface ActionArguments {
   /**
    * `ifLeading` says what a server does that leads already. By default it has nothing to do. With `readsAsState`, the
@@ -93,7 +93,7 @@ export interface ActionArguments {
   vote: Vote & InTerm;
   refuse: Vote;
   stepDown: ByServer;
-  /** With `mayMeanCopy`, the step is an error if it could also be about an entry that another server has. */
+  /** With `mayMeanCopy`, the instruction is an error if it could also be about an entry that another server has. */
   append: ByServer & AboutEntries & InTerm & { readonly mayMeanCopy?: 'always' | 'unlessLeader' };
   replicate: Transfer & UpToEntries;
   sendSnapshot: Transfer;
@@ -118,7 +118,7 @@ export interface ActionArguments {
   /** Cuts `servers` off from `others`, or from all the rest if that is empty. */
   isolate: { readonly servers: readonly ServerId[]; readonly others: readonly ServerId[] };
   heal: object;
-  /** With `asMembers`, the step is an error for a server that has been removed. */
+  /** With `asMembers`, the instruction is an error for a server that has been removed. */
   restartOrHeal: { readonly servers: readonly ServerId[]; readonly mayRestart: boolean; readonly asMembers?: boolean };
   /** With `mustExist`, the key may be plain English, as in "reads the value", so some entry must have set it. */
   read: ByServer & { readonly key: string; readonly mustExist?: boolean };
@@ -160,18 +160,18 @@ export interface QuestionArguments {
   canBeLost: AboutEntries & { readonly asksIfLost: boolean };
 }
 
-export interface StepArguments extends ActionArguments, QuestionArguments {}
+export interface InstructionArguments extends ActionArguments, QuestionArguments {}
 
-export type StepKind = keyof StepArguments;
+export type InstructionKind = keyof InstructionArguments;
 
-export type Step<Kind extends StepKind = StepKind> = {
-  [Each in Kind]: { readonly kind: Each } & StepArguments[Each];
+export type Instruction<Kind extends InstructionKind = InstructionKind> = {
+  [Each in Kind]: { readonly kind: Each } & InstructionArguments[Each];
 }[Kind];
 
-/** Steps that are said in one breath, such as "A and B crash". Their placeholders are resolved before the first. */
+/** Instructions that are said in one breath, such as "A and B crash". Their placeholders are resolved before the first. */
 export interface Clause {
-  readonly steps: readonly Step[];
-  /** A trial is a question that plays its steps in a copy of the run. */
+  readonly instructions: readonly Instruction[];
+  /** A trial is a question that plays its instructions in a copy of the run. */
   readonly mood: 'statement' | 'question' | 'trial';
   /** Whether it asks with "will" what the cluster does by itself. */
   readonly isForecast?: boolean;
@@ -180,14 +180,14 @@ export interface Clause {
   /** Whether the line goes on as if the attempt had failed, as in "A tries to commit x=1, but crashes". */
   readonly mustFail?: boolean;
   /** A question to answer in place of this trial if its entries exist, as for "can x=1 be committed?". */
-  readonly instead?: Step<'canBeLost'>;
+  readonly instead?: Instruction<'canBeLost'>;
 }
 
-/** The steps that programs plan, and that can therefore be written as text. */
-export type PlannedStep =
-  | Step<'elect' | 'append' | 'commit' | 'crash' | 'restart' | 'heal' | 'restartOrHeal'>
-  | Step<'settle' | 'pause' | 'resume' | 'loseDisk' | 'handOver' | 'changeMembers'>
-  | Step<'voteAnyway' | 'refuseAnyway' | 'commitAnyway'>
-  | Step<'replicate' | 'replicateAnyway' | 'sendSnapshot' | 'heartbeat' | 'arrive' | 'snapshot' | 'read'>
-  | Step<'requestVotes' | 'vote' | 'stepDown' | 'partition' | 'isolate'>
-  | (Step<'campaign'> & { readonly stage: 'timeout' | 'candidate' });
+/** The instructions that programs plan, and that can therefore be written as text. */
+export type PlannedInstruction =
+  | Instruction<'elect' | 'append' | 'commit' | 'crash' | 'restart' | 'heal' | 'restartOrHeal'>
+  | Instruction<'settle' | 'pause' | 'resume' | 'loseDisk' | 'handOver' | 'changeMembers'>
+  | Instruction<'voteAnyway' | 'refuseAnyway' | 'commitAnyway'>
+  | Instruction<'replicate' | 'replicateAnyway' | 'sendSnapshot' | 'heartbeat' | 'arrive' | 'snapshot' | 'read'>
+  | Instruction<'requestVotes' | 'vote' | 'stepDown' | 'partition' | 'isolate'>
+  | (Instruction<'campaign'> & { readonly stage: 'timeout' | 'candidate' });

@@ -1,10 +1,15 @@
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
-import type { EntryReference, MessageFate, PlannedStep, StepArguments } from '../../driver/steps.ts';
+import type {
+  EntryReference,
+  InstructionArguments,
+  MessageFate,
+  PlannedInstruction,
+} from '../../driver/instructions.ts';
 
-/** Writes steps as the text that the parser reads as the same steps. */
+/** Writes instructions as the text that the parser reads as the same instructions. */
 
-const CHANGES: Record<StepArguments['changeMembers']['change'], (other: string) => string> = {
+const CHANGES: Record<InstructionArguments['changeMembers']['change'], (other: string) => string> = {
   addServer: (other) => `adds ${other}`,
   removeServer: (other) => `removes ${other}`,
   addLearner: (other) => `adds ${other} as a learner`,
@@ -18,63 +23,63 @@ const FATES: Record<MessageFate, string> = {
   replyLost: 'reply lost',
 };
 
-/** Steps of one server in a row share their subject: "A crashes and restarts". */
-export function formatLine(steps: readonly PlannedStep[], name: (server: ServerId) => string): string {
+/** Instructions of one server in a row share their subject: "A crashes and restarts". */
+export function formatLine(instructions: readonly PlannedInstruction[], name: (server: ServerId) => string): string {
   const clauses: string[] = [];
   let subject: ServerId | null = null;
 
-  for (const step of steps) {
-    const server = 'server' in step ? step.server : null;
-    const predicate = formatPredicate(step, name);
+  for (const instruction of instructions) {
+    const server = 'server' in instruction ? instruction.server : null;
+    const predicate = formatPredicate(instruction, name);
     clauses.push(server === null || server === subject ? predicate : `${name(server)} ${predicate}`);
     subject = server;
   }
   return clauses.join(' and ');
 }
 
-function formatPredicate(step: PlannedStep, name: (server: ServerId) => string): string {
+function formatPredicate(instruction: PlannedInstruction, name: (server: ServerId) => string): string {
   const list = (servers: readonly ServerId[], separator = ', '): string =>
     servers.map((server) => name(server)).join(separator);
   const phrase = (preposition: string, servers: readonly ServerId[]): string =>
     servers.length === 0 ? '' : ` ${preposition} ${list(servers)}`;
 
-  switch (step.kind) {
+  switch (instruction.kind) {
     case 'elect':
-      return `becomes leader${formatTerm(step.term)}${phrase('with', step.others)}`;
+      return `becomes leader${formatTerm(instruction.term)}${phrase('with', instruction.others)}`;
     case 'campaign':
-      return step.stage === 'timeout' ? 'times out' : `becomes candidate${formatTerm(step.term)}`;
+      return instruction.stage === 'timeout' ? 'times out' : `becomes candidate${formatTerm(instruction.term)}`;
     case 'requestVotes':
-      return `requests votes${phrase('from', step.others)}`;
+      return `requests votes${phrase('from', instruction.others)}`;
     case 'vote':
-      return `votes for ${name(step.other)}`;
+      return `votes for ${name(instruction.other)}`;
     case 'stepDown':
       return 'steps down';
     case 'append':
-      return `appends${formatEntries(step.entries)}`;
+      return `appends${formatEntries(instruction.entries)}`;
     case 'replicate':
-      return `replicates${formatEntries(step.entries)}${phrase('to', step.others)}${formatFate(step.fate)}`;
+      return `replicates${formatEntries(instruction.entries)}${phrase('to', instruction.others)}${formatFate(instruction.fate)}`;
     case 'sendSnapshot':
-      return `sends its snapshot${phrase('to', step.others)}${formatFate(step.fate)}`;
+      return `sends its snapshot${phrase('to', instruction.others)}${formatFate(instruction.fate)}`;
     case 'heartbeat':
-      return `sends a heartbeat${phrase('to', step.others)}${formatFate(step.fate)}`;
+      return `sends a heartbeat${phrase('to', instruction.others)}${formatFate(instruction.fate)}`;
     case 'arrive': {
-      const noun = step.direction === 'reply' ? 'reply' : 'message';
-      return `the delayed ${noun}${phrase('from', toList(step.from))} arrives${phrase('at', toList(step.to))}`;
+      const noun = instruction.direction === 'reply' ? 'reply' : 'message';
+      return `the delayed ${noun}${phrase('from', toList(instruction.from))} arrives${phrase('at', toList(instruction.to))}`;
     }
     case 'snapshot':
       return 'takes a snapshot';
     case 'read':
-      return `reads ${step.key}`;
+      return `reads ${instruction.key}`;
     case 'partition':
-      return `partition ${step.groups.map((group) => list(group, ' ')).join(' | ')}`;
+      return `partition ${instruction.groups.map((group) => list(group, ' ')).join(' | ')}`;
     case 'isolate':
-      return `${list(step.servers)} ${formatIsolation(step)}${phrase('from', step.others)}`;
+      return `${list(instruction.servers)} ${formatIsolation(instruction)}${phrase('from', instruction.others)}`;
     case 'commit':
-      return `commits${formatEntries(step.entries)}${phrase('with', step.others)}`;
+      return `commits${formatEntries(instruction.entries)}${phrase('with', instruction.others)}`;
     case 'heal':
       return 'heal';
     case 'restartOrHeal':
-      return `${list(step.servers)} ${step.servers.length > 1 ? 'come' : 'comes'} back`;
+      return `${list(instruction.servers)} ${instruction.servers.length > 1 ? 'come' : 'comes'} back`;
     case 'crash':
       return 'crashes';
     case 'restart':
@@ -88,17 +93,17 @@ function formatPredicate(step: PlannedStep, name: (server: ServerId) => string):
     case 'loseDisk':
       return 'loses its disk';
     case 'handOver':
-      return `hands over to ${name(step.other)}`;
+      return `hands over to ${name(instruction.other)}`;
     case 'changeMembers':
-      return CHANGES[step.change](name(step.other));
+      return CHANGES[instruction.change](name(instruction.other));
     case 'voteAnyway':
-      return `votes for ${name(step.other)} anyway`;
+      return `votes for ${name(instruction.other)} anyway`;
     case 'refuseAnyway':
-      return `refuses ${name(step.other)} anyway`;
+      return `refuses ${name(instruction.other)} anyway`;
     case 'replicateAnyway':
-      return `${formatPredicate({ ...step, kind: 'replicate' }, name)} anyway`;
+      return `${formatPredicate({ ...instruction, kind: 'replicate' }, name)} anyway`;
     case 'commitAnyway':
-      return `${formatPredicate({ ...step, kind: 'commit', appends: 'unknown' }, name)} anyway`;
+      return `${formatPredicate({ ...instruction, kind: 'commit', appends: 'unknown' }, name)} anyway`;
   }
 }
 
@@ -114,7 +119,7 @@ function formatFate(fate: MessageFate | null): string {
   return fate === null ? '' : `, ${FATES[fate]}`;
 }
 
-function formatIsolation({ servers, others }: StepArguments['isolate']): string {
+function formatIsolation({ servers, others }: InstructionArguments['isolate']): string {
   return `${servers.length > 1 ? 'are' : 'is'} ${others.length === 0 ? 'isolated' : 'cut off'}`;
 }
 

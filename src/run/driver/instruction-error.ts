@@ -1,6 +1,6 @@
-import type { EntryReference } from './steps.ts';
+import type { EntryReference } from './instructions.ts';
 
-export interface StepProblem {
+export interface InstructionProblem {
   readonly key:
     | 'tooManyActions'
     | 'tooManyTrials'
@@ -33,13 +33,13 @@ export interface StepProblem {
   readonly nearest?: string | null;
 }
 
-/** Thrown for a step that has no clear meaning at this point of the run, as opposed to one that Raft refuses. */
-export class StepError extends Error {
-  readonly problem: StepProblem;
+/** Thrown for an instruction that has no clear meaning at this point of the run, as opposed to one that Raft refuses. */
+export class InstructionError extends Error {
+  readonly problem: InstructionProblem;
   /** The entry that the problem is about. */
   readonly entry: EntryReference | null;
 
-  constructor(problem: StepProblem, entry: EntryReference | null = null) {
+  constructor(problem: InstructionProblem, entry: EntryReference | null = null) {
     super(problem.key);
     this.problem = problem;
     this.entry = entry;
