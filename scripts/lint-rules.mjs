@@ -18,7 +18,7 @@ const allowedImporters = {
   'framer-motion': ['page', 'features', 'plugins'],
   d3: ['picture/layout', 'page/controls', 'features', 'plugins'],
   'react-resizable-panels': ['page/debugger'],
-  '@codemirror': ['page/script'],
+  '@codemirror': ['page/editor'],
   zustand: ['page', 'features', 'plugins'],
   valibot: ['run/scenario', 'run/timeline', 'plugins/class'],
   'jsonc-parser': ['run/scenario'],

@@ -128,7 +128,6 @@ const playable = fc.oneof(...INPUTS).filter(({ kind }) => PLAYED_KINDS.includes(
 const sequences = fc.sample(fc.array(playable, { minLength: INPUTS_PER_SEQUENCE, maxLength: INPUTS_PER_SEQUENCE }), {
   seed: 1,
   numRuns: SEQUENCES,
-  unbiased: true,
 });
 
 for (const [index, inputs] of sequences.entries()) {

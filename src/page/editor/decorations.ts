@@ -23,8 +23,6 @@ export interface Annotations {
   readonly notes: readonly LineNote[];
   readonly names: readonly string[];
   readonly currentLine: number | null;
-  /** This line and all below it are greyed, because the picture shows another run. */
-  readonly departedLine: number | null;
 }
 
 class NoteWidget extends WidgetType {
@@ -60,7 +58,7 @@ function classifyWord(word: string, names: readonly string[]): string | null {
   return names.includes(word) ? 'script-server' : null;
 }
 
-function decorate(doc: Text, { notes, names, currentLine, departedLine }: Annotations): DecorationSet {
+function decorate(doc: Text, { notes, names, currentLine }: Annotations): DecorationSet {
   const ranges: Range<Decoration>[] = [];
   for (const { 0: word, index } of doc.toString().matchAll(/#(?!\d).*|\w+(?:=\w+)?/g)) {
     const className = classifyWord(word, names);
@@ -74,6 +72,8 @@ function decorate(doc: Text, { notes, names, currentLine, departedLine }: Annota
       ranges.push(Decoration.widget({ widget: new NoteWidget(note), block: true, side: 1 }).range(to));
   }
 
+  // From this line on, the picture shows another run.
+  const departedLine = notes.find(({ kind }) => kind === 'departed')?.line;
   for (let line = departedLine ?? Infinity; line <= doc.lines; line++)
     ranges.push(Decoration.line({ class: 'script-left' }).range(doc.line(line).from));
 
@@ -97,7 +97,7 @@ function followChanges(annotations: Annotations, { changes, startState, newDoc }
 }
 
 export const annotationField = StateField.define<Annotations & { readonly decorations: DecorationSet }>({
-  create: () => ({ notes: [], names: [], currentLine: null, departedLine: null, decorations: Decoration.none }),
+  create: () => ({ notes: [], names: [], currentLine: null, decorations: Decoration.none }),
   update: (previous, transaction) => {
     const given = transaction.effects.find((effect) => effect.is(annotate))?.value;
     if (given === undefined && !transaction.docChanged) return previous;
@@ -109,7 +109,6 @@ export const annotationField = StateField.define<Annotations & { readonly decora
 });
 
 export function hasAnnotations(state: EditorState, wanted: Annotations): boolean {
-  const serialize = ({ notes, names, currentLine, departedLine }: Annotations): string =>
-    JSON.stringify([notes, names, currentLine, departedLine]);
+  const serialize = ({ notes, names, currentLine }: Annotations): string => JSON.stringify([notes, names, currentLine]);
   return serialize(state.field(annotationField)) === serialize(wanted);
 }

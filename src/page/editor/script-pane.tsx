@@ -89,7 +89,6 @@ function CompiledPane({ text }: { readonly text: string }) {
   const notes = revealed.map((note) =>
     isRoom && note.kind !== 'mistake' && note.kind !== 'departed' ? { ...note, message: '' } : note,
   );
-  const departedLine = notes.find(({ kind }) => kind === 'departed')?.line ?? null;
   const spoken = revealed.findLast(({ line }) => line <= (currentLine ?? 0));
   const names = script?.names ?? [];
 
@@ -118,14 +117,7 @@ function CompiledPane({ text }: { readonly text: string }) {
       </header>
       {sheet === 'examples' && <Examples onChosen={() => setSheet(null)} />}
       {sheet === 'help' && <LineHelp names={getMoment(text, 0).writtenNames} />}
-      <CodeEditor
-        text={text}
-        notes={notes}
-        names={names}
-        currentLine={currentLine}
-        departedLine={departedLine}
-        onTyping={setTypedLine}
-      />
+      <CodeEditor text={text} notes={notes} names={names} currentLine={currentLine} onTyping={setTypedLine} />
       <p className="visually-hidden" role="status">
         {spoken &&
           [actionBar.lineOf(spoken.line, text.split('\n').length), spoken.title, spoken.message || labels.done].join(

@@ -1,10 +1,11 @@
 import type { ClusterAction } from '../../engine/cluster/types.ts';
+import { isSameMessage } from '../../engine/simulation/choice.ts';
+import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { type Scenario, serverCount } from '../../run/scenario/types.ts';
 import { type LineEdit, moveLine, removeLine } from '../../run/script/writing/edit-lines.ts';
 import { writeActions } from '../../run/script/writing/from-run.ts';
 import { writeMessageFate } from '../../run/script/writing/message-fate.ts';
 import { resizeCluster, rewriteRuleLines } from '../../run/script/writing/rule-lines.ts';
-import { findMessageInFlight } from '../commands/message-commands.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { findEditableLine } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
@@ -47,9 +48,9 @@ function writeFate(state: AppState, [action, ...others]: readonly ClusterAction[
   if (action === undefined || others.length > 0 || !('message' in action)) return null;
 
   const fate = FATES[action.do];
-  const envelope = findMessageInFlight(getWorldAtCursor(state), action.message);
+  const envelope = messagesInFlight(getWorldAtCursor(state)).find((other) => isSameMessage(other, action.message));
   const script = getDraft(getScriptText(state)).script?.compiled;
-  return fate === undefined || envelope === null || script === undefined
+  return fate === undefined || envelope === undefined || script === undefined
     ? null
     : writeMessageFate(script, envelope, fate);
 }

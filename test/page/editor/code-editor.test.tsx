@@ -19,7 +19,7 @@ it.each([en.scriptEditor.completions, en.scriptEditor.selectionDeleted, en.scrip
     act(() => appStore.setState({ language: 'zh-Hans' }));
     onTestFinished(() => appStore.setState({ language: 'en' }));
     const { container } = render(
-      <CodeEditor text="" onTyping={() => undefined} currentLine={null} departedLine={null} notes={[]} names={[]} />,
+      <CodeEditor text="" onTyping={() => undefined} currentLine={null} notes={[]} names={[]} />,
     );
     expect(EditorView.findFromDOM(container)?.state.phrase(phrase)).toMatch(/^\p{Script=Han}+$/u);
   },

@@ -27,7 +27,10 @@ export type Input =
   | { readonly kind: 'setSeed'; readonly seed: number }
   | { readonly kind: 'press'; readonly key: (typeof KEYS)[number] }
   | { readonly kind: 'act' | 'drop' | 'override' | 'drag' | 'clickLine' | 'seek' | 'answer'; readonly pick: number }
-  | { readonly kind: 'togglePreVote' | 'play' | 'present' | 'addQuestion' | 'reload' | 'back' | 'forward' };
+  | { readonly kind: 'togglePreVote' | 'play' | 'present' | 'addQuestion' }
+  | { readonly kind: 'reload' }
+  | { readonly kind: 'back' }
+  | { readonly kind: 'forward' };
 
 /** Next and previous, the way back, the other what-if, undo, redo, and the script editor. */
 const KEYS = ['→', '←', 'R', 'O', 'Ctrl Z', 'Ctrl Y', 'J'] as const;

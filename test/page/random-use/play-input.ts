@@ -115,12 +115,16 @@ function playAWhile(): void {
   if (app().playing) app().pause();
 }
 
-async function begin(tab: Tab, input: Input): Promise<unknown> {
+function clickLine(pick: number): void {
+  const lineCount = (app().scriptDraft ?? '').split('\n').length;
+  if (isEditorShown(app())) moveToLine((pick % lineCount) + 1);
+}
+
+/** The other inputs wait for the history, or for a rest in the typing. */
+type InstantInput = Exclude<Input, { kind: 'open' | 'type' | 'reload' | 'back' | 'forward' }>;
+
+function playAtOnce(input: InstantInput): void {
   switch (input.kind) {
-    case 'open':
-      return tab.visit(input.address);
-    case 'type':
-      return typeLine(tab, input.line);
     case 'setServers':
       return changeSettings({ servers: input.count });
     case 'setSeed':
@@ -138,7 +142,7 @@ async function begin(tab: Tab, input: Input): Promise<unknown> {
     case 'drag':
       return drag(input.pick);
     case 'clickLine':
-      return isEditorShown(app()) && moveToLine((input.pick % (app().scriptDraft ?? '').split('\n').length) + 1);
+      return clickLine(input.pick);
     case 'seek':
       return app().seekStep(input.pick % (timeline().steps + 1));
     case 'answer':
@@ -149,18 +153,18 @@ async function begin(tab: Tab, input: Input): Promise<unknown> {
       return isPresentationMode(app()) ? exitPresentationMode() : startPresenting('presentation');
     case 'addQuestion':
       return addStopAtCursor(true);
-    case 'reload':
-      return tab.reload();
-    case 'back':
-      return tab.go(-1);
-    case 'forward':
-      return tab.go(1);
   }
 }
 
 /** Leaves the page paused. */
 export async function playInput(tab: Tab, input: Input): Promise<void> {
-  await begin(tab, input);
+  if (input.kind === 'open') await tab.visit(input.address);
+  else if (input.kind === 'type') await typeLine(tab, input.line);
+  else if (input.kind === 'reload') await tab.reload();
+  else if (input.kind === 'back') await tab.go(-1);
+  else if (input.kind === 'forward') await tab.go(1);
+  else playAtOnce(input);
+
   await tab.settle();
   if (!app().playing) return;
   playAWhile();

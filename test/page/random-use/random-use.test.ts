@@ -103,7 +103,7 @@ it('keeps its five rules through random sequences of inputs', { timeout: 0 }, as
   await fc.assert(property, {
     seed: SEED,
     numRuns: SEQUENCES,
-    unbiased: true,
+    plugins: [fc.unbiased()],
 
     path: process.env['REPLAY_PATH'] ?? '',
   });

@@ -27,8 +27,8 @@ export class Tab {
   constructor() {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     // The platform's streams would finish in real time.
-    vi.spyOn(deflateCompression, 'deflate').mockImplementation(async (bytes) => deflateRawSync(bytes));
-    vi.spyOn(deflateCompression, 'inflate').mockImplementation(async (bytes) => ok(inflateRawSync(bytes)));
+    vi.spyOn(deflateCompression, 'deflate').mockImplementation((bytes) => Promise.resolve(deflateRawSync(bytes)));
+    vi.spyOn(deflateCompression, 'inflate').mockImplementation((bytes) => Promise.resolve(ok(inflateRawSync(bytes))));
     history.pushState = (state, _, url) => this.write(this.index + 1, { url: String(url), state }, []);
     history.replaceState = (state, _, url) =>
       this.write(this.index, { url: String(url), state }, this.entries.slice(this.index + 1));
@@ -131,7 +131,7 @@ export class Tab {
 
   /** Starts the page's URL sync, and notes its listeners, which a real page loses when it unloads. */
   private async followHistory(isStarted: boolean): Promise<void> {
-    const { addEventListener: listen } = window;
+    const listen = addEventListener.bind(window);
     const { subscribe } = appStore;
     const listeners: [string, EventListener][] = [];
     window.addEventListener = (type: string, listener: unknown) => {
