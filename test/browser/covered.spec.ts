@@ -3,13 +3,14 @@ import type { Page } from '@playwright/test';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import type { World } from '../../src/engine/cluster/types.ts';
 import { messagesInFlight } from '../../src/engine/simulation/world.ts';
+import { COURSE_CHAPTERS, type CourseChapter } from '../../src/run/scenario/course.ts';
 import { formatSceneLink } from '../../src/run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { ScheduledActionJson } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { sampleCases } from '../level.ts';
-import { findClusterDrawingProblems } from './covered.ts';
+import { findClusterDrawingProblems, findIllegibleLabels } from './covered.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
 import { getStateHash, openPage } from './raftlight.ts';
@@ -90,16 +91,32 @@ async function stopsOf(scene: string, variant: string | null, view: View): Promi
   });
 }
 
+interface AuditOptions {
+  readonly opensDebugger?: boolean;
+  /** Also checks labels against arrows and rims, and the texts of the server table. */
+  readonly isStrict?: boolean;
+}
+
 /** Visits the moments one after the other in a single page. */
-async function findProblemsAt(page: Page, moments: readonly Moment[]): Promise<string[]> {
+async function findProblemsAt(
+  page: Page,
+  moments: readonly Moment[],
+  { opensDebugger, isStrict }: AuditOptions = {},
+): Promise<string[]> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, moments[0]?.hash ?? '');
+  if (opensDebugger) {
+    await page.keyboard.press('p');
+    await page.locator('.workbench').waitFor();
+  }
+
   const problems: string[] = [];
   let looked = 0;
   for (const { said, hash, world } of moments) {
     await page.evaluate((to) => location.assign(to), hash);
     await expect.poll(() => getStateHash(page), { message: said, intervals: [10] }).toBe(stateHash(world));
     await page.evaluate(waitUntilSettled);
+    if (isStrict) problems.push(...(await findIllegibleLabels(page)).map((problem) => `${said}: ${problem}`));
     if (!(await page.locator('.cluster-drawing').isVisible())) {
       // On a phone the cluster may be behind a tab. Where the logs or a diagram need all the space, it is not shown.
       const tab = page.getByRole('tab', { name: en.shell.cluster });
@@ -132,6 +149,34 @@ test('nothing is covered by a fifth client, or by a crowd of messages under a lo
   await page.setViewportSize({ width: 390, height: 844 });
   expect(await findProblemsAt(page, [await randomMoment(19, {})])).toEqual([]);
 });
+
+/** The scenes of the course, and those about snapshots, membership and clients. */
+const TEACHING_SCENES = [
+  ...new Set([
+    ...COURSE_CHAPTERS.flatMap(({ scene, sequel }: CourseChapter) =>
+      sequel === undefined ? [scene] : [scene, sequel],
+    ),
+    ...['growing-log', 'snapshot', 'direct-switch', 'joint-consensus', 'one-at-a-time'],
+    ...['run-once', 'stale-read', 'lease', 'fast-clocks'],
+  ]),
+];
+
+const SMALL_PICTURES = [
+  { where: 'on a small phone', viewport: { width: 360, height: 740 }, opensDebugger: false },
+  { where: 'in the debugger', viewport: { width: 1366, height: 768 }, opensDebugger: true },
+];
+
+for (const { where, viewport, opensDebugger } of SMALL_PICTURES) {
+  test.describe(`a small picture can be read ${where}`, () => {
+    test.use({ viewport, hasTouch: !opensDebugger });
+
+    const scenes = isAll ? TEACHING_SCENES : ['two-leaders', 'joint-consensus'];
+    test('at every stop of the scenes that teach', async ({ page }) => {
+      const stops = (await Promise.all(scenes.map((id) => stopsOf(id, null, {})))).flat();
+      expect(await findProblemsAt(page, stops, { opensDebugger, isStrict: true })).toEqual([]);
+    });
+  });
+}
 
 for (const [nth, [screen, width, height, view]] of sampleCases([...SCREENS.entries()], isAll ? 1 : 2, 'release')) {
   test.describe(`${screen}: nothing in the cluster is covered`, () => {

@@ -70,6 +70,84 @@ export async function findClusterDrawingProblems(page: Page, world: World): Prom
   ];
 }
 
+/**
+ * Lists what is hard to read even though no two boxes overlap: a label on a message's arrow, words on the rim of their
+ * server, and in the server table a text that leaves its cell, is cut short or lies on another.
+ */
+export async function findIllegibleLabels(page: Page): Promise<string[]> {
+  return [...new Set([...(await page.evaluate(findCrossedLabels)), ...(await page.evaluate(findCutTableTexts))])];
+}
+
+/** Runs in the page. */
+function findCrossedLabels(): string[] {
+  const svg = document.querySelector('.cluster-drawing');
+  if (svg === null) return [];
+  // Letters are less tall than their bounding boxes.
+  const getInk = (text: Element): DOMRect => {
+    const { x, y, width, height } = text.getBoundingClientRect();
+    return new DOMRect(x + 1, y + 0.25 * height, width - 2, 0.5 * height);
+  };
+  const contains = ({ left, right, top, bottom }: DOMRect, { x, y }: DOMPoint): boolean =>
+    x > left && x < right && y > top && y < bottom;
+  const listPoints = (path: SVGPathElement): DOMPoint[] =>
+    Array.from({ length: Math.floor(path.getTotalLength() / 2) }, (_, nth) =>
+      path.getPointAtLength(2 * nth).matrixTransform(path.getScreenCTM() ?? undefined),
+    );
+
+  const problems: string[] = [];
+  const arrowPoints = [...svg.querySelectorAll<SVGPathElement>('.road > path, .road-arrived')].flatMap(listPoints);
+  for (const label of svg.querySelectorAll('.ring-note text, .message-name, .message-count')) {
+    const ink = getInk(label);
+    if (arrowPoints.some((point) => contains(ink, point))) problems.push(`"${label.textContent}" covers an arrow`);
+  }
+
+  for (const server of svg.querySelectorAll('.server-node')) {
+    // The last circle of a disc is its inside. A candidate's is the dashed rim itself.
+    const inside = [...server.querySelectorAll('.server-disc > circle')].at(-1)?.getBoundingClientRect();
+    if (inside === undefined) continue;
+    const radius = inside.width / 2;
+    for (const label of server.querySelectorAll('text')) {
+      const { left, right, top, bottom } = getInk(label);
+      const across = Math.max(inside.x + radius - left, right - inside.x - radius);
+      const down = Math.max(inside.y + radius - top, bottom - inside.y - radius);
+      if (Math.hypot(across, down) > radius) problems.push(`"${label.textContent}" covers the rim of its server`);
+    }
+  }
+  return problems;
+}
+
+/** Runs in the page. */
+function findCutTableTexts(): string[] {
+  const problems: string[] = [];
+  for (const cell of document.querySelectorAll('.log-table .log-cell')) {
+    const frame = cell.querySelector('rect');
+    if (frame === null || cell.querySelector('.replaced-entry') !== null) continue;
+    const box = frame.getBoundingClientRect();
+    const radius = Number(frame.getAttribute('rx'));
+
+    for (const text of cell.querySelectorAll('text')) {
+      const { left, right, top, height } = text.getBoundingClientRect();
+      // Towards its top and bottom, a round cell is narrower.
+      const depth = Math.min(top + 0.25 * height - box.top, box.bottom - top - 0.75 * height);
+      const inset = depth >= radius ? 0 : radius - Math.sqrt(Math.max(0, radius ** 2 - (radius - depth) ** 2));
+      const isOutside = depth < 0 || left < box.left + inset || right > box.right - inset;
+      if (isOutside || text.textContent.endsWith('…')) problems.push(`its cell cuts "${text.textContent}"`);
+    }
+  }
+
+  const texts = [...document.querySelectorAll('.log-table text, .columns-button')]
+    .filter((text) => text.closest('.cell-motion') === null)
+    .map((text) => ({ said: text.textContent, box: text.getBoundingClientRect(), isButton: text.matches('button') }));
+  for (const [nth, { said, box }] of texts.entries()) {
+    for (const other of texts.slice(nth + 1)) {
+      const width = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
+      const apart = Math.abs(box.top + box.bottom - other.box.top - other.box.bottom) / 2;
+      if (width > (other.isButton ? 8 : 1) && apart < 9) problems.push(`"${said}" lies on "${other.said}"`);
+    }
+  }
+  return problems;
+}
+
 /** Checks that overlaps were not avoided by omitting messages or vote tallies. */
 function findMissing({ messages, tallies }: DrawnCluster, world: World): string[] {
   const sent = messagesInFlight(world).length;

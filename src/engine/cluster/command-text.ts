@@ -56,10 +56,12 @@ function formatLeaderTime(leaderUs: number | undefined): string {
   return leaderUs === undefined ? '' : ` at ${usToMs(leaderUs)}`;
 }
 
+type ServerNamer = (server: number) => string;
+
 /** Returns the short label of a command for a log cell: `x=3`, `x+1`, `shl`. */
-export function formatCommandLabel(command: Command): string {
+export function formatCommandLabel(command: Command, name: ServerNamer = formatAddress): string {
   if (command.kind === 'noop') return 'no-op';
-  if (command.kind === 'configuration') return formatConfigurationLabel(command.configuration);
+  if (command.kind === 'configuration') return formatConfigurationLabel(command.configuration, name);
   if (command.kind === 'register') return 'register';
   if (command.kind === 'keepAlive') return `alive ${command.session}`;
 
@@ -95,8 +97,16 @@ function formatServerList(servers: readonly number[]): string {
   return servers.map(formatAddress).join(',');
 }
 
-/** Returns the short label of a configuration for a log cell: `C 123`, joint `C 12|23`, with learners `C 123+4`. */
-export function formatConfigurationLabel({ voters, learners, old }: Configuration): string {
-  const joint = old === null ? '' : `${old.join('')}|`;
-  return `C ${joint}${voters.join('')}${learners.length === 0 ? '' : `+${learners.join('')}`}`;
+/**
+ * Returns the short label of a configuration for a log cell: `C 123`, joint `C 12|23`, with learners `C 123+4`. Servers
+ * with names of their own are listed by those: `C Ann,Bob+Cy`.
+ */
+export function formatConfigurationLabel(
+  { voters, learners, old }: Configuration,
+  name: ServerNamer = formatAddress,
+): string {
+  const isNumbered = [...(old ?? []), ...voters, ...learners].every((id) => name(id) === formatAddress(id));
+  const list = (ids: readonly number[]): string => (isNumbered ? ids.join('') : ids.map((id) => name(id)).join(','));
+  const joint = old === null ? '' : `${list(old)}|`;
+  return `C ${joint}${list(voters)}${learners.length === 0 ? '' : `+${list(learners)}`}`;
 }

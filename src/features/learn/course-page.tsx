@@ -1,7 +1,7 @@
 import './course.css';
 import { useSyncExternalStore } from 'react';
 import { useSceneTitle } from '../../page/api/scene.ts';
-import { useToolTexts } from '../../page/api/state.ts';
+import { startTypingLogs, useToolTexts } from '../../page/api/state.ts';
 import { Button, LazySceneThumbnail, RouteLink, RoutePageHeader } from '../../page/api/ui.ts';
 import { COURSE_CHAPTERS } from '../../run/scenario/course.ts';
 import {
@@ -26,7 +26,7 @@ const getProgressSnapshot = (): string => JSON.stringify([listCourseSteps().map(
 /** The chapters of the course with the user's progress, and the ways to everything else that there is to learn. */
 export function CoursePage() {
   const { course, learn, topbar } = useToolTexts(getLearnTexts);
-  const { toRecap } = useToolTexts(getLearnLabels);
+  const { toRecap, typeLogs } = useToolTexts(getLearnLabels);
   useSyncExternalStore(subscribeToCourseProgress, getProgressSnapshot);
 
   const steps = listCourseSteps();
@@ -66,6 +66,9 @@ export function CoursePage() {
             {topbar.places.practise}
           </RouteLink>
         )}
+        <Button className="place-link" onClick={startTypingLogs}>
+          {typeLogs}
+        </Button>
         <RouteLink className="place-link" route="learn" part={OTHER_PROTOCOLS_PART}>
           {learn.others}
         </RouteLink>

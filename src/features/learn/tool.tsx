@@ -1,6 +1,13 @@
-import { createRouteCommand, type ToolPlugin, useAppState } from '../../page/api/state.ts';
+import {
+  createCommand,
+  createRouteCommand,
+  startTypingLogs,
+  type ToolPlugin,
+  useAppState,
+} from '../../page/api/state.ts';
 import { lazyComponent, preload } from '../../page/api/ui.ts';
 import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
+import { getLearnLabels } from './texts/labels.ts';
 
 const ListPosition = lazyComponent(() => import('./playlists.tsx'), 'rest');
 
@@ -14,10 +21,13 @@ export const learnTool: ToolPlugin = {
   headline: getCourseHeadline,
   followUp: getCourseFollowUp,
   openLink: markArticlePartRead,
-  commands: ({ kind }, { text }) =>
-    kind === 'cluster'
-      ? (['learn', 'teach'] as const).map((route) => createRouteCommand(route, text, { mainMenu: ['places'] }))
-      : [],
+  commands: ({ kind }, { store, text }) => {
+    if (kind !== 'cluster') return [];
+    return [
+      ...(['learn', 'teach'] as const).map((route) => createRouteCommand(route, text, { mainMenu: ['places'] })),
+      createCommand('typeLogs', getLearnLabels(store.language).typeLogs, startTypingLogs, { mainMenu: ['tools', 0.5] }),
+    ];
+  },
 };
 
 function ListPositionSlot() {

@@ -5,7 +5,7 @@ export { performActions } from '../commands/action-command.ts';
 export { listServerAddresses } from '../commands/topology.ts';
 export { openPane, openQueryList, showRuleInSummary, showStoryAbout, toggleDebugger } from '../layout/panes.ts';
 export { getLayout, useLayout } from '../layout/use-layout.ts';
-export { scriptRuntime, startScriptFromLogs } from '../script/open.ts';
+export { scriptRuntime, startScriptFromLogs, startTypingLogs } from '../script/open.ts';
 export {
   type CommandContext,
   createCommand,

@@ -8,6 +8,7 @@ import {
   drawMessageTrail,
   drawPlacedMessage,
   getCountLabelOffset,
+  type IsSubject,
   keepMessagesInFlight,
   layOutMessages,
   type PlacedMessage,
@@ -57,6 +58,7 @@ class MessageNode {
       look.label,
       look.kind,
       look.answer,
+      look.isSmall,
       pointer,
       angle,
       count.x,
@@ -87,7 +89,7 @@ class MessageNode {
     const receivers = [...new Set(envelopes.map(({ to }) => to))].join(' ');
     this.root.setAttribute('aria-label', names.join(text.common.signs.saying));
     Object.assign(this.root.dataset, { message: messageId(envelopes[0]), count: envelopes.length, receivers });
-    const box = expandBox(boxAround(ORIGIN, getGlyphHalfSize(mark.look)), 7);
+    const box = expandBox(boxAround(ORIGIN, getGlyphHalfSize({ ...mark.look, isSmall: false })), 7);
     for (const [side, length] of Object.entries(box)) {
       if (this.hit.getAttribute(side) !== String(length)) this.hit.setAttribute(side, String(length));
     }
@@ -148,7 +150,9 @@ export class ClusterAnimator {
   /** Dims the messages that a stop is not about. */
   setFocus(focus: StopFocus | null): void {
     this.focus = focus;
-    this.updateHighlights();
+    // In a small ring, the focus also decides which message has a label.
+    if (this.setting?.scene.ring.detail.labelsAllMessages === false) this.showMessages();
+    else this.updateHighlights();
   }
 
   /** Renders a frame. */
@@ -187,7 +191,12 @@ export class ClusterAnimator {
     setting: ClusterDrawContext,
     taken: OccupiedAreas,
   ): PlacedMessage[] {
-    const marks = layOutMessages(world, setting, displayUs, taken);
+    const { focus } = this;
+    const { playing } = appStore.getState();
+    const hasFocus = focus !== null && focus.messages.length + focus.servers.length > 0;
+    const isSubject: IsSubject = (envelope) =>
+      hasFocus ? isMessageInFocus(envelope, focus) : !playing && envelope.sentStep === world.step;
+    const marks = layOutMessages(world, setting, displayUs, taken, isSubject);
     const position = { step: world.step, atUs: appStore.playhead.position().atUs };
     this.lastLayout = { marks, setting, position, source: appStore.getState().source };
     return marks;

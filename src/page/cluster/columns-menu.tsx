@@ -27,7 +27,7 @@ export const ColumnsMenu = memo(function ColumnsMenu({ grid, zoom, columns }: Pr
   const choices = useAppState((state) => state.columns);
   const { canFold } = useLayout().table;
 
-  const width = grid.sideColumns.find((column) => column.id === 'commitIndex')?.width ?? 0;
+  const width = grid.sideColumns.find(({ id }) => id === 'commitIndex')?.width ?? grid.width - grid.right;
   // The button is wider than a narrow column, and must not reach past the table's edge.
   const left = `min(${(grid.right + width / 2) * zoom}px, 100% - 2.1em)`;
   const position = { left, top: (grid.bottom + COUNT_LINE_HEIGHT / 2 + 3) * zoom };

@@ -14,7 +14,7 @@ import {
   TIMER_ARC_RADIUS,
 } from '../../picture/figure/hosts.ts';
 import { drawLock } from '../../picture/figure/log-counts.ts';
-import { drawCommitBarSymbol, MATCH_INDEX_SYMBOL, NEXT_INDEX_SYMBOL } from '../../picture/figure/log-row.ts';
+import { drawCommitBarSymbol } from '../../picture/figure/log-row.ts';
 import { type FigureMark, groupAt, labelAt, type ShapeStyle } from '../../picture/figure/mark.ts';
 import { DEFAULT_MESSAGE_APPEARANCE, type MessageAppearance } from '../../picture/figure/message-appearance.ts';
 import { drawMessageGlyph, drawMessagePointer } from '../../picture/figure/message-glyph.ts';
@@ -39,7 +39,6 @@ export interface LegendView {
   readonly text: Messages;
   readonly hasCluster: boolean;
   readonly hasTable: boolean;
-  readonly hasProgressPointers: boolean;
   readonly hidesCommitment: boolean;
   /** False if a rule is broken or changed, so that a committed entry can be lost. */
   readonly isCommitFinal: boolean;
@@ -156,21 +155,13 @@ function listMessageItems(view: LegendView, term: number): LegendItem[] {
   ];
 }
 
-function listTableItems(
-  { spec, text, hidesCommitment, hasProgressPointers, isCommitFinal }: LegendView,
-  term: number,
-): LegendItem[] {
+function listTableItems({ spec, text, hidesCommitment, isCommitFinal }: LegendView, term: number): LegendItem[] {
   const box = boxAround(ORIGIN, { width: 24, height: 13 });
   const drawCell = (look: EntryLook, command = 'x=7'): FigureMark[] => [
     groupAt(box, drawEntryCell({ ...box, term, command, look })),
   ];
-  const pointers = includeIf(
-    hasProgressPointers,
-    ['nextIndex', [NEXT_INDEX_SYMBOL]],
-    ['matchIndex', [MATCH_INDEX_SYMBOL]],
-  );
 
-  if (hidesCommitment) return [['neutral', drawCell('neutral')], ...pointers];
+  if (hidesCommitment) return [['neutral', drawCell('neutral')]];
   return [
     ['committed', drawCell('committed')],
     ['uncommitted', drawCell('uncommitted')],
@@ -178,6 +169,5 @@ function listTableItems(
     ['commitBar', [drawCommitBarSymbol(26)]],
     ['count', [labelAt(ORIGIN, text.table.count(3, 5), 12)]],
     [isCommitFinal ? 'lock' : 'lockNotRaft', [drawLock(0, 0)]],
-    ...pointers,
   ];
 }

@@ -42,7 +42,7 @@ import {
   listSceneColumns,
 } from '../scene/focus.ts';
 import { isNarrated, narrator } from '../scene/narration.ts';
-import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { getActiveQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { isScriptPresented } from '../store/script.ts';
@@ -81,15 +81,19 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const isAloneWithScript = useAppState(
     (state) => (state.scriptDraft !== null || isScriptPresented(state)) && getLayout(state).main.active === 'logs',
   );
+  const isFollowing = useAppState((state) => state.followedServers.length > 0);
+  // Above the answers to a question, a phone's ring is too small to show the terms.
+  const isRingSmall = useAppState((state) => state.viewport.screen === 'phone' && getActiveQuestion(state) !== null);
   const isPresented = useAppState(isScriptPresented);
   const story = useAppState((state) => (isNarrated(state) ? narrator.peek() : null));
 
-  const progress = scenario.raft?.pipelining === true || (isDebugging && selected !== null);
+  const progress = scenario.raft?.pipelining === true || (isDebugging && (selected !== null || isFollowing));
   return {
     ...drawn,
     columns: {
+      ...(isRingSmall && { term: true }),
       ...(!isDebugging && omitColumns(scenario.view?.omits)),
-      ...((isAlone || isAloneWithScript || isDebugging) && { role: true }),
+      ...((isAlone || isAloneWithScript) && { role: true }),
       ...(isDebugging && { term: true }),
       progress,
       ...requestColumns(useAppStateShallow(listSceneColumns)),

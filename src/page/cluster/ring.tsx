@@ -16,12 +16,14 @@ import { HostNode } from './host-node.tsx';
 
 const LessonAnnotations = lazyComponent(() => import('./lesson-annotations.tsx'));
 
-export function useClusterLayout({ world }: RenderedStep, { width, height }: Size): ClusterLayout {
+export function useClusterLayout({ world, timeline }: RenderedStep, { width, height }: Size): ClusterLayout {
   const addresses = world.hosts.map((host) => host.address).join();
   const { links } = world;
+  // The table of a small protocol does not have what its messages carry.
+  const hasTable = timeline.spec.lesson === undefined;
   return useMemo(
-    () => layOutCluster(addresses.split(',').map(Number), links, { width, height }),
-    [addresses, links, width, height],
+    () => layOutCluster(addresses.split(',').map(Number), links, { width, height }, hasTable),
+    [addresses, links, width, height, hasTable],
   );
 }
 

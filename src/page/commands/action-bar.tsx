@@ -20,7 +20,7 @@ import {
   getRestartCommand,
   getSendCommand,
 } from './bar-commands.ts';
-import { parseTypedOperation, suggestOperation } from './client-commands.ts';
+import { listLeaders, parseTypedOperation, suggestOperation } from './client-commands.ts';
 
 /**
  * The controls for sending a command, crashing a server and partitioning the network. The compact bar of phones and of
@@ -92,6 +92,8 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
   const suggestion = suggestOperation(world, script);
   const parsed = draft === null || isCompact ? null : parseTypedOperation(draft, context.text);
   const command = getSendCommand(context, parsed?.ok === true ? parsed.value : suggestion, isCompact);
+  // The compact bar has no arrow for the other leader, so its button opens that menu.
+  const asksForLeader = isCompact && listLeaders(world).length > 1;
 
   const send = (): void => {
     if (parsed?.ok === false) return setRejectedDraft(draft);
@@ -122,7 +124,11 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
           {parsed.error}
         </p>
       )}
-      <CommandButton command={{ ...command, run: send }} />
+      {asksForLeader ? (
+        <MenuButton menu="send" label={text.sendTo('…')} reasonIfNot={command.reasonIfNot} />
+      ) : (
+        <CommandButton command={{ ...command, run: send }} />
+      )}
       {!isCompact && <MenuButton menu="send" reasonIfNot={command.reasonIfNot} />}
     </form>
   );

@@ -29,6 +29,19 @@ const GROUPS = {
   rules: SWITCH_NAMES,
 } as const;
 
+/** The settings that are shown at once. The others are folded away. */
+const COMMON_SETTINGS: ReadonlySet<keyof typeof CLUSTER_SETTINGS_FIELDS> = new Set([
+  'servers',
+  'seed',
+  'election',
+  'heartbeat',
+  'latency',
+  'loss',
+  'noOpOnElection',
+  'checkQuorum',
+  'preVote',
+]);
+
 interface FormProps {
   readonly form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>;
   readonly onChange: (form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>) => void;
@@ -72,16 +85,11 @@ export default function ClusterSettingsDialog() {
     <ModalDialog title={labels.title} wide>
       <form onSubmit={apply}>
         <p className="window-note">{isScript ? labels.aboutScript : labels.about}</p>
-        <div className="window-columns">
-          <div>
-            <Group name="cluster" {...formProps} />
-            <Group name="timers" {...formProps} />
-          </div>
-          <div>
-            <Group name="network" {...formProps} />
-            <Group name="rules" {...formProps} />
-          </div>
-        </div>
+        <Groups isCommon {...formProps} />
+        <details className="window-group more-settings">
+          <summary>{labels.more}</summary>
+          <Groups isCommon={false} {...formProps} />
+        </details>
         {scenario.secret !== true && <BrokenRules broken={broken} onChange={setBroken} />}
         <CustomRules all={scenario.rules ?? {}} kept={rules} onChange={setRules} />
         <ValidationErrorList problems={problems} />
@@ -152,13 +160,32 @@ function withCustomRules({ rules: _, ...scenario }: Scenario, rules: CustomRuleS
   return Object.keys(rules).length === 0 ? scenario : { ...scenario, rules };
 }
 
-function Group({ name, ...formProps }: FormProps & { readonly name: keyof typeof GROUPS }) {
+interface GroupsProps extends FormProps {
+  /** Whether to show the common settings of each group, or the others. */
+  readonly isCommon: boolean;
+}
+
+function Groups(props: GroupsProps) {
+  return (
+    <div className="window-columns">
+      <div>
+        <Group name="cluster" {...props} />
+        <Group name="timers" {...props} />
+        <Group name="network" {...props} />
+      </div>
+      <Group name="rules" {...props} />
+    </div>
+  );
+}
+
+function Group({ name, isCommon, ...formProps }: GroupsProps & { readonly name: keyof typeof GROUPS }) {
   const labels = useLabels();
+  const names = GROUPS[name].filter((setting) => COMMON_SETTINGS.has(setting) === isCommon);
   return (
     <fieldset className="window-group">
       <legend>{labels[name]}</legend>
-      {name === 'rules' && <PresetField {...formProps} />}
-      <FormFields fields={CLUSTER_SETTINGS_FIELDS} names={GROUPS[name]} labels={labels} {...formProps} />
+      {name === 'rules' && isCommon && <PresetField {...formProps} />}
+      <FormFields fields={CLUSTER_SETTINGS_FIELDS} names={names} labels={labels} {...formProps} />
     </fieldset>
   );
 }

@@ -1,3 +1,4 @@
+import type { ExampleName } from '../../run/script/writing/examples.ts';
 import { loadMessages } from '../../texts/index.ts';
 import { lazyModule } from '../controls/lazy-module.ts';
 import { getCurrentRun } from '../store/current-run.ts';
@@ -49,11 +50,11 @@ appStore.subscribe((state, before) => {
   followPlayback(state, before);
 });
 
-async function open(how: 'openEditor' | 'openEditorWithLogs'): Promise<void> {
+async function open(how: 'openEditor' | 'openEditorWithLogs', example?: ExampleName): Promise<void> {
   appStore.getState().pause();
   const navigation = beginNavigation();
   const runtime = await withProgressBar(loadWithRetry('rest', scriptRuntime.load));
-  const opening = how === 'openEditor' ? await runtime.prepareOpening() : null;
+  const opening = how === 'openEditor' ? await runtime.prepareOpening(example) : null;
   if (navigation.isSuperseded()) return;
 
   if (opening === null) runtime.openEditorWithLogs();
@@ -70,4 +71,9 @@ export function toggleScriptEditor(): void {
 
 export function startScriptFromLogs(): void {
   void open('openEditorWithLogs');
+}
+
+/** Opens the editor with example logs, for the user to replace with those of an exam or a slide. */
+export function startTypingLogs(): void {
+  void open('openEditor', 'logs');
 }

@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '../../base/result.ts';
+import type { ExampleName } from '../../run/script/writing/examples.ts';
 import { isWritableKind, type Unwritable, writeRun } from '../../run/transcription/write-run.ts';
 import { runWork } from '../../scheduler/run-work.ts';
 import { getMessages } from '../../texts/index.ts';
@@ -28,15 +29,16 @@ function isUntouched(state: AppState): boolean {
 
 /**
  * Returns the run's own script, or else the run up to the cursor as a script. If there is nothing to write, returns the
- * user's latest script or an example.
+ * user's latest script or an example. An `example` that is asked for comes before all of these.
  */
-export async function prepareOpening(): Promise<Result<InitialEditorText, Unwritable>> {
+export async function prepareOpening(example?: ExampleName): Promise<Result<InitialEditorText, Unwritable>> {
   const state = appStore.getState();
   const { scenario, cursor } = state;
   const timeline = currentTimeline(state);
 
   let opening: InitialEditorText = { text: savedScripts.get()[0] ?? getExample('takeover'), origin: 'elsewhere' };
-  if (scenario.script !== undefined) opening = { text: scenario.script.text, origin: 'script' };
+  if (example !== undefined) opening = { text: getExample(example), origin: 'elsewhere' };
+  else if (scenario.script !== undefined) opening = { text: scenario.script.text, origin: 'script' };
   else if (isWritableKind(timeline) && !isUntouched(state)) {
     const written = await withProgressBar(runWork(writeRun(scenario, timeline, cursor.step)));
     if (!written.ok) return fail(written.error);

@@ -61,10 +61,12 @@ function Foot({ layout }: { readonly layout: Layout }) {
       <ErrorBoundary>
         <ActionBar />
       </ErrorBoundary>
-      {layout.hasSafetyStatus && <InvariantStatus />}
-      {!layout.hasCompactActionBar && <LegendButton />}
-      {layout.hasScriptButton && <ScriptButton />}
-      {layout.hasDebuggerButton && <DebuggerButton />}
+      <div className="foot-end">
+        {layout.hasSafetyStatus && <InvariantStatus />}
+        {!layout.hasCompactActionBar && <LegendButton />}
+        {layout.hasScriptButton && <ScriptButton />}
+        {layout.hasDebuggerButton && <DebuggerButton />}
+      </div>
     </div>
   );
 }

@@ -7,7 +7,14 @@ import type { Address } from '../../engine/simulation/types.ts';
 import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
 import type { Server } from '../../raft/server.ts';
 import { formatCommandResult } from '../../texts/describe/message.ts';
-import { type ClusterLayout, getHostPosition, isAreaFree, type OccupiedAreas } from '../layout/cluster-layout.ts';
+import type { HostNamer } from '../../texts/types.ts';
+import {
+  type ClusterLayout,
+  getHostPosition,
+  isAreaFree,
+  isOnArrow,
+  type OccupiedAreas,
+} from '../layout/cluster-layout.ts';
 import { FontSize } from '../layout/font-size.ts';
 import {
   type Box,
@@ -40,7 +47,7 @@ import {
 } from './mark.ts';
 import { getMessageAppearance, withoutLabel } from './message-appearance.ts';
 import { drawMessageGlyph, getGlyphHalfSize, OUTLINE_STYLE } from './message-glyph.ts';
-import { type Annotation, frameAsTag, listClientTagPositions } from './tags.ts';
+import { type Annotation, frameAsTag, listClientTagPositions, type TagOption } from './tags.ts';
 
 const POINT_OWNER_RADIUS = 4;
 const MIN_DISTANCE_TO_CUT = 5;
@@ -88,7 +95,10 @@ export class AnnotationLayout {
   /** Adds an annotation at exactly this centre. Returns false if it does not fit there. */
   addAt(middle: Point, className: string, form: Annotation): boolean {
     const box = boxAround(middle, { width: form.width / 2, height: form.height / 2 });
-    const fits = isAreaFree(box, this.taken) && this.taken.cuts.every((point) => distanceToBox(point, box) >= 5);
+    const fits =
+      isAreaFree(box, this.taken) &&
+      !this.coversArrow(middle, form) &&
+      this.taken.cuts.every((point) => distanceToBox(point, box) >= 5);
     if (fits) this.place(box, className, form);
     return fits;
   }
@@ -101,6 +111,11 @@ export class AnnotationLayout {
     const paper = expandBox(this.taken.paper, 0, -TEXT_OVERHANG);
     const box = boxAround(middle, { width: width / 2, height: height / 2 });
     return isAreaFree(box, { ...this.taken, paper, circles, boxes });
+  }
+
+  coversArrow(middle: Point, { width, height }: Size): boolean {
+    const box = boxAround(middle, { width: width / 2, height: height / 2 });
+    return isOnArrow(box, this.taken);
   }
 
   addTag(owner: Address, middle: Point, className: string, tag: Annotation, label: string): void {
@@ -138,6 +153,7 @@ export class AnnotationLayout {
         half,
       );
       if (!isAreaFree(box, taken) || cuts.some((point) => distanceToBox(point, box) < MIN_DISTANCE_TO_CUT)) continue;
+      if (isOnArrow(box, this.taken)) continue;
       // It must be clearly closer to its owner than to any neighbour.
       const distance = distanceToBox(position, box);
       if (rivals.every((rival) => rival === position || distanceToBox(rival, box) > distance + RIVAL_MARGIN))
@@ -193,26 +209,37 @@ function wrapText(content: string, maxWidth: number): string[] {
   return lines;
 }
 
-/** Attaches a client's status to its box, if there is room. */
+/** Attaches a client's status to its box. Where space is short, it leaves out the command. */
 export function addClientStatus(notes: AnnotationLayout, client: ClientMember, context: ClusterDrawContext): void {
   const { address } = client;
-  const status = describeClientStatus(client, context);
-  for (const form of buildTextAnnotationVariants(status, { ink: 'text' })) {
-    const tag = frameAsTag(form, 'line-strong');
-    const middle = listClientTagPositions(context.scene, address, tag).find((at) =>
-      notes.hasRoomForTag(address, at, tag),
-    );
-    if (middle === undefined) continue;
-    notes.addTag(address, middle, 'client-words', tag, status);
-    return;
-  }
+  const { whole, short, isEssential } = describeClientStatus(client, context);
+  const options = [whole, short]
+    .flatMap((status) => buildTextAnnotationVariants(status, { ink: 'text' }))
+    .map((form) => frameAsTag(form, 'line-strong'))
+    .flatMap((tag) => listClientTagPositions(context.scene, address, tag).map((middle) => ({ tag, middle })));
+
+  const hasRoom = ({ middle, tag }: TagOption): boolean => notes.hasRoomForTag(address, middle, tag);
+  const clear = options.find((option) => hasRoom(option) && !notes.coversArrow(option.middle, option.tag));
+  const chosen = clear ?? (isEssential ? options.find(hasRoom) : undefined);
+  if (chosen !== undefined) notes.addTag(address, chosen.middle, 'client-words', chosen.tag, whole);
+}
+
+interface ClientStatus {
+  readonly whole: string;
+  /** Leaves out the command. */
+  readonly short: string;
+  /** Whether it is shown even if it has to cover an arrow, because nothing else in the picture says it. */
+  readonly isEssential?: boolean;
 }
 
 /** Describes what a client is waiting for, or else its most recent result. */
-function describeClientStatus(client: ClientMember, { text, hidesCommitment }: ClusterDrawContext): string {
+function describeClientStatus(client: ClientMember, { text, hidesCommitment }: ClusterDrawContext): ClientStatus {
   const waits = describePendingOperations(client, text.cluster);
+  if (waits !== '') return { whole: waits, short: text.marks.waiting };
+
   const last = client.finished.get(client.finished.length - 1);
-  if (waits !== '' || last === undefined || hidesCommitment === true) return waits;
+  if (last === undefined || hidesCommitment === true) return { whole: '', short: '' };
+
   const { operation, outcome, result } = last;
   const isSet = operation.kind === 'set';
   const command = isSet ? formatCommandLabel({ kind: 'client', operation }) : formatOperation(operation);
@@ -220,7 +247,11 @@ function describeClientStatus(client: ClientMember, { text, hidesCommitment }: C
   const isEmpty = operation.kind === 'get' && result?.ok === true && result.value === null;
   const answer =
     hasResult && !isEmpty ? formatCommandResult(result, text) : text.notes.outcomes[isEmpty ? 'empty' : outcome];
-  return command + text.common.signs.colon + answer;
+  return {
+    whole: command + text.common.signs.colon + answer,
+    short: outcome === 'unknown' ? text.marks.unknown : answer,
+    isEssential: outcome !== 'ok',
+  };
 }
 
 /** The symbol for an invariant violation. */
@@ -248,8 +279,11 @@ export function addFrozenAnnotation(
 /**
  * Shows a server's configuration: `123`, joint `123|345`, or with learners `123+4`. Dashed until known to be committed.
  */
-export function buildConfigurationBadge({ configuration, configurationIndex, commitIndex }: Server): Annotation {
-  const label = configuration.voters.length === 0 ? '–' : formatConfigurationLabel(configuration).replace('C ', '');
+export function buildConfigurationBadge(
+  { configuration, configurationIndex, commitIndex }: Server,
+  name: HostNamer,
+): Annotation {
+  const label = formatConfigurationLabel(configuration, name).replace('C ', '');
   const box = boxAround(ORIGIN, { width: estimateTextWidth(label, FontSize.caption) / 2 + 6, height: 9 });
   const line = configurationIndex > commitIndex ? { dash: [3, 2.5] } : ({ stroke: 'line-strong' } as const);
   const frame = { kind: 'rect', ...box, radius: 9, ...OUTLINE_STYLE, ...line, className: 'configuration' } as const;

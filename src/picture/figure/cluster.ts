@@ -13,6 +13,7 @@ import {
   layOutCluster,
   type OccupiedAreas,
 } from '../layout/cluster-layout.ts';
+import type { DetailLevel } from '../layout/detail-level.ts';
 import { type Box, distance, type Point, type Size } from '../layout/point.ts';
 import { LARGE_CLUSTER_SIZE, SERVER_RADIUS } from '../layout/ring.ts';
 import {
@@ -27,7 +28,14 @@ import {
   STRONG_TEXT,
   VIOLATION_OCTAGON,
 } from './annotations.ts';
-import { buildNetworkFigure, drawHostPointers, drawMessageTrace, drawRing, type NetworkFigure } from './connections.ts';
+import {
+  buildNetworkFigure,
+  drawHostPointers,
+  drawMessageTrace,
+  drawRing,
+  listArrowPoints,
+  type NetworkFigure,
+} from './connections.ts';
 import {
   buildHostFigure,
   type ClusterDrawContext,
@@ -131,7 +139,11 @@ export function buildClusterAnnotations(
   highlights: Highlights,
 ): { readonly lines: readonly FigureMark[]; readonly notes: AnnotationLayout } {
   const { scene, spec, name } = setting;
-  const notes = new AnnotationLayout(scene, getOccupiedAreas(world, network, setting));
+  const { detail } = scene.ring;
+  const { events = [] } = highlights;
+  // During playback there are no events, and labels that made way for each message would jump about.
+  const arrows = events.length === 0 ? [] : listArrowPoints(world, events, setting);
+  const notes = new AnnotationLayout(scene, { ...getOccupiedAreas(world, network, setting), arrows });
   const servers = listServerHosts(world).map(({ up, state }) => ({ up, raft: state.raft }));
 
   // Tags cannot leave their owners, so everything else gives way to them.
@@ -144,8 +156,8 @@ export function buildClusterAnnotations(
     notes.add(server, 'long-name', buildTruncatableVariants(name(server), STRONG_TEXT));
   }
   if (spec.raft.membership !== 'off') {
-    for (const raft of listServersWithBadge(servers, scene.ring.scale))
-      notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft)]);
+    for (const raft of listServersWithBadge(servers, detail))
+      notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft, name)]);
   }
   for (const server of scene.servers.filter((address) => highlights.atFault.includes(address)))
     notes.add(server, 'octagon', [VIOLATION_OCTAGON]);
@@ -161,22 +173,22 @@ export function buildClusterAnnotations(
     notes.add(host.address, 'role-word', forms);
   }
   const lessonLines = highlights.addLessonMarks?.(notes, { ...highlights, world }, setting) ?? [];
-  addPartitionLabels(notes, network, setting);
+  if (detail.hasCaptions) addPartitionLabels(notes, network, setting);
 
   addStatusAnnotations(notes, world, setting);
   const { keptBoxes = [] } = highlights;
   notes.taken.boxes.push(...keptBoxes);
   // These messages cannot make way for the word "lost", which would then read as their name.
-  const labelsLoss = keptBoxes.length === 0;
+  const labelsLoss = detail.hasCaptions && keptBoxes.length === 0;
 
   const lines = [
     ...drawMajorityOutlines(scene, majorities),
     ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(scene)] : []),
     ...world.hosts.flatMap((host) => drawHostPointers(host, scene, host.address === highlights.selected)),
     ...lessonLines,
-    ...(highlights.events ?? []).flatMap((event) => drawMessageTrace(event, notes, setting, labelsLoss)),
+    ...events.flatMap((event) => drawMessageTrace(event, notes, setting, labelsLoss)),
   ];
-  if (labelsTimers) addTimeoutLabel(notes, world, highlights.timeline, setting);
+  if (labelsTimers && detail.hasCaptions) addTimeoutLabel(notes, world, highlights.timeline, setting);
   return { lines, notes };
 }
 
@@ -197,17 +209,14 @@ function addStatusAnnotations(notes: AnnotationLayout, world: World, setting: Cl
   }
 }
 
-/** A ring with more servers and a smaller scale has no space for a configuration beside each. */
-const CROWDED_RING = { servers: 5, scale: 0.7 };
-
 /**
  * Returns the servers that show their configuration, while it is joint or they disagree about it. If all agree, or the
- * cluster is large, those that agree with the newest leader leave it to that leader. In a crowded ring, only those
+ * cluster is large, those that agree with the newest leader leave it to that leader. In a small ring, only those
  * that count votes or copies show it.
  */
 function listServersWithBadge(
   hosts: readonly { readonly up: boolean; readonly raft: Server }[],
-  scale: number,
+  { showsAllConfigurations }: DetailLevel,
 ): readonly Server[] {
   // A server that is removed and shut down never learns of it.
   const isMember = ({ id }: Server): boolean =>
@@ -218,11 +227,10 @@ function listServersWithBadge(
   const members = servers.filter(({ configuration }) => configuration.voters.length > 0);
   const allAgree = new Set(members.map(getLabel)).size < 2;
   if (allAgree && members.every(({ configuration }) => configuration.old === null)) return [];
-  if (servers.length > CROWDED_RING.servers && scale < CROWDED_RING.scale)
-    return servers.filter(({ role }) => role !== 'follower');
+  if (!showsAllConfigurations) return members.filter(({ role }) => role !== 'follower');
   const leader = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
-  if (leader === undefined || (!allAgree && servers.length < LARGE_CLUSTER_SIZE)) return servers;
-  return servers.filter((server) => server === leader || getLabel(server) !== getLabel(leader));
+  if (leader === undefined || (!allAgree && servers.length < LARGE_CLUSTER_SIZE)) return members;
+  return members.filter((server) => server === leader || getLabel(server) !== getLabel(leader));
 }
 
 /** Labels each partition line at the end, or each circle at the side, that is farthest from all hosts. */

@@ -24,12 +24,12 @@ import {
   type MessagePath,
 } from '../layout/message-path.ts';
 import { buildPartitionLines, buildPartitionRegionPath, PARTITION_REGION_RADIUS } from '../layout/partition-shapes.ts';
-import { type Box, boxAround, ORIGIN, polarToPoint } from '../layout/point.ts';
+import { type Box, boxAround, ORIGIN, type Point, polarToPoint } from '../layout/point.ts';
 import { CUT_SIGN_RADIUS, getOutwardAngle, LARGE_CLUSTER_SIZE, SERVER_RADIUS } from '../layout/ring.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import { type ColourToken, circleMark, type FigureMark, groupAt, roundToTenth, strokedPathMark } from './mark.ts';
-import { drawArrowhead, getFractionBeforeCut } from './message-layout.ts';
+import { drawArrowhead, getFractionBeforeCut, isCrowd, listDrawnMessages } from './message-layout.ts';
 
 const LOSS_DISTANCE_TO_CUT = 14;
 const LOSS_CROSS_RADIUS = 7;
@@ -140,6 +140,23 @@ function placeCutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAr
 
 /** Path options for the line that shows where a message travelled. It has the same sideways offset as the message. */
 export const TRACE_CLEARANCE = { half: 3, ahead: 0, aside: MESSAGE_LANE_OFFSET };
+
+const ARROW_POINT_SPACING = 4;
+
+/** Returns closely spaced points along the arrows of the messages that are in flight or that the events have ended. */
+export function listArrowPoints(world: World, events: readonly TraceEvent[], context: ClusterDrawContext): Point[] {
+  const ended = events.flatMap(({ fact }) =>
+    fact.type === 'MessageReceived' || fact.type === 'MessageLost' ? fact.envelope : [],
+  );
+  const inFlight = listDrawnMessages(world, context);
+  const envelopes = isCrowd(inFlight) ? ended : [...ended, ...inFlight];
+
+  return envelopes.flatMap(({ from, to }) => {
+    const route = getPathBetweenHosts(context.scene, from, to, TRACE_CLEARANCE);
+    const count = Math.ceil(route.length / ARROW_POINT_SPACING) || 1;
+    return Array.from({ length: count + 1 }, (_, nth) => getPointOnPath(route, nth / count));
+  });
+}
 
 /** Draws what an event did to a message: the path by which it arrived, or the path up to a cross where it was lost. */
 export function drawMessageTrace(

@@ -7,9 +7,15 @@ import type { FigureMark, TextMark } from './mark.ts';
 import { captionAt } from './subject.ts';
 import { getTermPatternStyle, TERM_HUE_COUNT } from './term-pattern.ts';
 
+/** No cell is made wider for a command that is longer than this. */
+export const MAX_COMMAND_LETTERS = 12;
+
 const CORNER_RADIUS = 4;
 /** A configuration is rounded like the badge beside a server, by this share of its shorter side. */
 const CONFIGURATION_ROUNDING = 0.45;
+const MAX_CONFIGURATION_RADIUS = 10;
+/** The width that a configuration's round ends take from its text. */
+const CONFIGURATION_PADDING = 6;
 const OUTLINE_INSET = 0.8;
 const PATTERN_EDGE_WIDTH = 4;
 const SMALL_CELL_HEIGHT = 20;
@@ -46,7 +52,7 @@ export interface EntryCell extends Size {
 export function drawEntryCell(cell: EntryCell): FigureMark[] {
   const { width, height, term, look } = cell;
   const radius = isConfiguration(cell.command)
-    ? CONFIGURATION_ROUNDING * Math.min(width, height)
+    ? Math.min(MAX_CONFIGURATION_RADIUS, CONFIGURATION_ROUNDING * Math.min(width, height))
     : Math.min(CORNER_RADIUS, height / 5);
   const box = { kind: 'rect', x: 0, y: 0, width, height, radius } as const;
   const outline = { ...box, ...expandBox(box, -OUTLINE_INSET) };
@@ -97,8 +103,18 @@ function drawEntryLabels(
   const digits = String(term).length;
   const isTall = height >= MIN_TWO_LINE_CELL_HEIGHT;
   const isBelow = isTall && (digits + letters) * MONO_LETTER_WIDTH + ONE_LINE_CELL_PADDING > width;
-  const maxLetters = (isBelow ? width - 2 : width - 8 - digits * MONO_LETTER_WIDTH) / MONO_LETTER_WIDTH;
+  const textWidth = isConfiguration(command) ? width - CONFIGURATION_PADDING : width;
+  const maxLetters = (isBelow ? textWidth - 2 : textWidth - 8 - digits * MONO_LETTER_WIDTH) / MONO_LETTER_WIDTH;
   const shown = abbreviateCommand(command, maxLetters);
+
+  // The servers of a configuration matter more than the number of its term, which the colour shows too.
+  const members = command.slice(2);
+  if (
+    isConfiguration(command) &&
+    !shown.endsWith(members) &&
+    countDisplayColumns(members) * MONO_LETTER_WIDTH <= textWidth
+  )
+    return [captionAt(width / 2, height / 2, members, { ...code, anchor: 'middle' })];
 
   if (shown === '') {
     const size = clamp(
@@ -135,11 +151,17 @@ function isConfiguration(command: string): boolean {
   return command.startsWith('C ');
 }
 
-/** A truncated configuration would name the wrong servers, so configurations have their own abbreviations. */
+/**
+ * A command is shown whole or not at all, unless it is longer than the widest cell. A truncated configuration would name
+ * the wrong servers, so configurations have their own abbreviations.
+ */
 function abbreviateCommand(command: string, maxLetters: number): string {
   if (countDisplayColumns(command) <= maxLetters) return command;
-  if (!isConfiguration(command)) return maxLetters >= 5 ? truncateWithEllipsis(command, maxLetters) : '';
+  if (!isConfiguration(command))
+    return maxLetters >= MAX_COMMAND_LETTERS ? truncateWithEllipsis(command, maxLetters) : '';
   return (
-    [command.slice(2), command.includes('|') ? 'joint' : 'config', 'C'].find(({ length }) => length <= maxLetters) ?? ''
+    [command.slice(2), command.includes('|') ? 'joint' : 'config', 'C'].find(
+      (label) => countDisplayColumns(label) <= maxLetters,
+    ) ?? ''
   );
 }

@@ -14,9 +14,10 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { ClusterLayout } from '../layout/cluster-layout.ts';
+import { getStandaloneDetail } from '../layout/detail-level.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { boxAround, ORIGIN, type Point } from '../layout/point.ts';
-import { clientBox, SERVER_RADIUS } from '../layout/ring.ts';
+import { clientBox, type RingLayout, SERVER_RADIUS } from '../layout/ring.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
 import {
   type ColourToken,
@@ -111,14 +112,20 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
   const name = context.name(address);
   if (state.kind !== 'server') {
     const waits = state.kind === 'client' ? describePendingOperations(state, text.cluster) : '';
-    return { label: text.cluster.client(name, waits), disc: null, marks: drawClientBox(name, text, scale), beside: '' };
+    return {
+      label: text.cluster.client(name, waits),
+      disc: null,
+      marks: drawClientBox(name, text, scene.ring),
+      beside: '',
+    };
   }
 
   const { currentTerm: term } = state.raft;
   const disc = up ? getDiscStyle(state.raft) : 'down';
-  const role = getRoleWord(disc, text);
+  const role = describeRole(state.raft, up, text);
   const below = up && context.omits?.includes('terms') !== true ? [text.cluster.term(term), String(term)] : [];
-  const appearance = { disc, term, name, role, below };
+  const appearance =
+    scene.ring.detail.discLines === 1 ? { disc, term, name, below: [] } : { disc, term, name, role, below };
   // A plain ring means follower and votes mean candidate, so a small cluster is not crowded with those words.
   const beside =
     disc === 'follower' || disc === 'candidate' || chooseDiscLines(appearance, scale).role !== undefined ? '' : role;
@@ -140,13 +147,24 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
 }
 
 /** Draws a client's box, centred on (0, 0). */
-function drawClientBox(name: string, text: Messages, scale: number): FigureMark[] {
-  const box = clientBox(ORIGIN, { scale });
+function drawClientBox(name: string, text: Messages, ring: RingLayout): FigureMark[] {
+  const { scale, detail } = ring;
+  const box = clientBox(ORIGIN, ring);
   const size = Math.max(FontSize.label, FontSize.label * scale);
   const shown =
     estimateTextWidth(name, size) <= box.width ? name : truncateWithEllipsis(name, box.width / (0.6 * size));
+  const frame: FigureMark = {
+    kind: 'rect',
+    ...box,
+    radius: 6,
+    fill: 'paper',
+    stroke: 'text',
+    thickness: 1.3,
+    className: 'client-box',
+  };
+  if (!detail.hasCaptions) return [frame, labelAt(ORIGIN, shown, size, { className: 'client-name' })];
   return [
-    { kind: 'rect', ...box, radius: 6, fill: 'paper', stroke: 'text', thickness: 1.3, className: 'client-box' },
+    frame,
     labelAt({ x: 0, y: -0.58 * size }, text.marks.client, FontSize.caption, { ink: 'text-2', isStrong: false }),
     labelAt({ x: 0, y: 0.5 * size }, shown, size, { className: 'client-name' }),
   ];
@@ -157,6 +175,12 @@ export function getRoleWord(disc: ServerDiscStyle, { common, marks }: Pick<Messa
   if (disc === 'plain') return '';
   if (disc === 'down') return common.down;
   return disc === 'learner' || disc === 'outside' ? marks[disc] : common.roles[disc];
+}
+
+/** A server without any configuration cannot know whether it is a member: the leader may already count on it. */
+export function describeRole(raft: Server, isUp: boolean, text: Messages): string {
+  const disc = isUp ? getDiscStyle(raft) : 'down';
+  return disc === 'outside' && raft.configuration.voters.length === 0 ? text.marks.newServer : getRoleWord(disc, text);
 }
 
 function serverLabel(
@@ -194,8 +218,6 @@ interface ServerAppearance {
 
 const RING_THICKNESS = 3.6;
 const INNER_RADIUS = SERVER_RADIUS - RING_THICKNESS;
-/** From this scale on, a disc has space for three lines: name, role and term. */
-const THREE_LINE_SCALE = 0.76;
 
 /** Returns the font size at which a name fits inside its disc, or null if the name must go beside it. */
 export function getServerNameFontSize(name: string, scale: number): number | null {
@@ -228,7 +250,7 @@ function chooseDiscLines(
   { disc, role = '', below }: ServerAppearance,
   scale: number,
 ): { readonly role?: string | undefined; readonly last?: string | undefined } {
-  if (role !== '' && scale >= THREE_LINE_SCALE && fitsInDisc(role, scale, 6))
+  if (role !== '' && getStandaloneDetail(scale).discLines === 3 && fitsInDisc(role, scale, 6))
     return { role, last: below.find((caption) => fitsInDisc(caption, scale, 1.65 * getCaptionFontSize(scale))) };
   const prefersTerm = disc === 'follower' || (disc === 'leader' && below.length > 0);
   if (role !== '' && !prefersTerm && fitsBelowServerName(role, scale)) return { role };

@@ -1,3 +1,5 @@
+import type { Leader } from '../../raft/server.ts';
+import { followersOf } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -16,7 +18,7 @@ import {
   estimateTextWidth,
   truncateWithEllipsis,
 } from '../layout/text-metrics.ts';
-import { getDiscStyle, getRoleWord } from './hosts.ts';
+import { describeRole } from './hosts.ts';
 import { formatStateMachine, type LogRowData } from './log-facts.ts';
 import type { FigureMark, TextMark } from './mark.ts';
 import { captionAt } from './subject.ts';
@@ -32,6 +34,8 @@ export interface ColumnContext {
   readonly showsDiskVote: boolean;
   readonly hasPreVote: boolean;
   readonly hasLongLogs: boolean;
+  /** The leader whose nextIndex and matchIndex are shown. Null if there is none, or if they are not asked for. */
+  readonly leader: Leader | null;
 }
 
 /** One server's cell in a column. `y` is its vertical middle. */
@@ -69,6 +73,11 @@ const MIN_COMMIT_WIDTH = 62;
 const FLOW_WIDTH = { narrow: 52, wide: 92 };
 /** Below this width, the heading of commitIndex is shortened even if the logs are short. */
 const TINY_TABLE_WIDTH = 300;
+/** Below this width, the headings of nextIndex and matchIndex are shortened. */
+const WIDE_PROGRESS_WIDTH = 520;
+/** How far above their headings the name of the leader stands who keeps nextIndex and matchIndex. */
+const OWNER_OFFSET = 15;
+const MAX_OWNER_LETTERS = 6;
 const MIN_STATE_LETTERS = 7;
 /** The state column grows by this many letters at a time. */
 const STATE_LETTER_STEP = 4;
@@ -122,9 +131,10 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     isShownByDefault: true,
     heading: { anchor: 'middle', getText: getCommitHeading },
     measure: ({ headingWidth }) => Math.max(headingWidth, MIN_COMMIT_WIDTH),
-    draw: (cell, { isCommitmentHidden }) =>
-      drawCentred(cell, isCommitmentHidden ? '?' : cell.row.member.raft.commitIndex, getEmphasis(cell.style.size)),
+    draw: drawCommitIndex,
   },
+  nextIndex: defineProgressColumn('nextIndex'),
+  matchIndex: defineProgressColumn('matchIndex'),
   lastApplied: {
     side: 'right',
     priority: 2,
@@ -169,13 +179,40 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
   },
 };
 
-export function formatRole({ isUp, isPaused, member }: LogRowData, text: Messages): string {
-  if (isUp && isPaused) return text.common.paused;
-  return getRoleWord(isUp ? getDiscStyle(member.raft) : 'down', text);
+/** Defines the column of a value that a leader keeps for each follower. */
+function defineProgressColumn(field: 'nextIndex' | 'matchIndex'): ColumnDefinition {
+  const getText = ({ text, width }: ColumnContext): string =>
+    width < WIDE_PROGRESS_WIDTH ? text.table.progressShort[field] : field;
+  return {
+    side: 'right',
+    priority: Infinity,
+    isInCluster: false,
+    isShownByDefault: false,
+    heading: { anchor: 'middle', getText },
+    measure: ({ headingWidth }) => headingWidth - PADDING.heading / 2,
+    draw: (cell, { leader }) => {
+      const { address } = cell.row;
+      const isFollower = leader !== null && followersOf(leader).includes(address);
+      return drawCentred(cell, isFollower ? (leader[field][address] ?? 0) : '', { ink: 'accent-text' });
+    },
+  };
 }
 
-function getCommitHeading({ text, width, hasLongLogs }: ColumnContext): string {
-  const minWidth = hasLongLogs ? NARROW_TABLE_WIDTH : TINY_TABLE_WIDTH;
+/** A crash erases commitIndex. A bare 0 would look as if the entries were no longer committed. */
+function drawCommitIndex(cell: SideCell, { isCommitmentHidden, text }: ColumnContext): TextMark {
+  const emphasis = getEmphasis(cell.style.size);
+  if (isCommitmentHidden) return drawCentred(cell, '?', emphasis);
+  if (!cell.row.isUp) return drawCentred(cell, text.table.forgotten, { size: FontSize.caption });
+  return drawCentred(cell, cell.row.member.raft.commitIndex, emphasis);
+}
+
+export function formatRole({ isUp, isPaused, member }: LogRowData, text: Messages): string {
+  if (isUp && isPaused) return text.common.paused;
+  return describeRole(member.raft, isUp, text);
+}
+
+function getCommitHeading({ text, width, hasLongLogs, leader }: ColumnContext): string {
+  const minWidth = hasLongLogs || leader !== null ? NARROW_TABLE_WIDTH : TINY_TABLE_WIDTH;
   return width < minWidth ? text.table.commitShort : 'commitIndex';
 }
 
@@ -290,6 +327,21 @@ export function drawSideHeadings(grid: LogGrid, y: number, context: ColumnContex
     const { anchor, getText } = heading;
     const offset = anchor === 'start' ? TEXT_INSET : width / 2;
     marks.push(captionAt(x + offset, y, getText(context), { anchor, className: `heading-${id}` }));
+  }
+
+  const matchColumn = grid.sideColumns.find(({ id }) => id === 'matchIndex');
+  if (matchColumn !== undefined && context.leader !== null && y > OWNER_OFFSET) {
+    const owner = context.text.table.progressOf(
+      truncateWithEllipsis(context.name(context.leader.id), MAX_OWNER_LETTERS),
+    );
+    marks.push(
+      captionAt(matchColumn.x, y - OWNER_OFFSET, owner, {
+        anchor: 'middle',
+        ink: 'accent-text',
+        isStrong: true,
+        className: 'progress-owner',
+      }),
+    );
   }
   return marks;
 }

@@ -1,5 +1,4 @@
-import { clamp } from '../../base/clamp.ts';
-import { countVotersAmong, isQuorum, type ServerId } from '../../raft/configuration.ts';
+import { countVotersAmong, isQuorum, isVoter, type ServerId } from '../../raft/configuration.ts';
 import type { Log } from '../../raft/log.ts';
 import type { Messages } from '../../texts/index.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -19,6 +18,8 @@ export interface StoredCount {
   readonly term: number;
   /** One tally, or those of the old and the new voters while the configuration is joint. */
   readonly tallies: readonly { readonly stored: number; readonly voters: number }[];
+  /** True if a server that is no voter has a copy too, which does not count. */
+  readonly hasOtherCopies: boolean;
   readonly isLocked: boolean;
   /** True if a majority stores the entry, but it is of an older term and not committed (Figure 8 of the paper). */
   readonly isOlderTerm: boolean;
@@ -53,7 +54,8 @@ export function countStoredEntries(
     const holders: ServerId[] = rows.filter(({ disk }) => isStoredOn(disk)).map(({ address }) => address);
     const tallies = halves.map((voters) => ({ stored: countVotersAmong(voters, holders), voters: voters.length }));
     const isOlderTerm = !isLocked && term < newestTerm && isQuorum(configuration, holders);
-    return { index, term, tallies, isLocked, isOlderTerm };
+    const hasOtherCopies = holders.some((holder) => !isVoter(configuration, holder));
+    return { index, term, tallies, hasOtherCopies, isLocked, isOlderTerm };
   });
 }
 
@@ -69,9 +71,11 @@ export function drawLock(x: number, y: number, ink: ColourToken = 'text'): Figur
 }
 
 /** Returns the parts of a count's label: "3 of 5", both halves of a joint configuration, and "older term". */
-function listLabelParts({ tallies, isOlderTerm }: StoredCount, { table }: Messages): string[] {
+function listLabelParts({ tallies, hasOtherCopies, isOlderTerm }: StoredCount, { table }: Messages): string[] {
   const halves = tallies.length > 1 ? [table.oldCount, table.newCount] : [table.count];
-  const parts = tallies.map(({ stored, voters }, nth) => (halves[nth] ?? table.count)(stored, voters));
+  const parts = tallies.map(({ stored, voters }, nth) =>
+    (halves[nth] ?? (hasOtherCopies ? table.voterCount : table.count))(stored, voters),
+  );
   return isOlderTerm ? [...parts, table.olderTerm] : parts;
 }
 
@@ -112,14 +116,21 @@ export function drawStoredCounts(
     const middle = box.x + box.width / 2;
     const parts = listLabelParts(count, text);
     const whole = parts.join(text.common.signs.part);
-    const [first = '', ...rest] = hasSecondLine ? parts : [whole];
+    const lines = hasSecondLine ? parts : [whole];
+    // A count that is wider than its column would seem to be about the neighbours too.
+    const isTooWide =
+      parts.length === 1 &&
+      !count.hasOtherCopies &&
+      !isLocked &&
+      estimateTextWidth(whole, FontSize.caption) > grid.columnWidth - 2 * LABEL_GAP;
+    const [first = '', ...rest] = isTooWide ? count.tallies.map(({ stored, voters }) => `${stored}/${voters}`) : lines;
     const second = rest.join(text.common.signs.part);
 
     const lockWidth = isLocked ? LOCK_WIDTH : 0;
     const firstWidth = lockWidth + estimateTextWidth(first, FontSize.caption);
     // Counts have many narrow letters and spaces, which are wider in the fallback fonts of an exported picture.
     const width = Math.max(firstWidth + 0.6 * first.length, estimateTextWidth(second, FontSize.caption));
-    const centre = clamp(middle, width / 2, grid.right + 3 - width / 2);
+    const centre = Math.max(width / 2, Math.min(middle, grid.right + 3 - width / 2));
     const inside: FigureMark[] = [
       {
         kind: 'rect',

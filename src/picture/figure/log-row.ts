@@ -6,14 +6,11 @@ import { getColumnEndX, getLogCellBox, getRowMiddleY, type LogGrid } from '../la
 import type { Box, Size } from '../layout/point.ts';
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 import { formatStateMachine } from './log-facts.ts';
-import { type FigureMark, type GroupMark, groupAt, type PathMark } from './mark.ts';
+import { type FigureMark, type GroupMark, groupAt } from './mark.ts';
 import { captionAt } from './subject.ts';
 
 const MIN_HATCHED_SHARE = 0.3;
 const CARD_TITLE_HEIGHT = 14;
-const MIN_POINTER_ROW_GAP = 9;
-const MIN_POINTER_DISTANCE = 13;
-const MAX_POINTER_OVERHANG = 7;
 
 /** Draws the slot for an index at which a log has no entry. */
 export function drawEmptyLogCell({ width, height }: Size): FigureMark[] {
@@ -104,47 +101,3 @@ export function drawCommitBar(grid: LogGrid, row: number, { id, commitIndex, log
   );
   return [groupAt({ x: endX - grid.foldWidth / 2, y }, ends, identity)];
 }
-
-/** Draws a leader's matchIndex and nextIndex for a follower, on the top edge of that follower's cells. */
-export function drawProgressPointers(
-  grid: LogGrid,
-  row: number,
-  match: number,
-  next: number,
-  label: string,
-): GroupMark[] {
-  const cell = getLogCellBox(grid, row, grid.first);
-  // Between tight rows a pointer could belong to either, so it moves into its cell's corner, away from the term.
-  const isInside = grid.rowHeight - grid.cellHeight < MIN_POINTER_ROW_GAP;
-  const y = cell.y + (isInside ? 3.5 : -2);
-  const getX = (index: number): number => {
-    const { x, width } = getLogCellBox(grid, row, index);
-    return Math.min(grid.right + MAX_POINTER_OVERHANG, x + (isInside ? width - 4 : width / 2));
-  };
-
-  const attributes = { role: 'img', 'aria-label': label };
-  const nextPointer = groupAt({ x: getX(next), y }, [isInside ? SMALL_NEXT_INDEX_SYMBOL : NEXT_INDEX_SYMBOL], {
-    key: `next ${row}`,
-    className: 'next-index',
-    attributes,
-  });
-  if (match === 0) return [nextPointer];
-  const x = Math.min(getX(match), nextPointer.x - MIN_POINTER_DISTANCE);
-  return [groupAt({ x, y }, [MATCH_INDEX_SYMBOL], { key: `match ${row}` }), nextPointer];
-}
-
-export const MATCH_INDEX_SYMBOL: FigureMark = {
-  kind: 'circle',
-  x: 0,
-  y: 0,
-  radius: 4.5,
-  fill: 'text',
-  stroke: 'paper',
-};
-export const NEXT_INDEX_SYMBOL: PathMark = {
-  kind: 'path',
-  d: 'M-7.5 -5.5h15l-7.5 12z',
-  fill: 'accent',
-  stroke: 'paper',
-};
-const SMALL_NEXT_INDEX_SYMBOL: PathMark = { ...NEXT_INDEX_SYMBOL, d: 'M-5.5 -5.5h11l-5.5 9z' };

@@ -1,11 +1,12 @@
-import { clamp } from '../../base/clamp.ts';
 import { weakMemoize } from '../../base/memoize.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
+import type { Command } from '../../raft/command.ts';
 import type { Log } from '../../raft/log.ts';
 import type { Leader } from '../../raft/server.ts';
 import type { FocusJson, TableColumn } from '../../run/scenario/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { FontSize } from '../layout/font-size.ts';
 import {
   CAPTION_LINE_HEIGHT,
@@ -25,7 +26,7 @@ import {
 import { type Box, expandBox, type Size } from '../layout/point.ts';
 import { countDisplayColumns, estimateTextWidth } from '../layout/text-metrics.ts';
 import { VIOLATION_OCTAGON } from './annotations.ts';
-import { drawEntryCell, type EntryCell, type EntryLook } from './entry-cell.ts';
+import { drawEntryCell, type EntryCell, type EntryLook, MAX_COMMAND_LETTERS } from './entry-cell.ts';
 import { type ColumnContext, drawSideCells, drawSideHeadings, measureSideColumns } from './log-columns.ts';
 import {
   countExtraCountLines,
@@ -46,22 +47,14 @@ import {
   pickReferenceLog,
   type TruncatedEntries,
 } from './log-facts.ts';
-import {
-  drawCommitBar,
-  drawEmptyLogCell,
-  drawHiddenLog,
-  drawLogSummaryCards,
-  drawProgressPointers,
-  MATCH_INDEX_SYMBOL,
-  NEXT_INDEX_SYMBOL,
-} from './log-row.ts';
+import { drawCommitBar, drawEmptyLogCell, drawHiddenLog, drawLogSummaryCards } from './log-row.ts';
 import { type Figure, type FigureMark, type GroupMark, groupAt, type ShapeStyle, type TextMark } from './mark.ts';
 import { isCommitGuaranteed } from './not-raft.ts';
 import { captionAt, type FigureInput } from './subject.ts';
 import { formatFigureTitle } from './title.ts';
 
 const MIN_COMMAND_LETTERS = 3;
-const MAX_COMMAND_LETTERS = 11;
+const COMPACT_COMMAND_LETTERS = 5;
 /** The commands of this many latest entries decide the width of the cells. */
 const MEASURED_ENTRIES = 16;
 const KEY_SYMBOL_X = 13;
@@ -124,7 +117,7 @@ export interface LogsDrawing {
   readonly backdrop: readonly FigureMark[];
   readonly rows: readonly (LogRowData & { readonly head: readonly TextMark[]; readonly cells: readonly LogCell[] })[];
   readonly marks: readonly FigureMark[];
-  /** Commit bars and progress pointers. Each has a stable key, so that the page can slide it. */
+  /** The commit bars. Each has a stable key, so that the page can slide it. */
   readonly pointers: readonly GroupMark[];
 }
 
@@ -144,16 +137,17 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   const { timeline, world, name, text, isCommitmentHidden = false, isVoteHidden = false, selected = null } = options;
   const rows = listLogRows(world);
   const committed = isCommitmentHidden ? null : timeline.commitments.getActualCommitPoint(timeline.spec, world);
-  const hasLongLogs = rows.some(({ member }) => member.raft.log.lastIndex > 6);
+  // Configurations need wide cells.
+  const hasLongLogs = rows.some(({ member: { raft } }) => raft.log.lastIndex > 6 || raft.configurationIndex > 0);
   const hasPreVote = timeline.spec.raft.preVote;
   const showsDiskVote = options.columns?.votedFor === true;
   const shown = { isCommitmentHidden, isVoteHidden, showsDiskVote };
-  const context = { name, text, width: size.width, ...shown, hasPreVote, hasLongLogs };
+  const leader = options.columns?.progress === true ? pickDisplayedLeader(rows, selected) : null;
+  const context = { name, text, width: size.width, ...shown, hasPreVote, hasLongLogs, leader };
   const needs = computeGridRequirements(options, rows, committed, context);
   const grid = layOutLogGrid(size, needs);
   const indexes = Array.from({ length: grid.last - grid.first + 1 }, (_, nth) => grid.first + nth);
   const counts = isCommitmentHidden || options.isNeutral ? [] : countStoredEntries(rows, committed, indexes);
-  const leader = needs.hasPointers ? pickDisplayedLeader(rows, selected) : null;
   const table = { ...options, grid, rows, counts, leader, width: size.width };
   const drawn = rows.map((rowData, row) => ({
     ...rowData,
@@ -171,6 +165,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     drawComparison(table) ?? drawKey(table),
     drawViolations(table),
   ];
+  const hasCommitBars = !isCommitmentHidden && options.columns?.commitIndex !== false;
   return {
     grid,
     lastIndex: needs.lastIndex,
@@ -178,7 +173,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     backdrop: [...drawSelectionBand(table), ...drawFocusBands(table)],
     rows: drawn,
     marks: layers.map((layer) => groupAt(ORIGIN, layer)),
-    pointers: rows.flatMap((rowData, row) => drawPointers(table, rowData, row)),
+    pointers: hasCommitBars ? rows.flatMap(({ member }, row) => drawCommitBar(grid, row, member.raft)) : [],
   };
 }
 
@@ -201,7 +196,7 @@ function listCells(
   indexes: readonly number[],
   letters: number,
 ): LogCell[] {
-  const { grid, isCommitmentHidden, isNeutral } = table;
+  const { grid, isCommitmentHidden, isNeutral, name } = table;
   const { log, commitIndex } = rowData.member.raft;
   const removed = listErased(table).filter(({ address }) => address === rowData.address);
 
@@ -223,21 +218,31 @@ function listCells(
       const erased = removed.flatMap(({ fromIndex, entries }) => entries[index - fromIndex] ?? [])[0];
       const entry = log.entryAt(index) ?? erased;
       const term = entry?.term ?? 0;
-      const command = entry === undefined ? '' : formatCommandLabel(entry.command);
+      const command = entry === undefined ? '' : formatCommandLabel(entry.command, name);
       const box = getLogCellBox(grid, row, index);
       const cell = { ...box, index, term, command, letters, look: getLook(index), isDimmed: isDimmed(index, term) };
 
       if (erased === undefined || erased.term === term) return cell;
-      return { ...cell, replacedTerm: erased.term, replacedCommand: formatCommandLabel(erased.command) };
+      return { ...cell, replacedTerm: erased.term, replacedCommand: formatCommandLabel(erased.command, name) };
     });
 }
 
-/** Returns the label lengths of a log's most recent commands. */
-const getRecentCommandLengths = weakMemoize((log: Log): number[] =>
-  Array.from({ length: MEASURED_ENTRIES }, (_, back) => log.entryAt(log.lastIndex - back)).map((entry) =>
-    entry === undefined ? 0 : countDisplayColumns(formatCommandLabel(entry.command)),
-  ),
+const listRecentCommands = weakMemoize((log: Log): Command[] =>
+  Array.from({ length: MEASURED_ENTRIES }, (_, back) => log.entryAt(log.lastIndex - back)?.command ?? []).flat(),
 );
+
+/** Measures the latest commands: the longest label, and what a cell must fit for a configuration to name its servers. */
+function measureCommands(logs: readonly Log[], name: HostNamer): Pick<LogGridRequirements, 'letters' | 'minLetters'> {
+  let letters = MIN_COMMAND_LETTERS;
+  let memberLetters = 0;
+  for (const command of new Set(logs.flatMap(listRecentCommands))) {
+    const length = Math.min(MAX_COMMAND_LETTERS, countDisplayColumns(formatCommandLabel(command, name)));
+    letters = Math.max(letters, length);
+    // Such a cell can do without "C " and without the digit of its term.
+    if (command.kind === 'configuration') memberLetters = Math.max(memberLetters, length - 3);
+  }
+  return { letters, minLetters: Math.max(memberLetters, Math.min(COMPACT_COMMAND_LETTERS, letters)) };
+}
 
 function computeGridRequirements(
   options: LogViewOptions,
@@ -257,10 +262,19 @@ function computeGridRequirements(
   const conflicts = logs.flatMap((log) => findFirstConflictIndex(log, reference) ?? []);
   const equal = Math.min(...lengths, ...conflicts.map((index) => index - 1));
 
-  const hasFlow = columns.progress === true && options.timeline.spec.raft.pipelining;
+  const hasProgress = columns.progress === true;
+  const hasFlow = hasProgress && options.timeline.spec.raft.pipelining;
   // A narrow table has no space to show the vote twice.
   const hasDiskVoteOnly = context.showsDiskVote && columns.disk === true && context.width < NARROW_TABLE_WIDTH;
-  const chosen: { [C in SideColumn]?: boolean } = { ...columns, name: true, flow: hasFlow };
+  const chosen: { [C in SideColumn]?: boolean } = {
+    ...columns,
+    name: true,
+    nextIndex: hasProgress,
+    matchIndex: hasProgress,
+    flow: hasFlow,
+  };
+  // The commit bars show commitIndex too, and a narrow table has no space for three numbers.
+  if (hasProgress && context.width < NARROW_TABLE_WIDTH) chosen.commitIndex = false;
   if (hasDiskVoteOnly) {
     chosen.term = false;
     chosen.votedFor = false;
@@ -276,8 +290,8 @@ function computeGridRequirements(
     from: options.from ?? null,
     isWhole: options.isWhole === true,
     digits: String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length,
-    letters: clamp(Math.max(...logs.flatMap(getRecentCommandLengths)), MIN_COMMAND_LETTERS, MAX_COMMAND_LETTERS),
-    hasPointers: columns.progress === true,
+    ...measureCommands(logs, options.name),
+    hasProgress,
     needsCountLine: !context.isCommitmentHidden,
     maxCaptionLines: options.omitsKey ? 2 : 3,
     measureColumns: (fontSize) => measureSideColumns(allRows, chosen, fontSize, context),
@@ -306,7 +320,7 @@ function pickCountFocus({ focus, counts }: Table): number {
 
 function drawHeadings({ grid, focus, text }: Table, indexes: readonly number[], context: ColumnContext): FigureMark[] {
   const { columnWidth, top, left } = grid;
-  const y = top > 30 ? 26 : 8;
+  const y = top - 10;
   const focused = focus?.entries.map(({ index }) => index) ?? [];
   const numbers = pickLabelledIndexes(indexes, columnWidth, focused[0] ?? 0).map((index) => {
     const style = { anchor: 'middle', className: 'column-head' } as const;
@@ -322,16 +336,6 @@ function drawSelectionBand({ grid, rows, selected }: Table): FigureMark[] {
   if (row < 0) return [];
   const { top, rowHeight: height, width } = grid;
   return [{ kind: 'rect', x: 0, y: top + row * height, width, height, radius: 5, fill: 'lit' }];
-}
-
-function drawPointers(table: Table, { address, member }: LogRowData, row: number): GroupMark[] {
-  const { grid, leader, name, text } = table;
-  const bar =
-    table.isCommitmentHidden || table.columns?.commitIndex === false ? [] : drawCommitBar(grid, row, member.raft);
-  const next = leader?.nextIndex[address] ?? 0;
-  if (leader === null || leader.id === address || next === 0) return bar;
-  const match = leader.matchIndex[address] ?? 0;
-  return [...bar, ...drawProgressPointers(grid, row, match, next, text.logs.progress(name(leader.id), match, next))];
 }
 
 /** Draws the leader's flow-control state for each follower. */
@@ -401,42 +405,39 @@ function drawSolidCellSymbol(counts: readonly StoredCount[]): FigureMark {
   return { kind: 'rect', x: -8, y: -6, width: 16, height: 12, radius: 3, fill: `term-${term}` };
 }
 
-/** Draws the key below the table. The items of a pair appear together or not at all. */
+/** Draws the key below the table. Its two items appear together or not at all. */
 function drawKey(table: Table): FigureMark[] {
-  const { counts, leader, text, isCommitFinal, width } = table;
-  const { key } = text.table;
-  const pairs: (readonly { readonly symbol: FigureMark; readonly label: string }[])[] = [];
-  if (leader !== null) {
-    pairs.push([
-      { symbol: MATCH_INDEX_SYMBOL, label: 'matchIndex' },
-      { symbol: NEXT_INDEX_SYMBOL, label: 'nextIndex' },
-    ]);
-  }
-  if (counts.length > 0 && !table.omitsKey) {
-    pairs.push([
-      { symbol: drawSolidCellSymbol(counts), label: key.solid },
-      { symbol: drawLock(0, 0), label: isCommitFinal ? key.lock : key.lockWithoutGuarantee },
-    ]);
-  }
+  const { counts, text, width } = table;
+  if (counts.length === 0 || table.omitsKey) return [];
+
+  const pair = [
+    { symbol: drawSolidCellSymbol(counts), label: text.table.key.solid },
+    { symbol: drawLock(0, 0), label: describeLock(table) },
+  ];
 
   const lines = listFreeCaptionLines(table);
   let x = 0;
   let line = 0;
-  return pairs.flatMap((pair) => {
-    const items = pair.flatMap(({ symbol, label }) => {
-      const itemWidth = estimateTextWidth(label, FontSize.caption) + KEY_SYMBOL_WIDTH;
-      if (x + itemWidth > width) {
-        x = 0;
-        line += itemWidth > width ? lines.length : 1;
-      }
-      const position = { x: x + KEY_SYMBOL_X, y: lines[line] ?? 0 };
-      x += itemWidth + KEY_ITEM_GAP;
-      return line < lines.length
-        ? groupAt(position, [symbol, captionAt(KEY_LABEL_OFFSET, 0, label)], { className: 'table-key' })
-        : [];
-    });
-    return items.length === pair.length ? items : [];
+  const items = pair.flatMap(({ symbol, label }) => {
+    const itemWidth = estimateTextWidth(label, FontSize.caption) + KEY_SYMBOL_WIDTH;
+    if (x + itemWidth > width) {
+      x = 0;
+      line += itemWidth > width ? lines.length : 1;
+    }
+    const position = { x: x + KEY_SYMBOL_X, y: lines[line] ?? 0 };
+    x += itemWidth + KEY_ITEM_GAP;
+    return line < lines.length
+      ? groupAt(position, [symbol, captionAt(KEY_LABEL_OFFSET, 0, label)], { className: 'table-key' })
+      : [];
   });
+  return items.length === pair.length ? items : [];
+}
+
+/** A lock beyond a server's commitIndex looks like a contradiction, so the key then says why it is none. */
+function describeLock({ counts, rows, isCommitFinal, text: { table } }: Table): string {
+  const lastLocked = counts.findLast(({ isLocked }) => isLocked)?.index ?? 0;
+  if (rows.some(({ member }) => member.raft.commitIndex < lastLocked)) return table.key.lockNotKnown;
+  return isCommitFinal ? table.key.lock : table.key.lockWithoutGuarantee;
 }
 
 /** Marks the entries involved in an invariant violation. The octagon conveys this without relying on colour. */
@@ -459,11 +460,16 @@ export function drawLogCell(cell: EntryCell & Pick<LogCell, 'replacedTerm' | 're
 
   const half = (width - SHARED_CELL_GAP) / 2;
   const termWidth = String(Math.max(cell.term, replacedTerm)).length * MONO_LETTER_WIDTH;
-  if (half < termWidth + 3) return drawEntryCell(cell);
 
   const fitsBothCommands =
     height >= MIN_TWO_LINE_CELL_HEIGHT && half >= letters * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
   const oldWidth = fitsBothCommands ? half : Math.min(half, termWidth + 2 * SHARED_CELL_PADDING);
+  // Two bare terms side by side would read as two entries.
+  const restWidth = width - oldWidth - SHARED_CELL_GAP;
+  const commandWidth = letters * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
+  const neededWidth = height >= MIN_TWO_LINE_CELL_HEIGHT ? commandWidth : commandWidth + termWidth + SHARED_CELL_GAP;
+  if (restWidth < neededWidth) return drawEntryCell(cell);
+
   const command = fitsBothCommands ? replacedCommand : '';
   const old = drawEntryCell({ ...cell, width: oldWidth, term: replacedTerm, command, look: 'removed' });
   const x = oldWidth + SHARED_CELL_GAP;

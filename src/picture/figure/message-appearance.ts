@@ -3,6 +3,7 @@ import { weakMemoize } from '../../base/memoize.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { ClientResponse, WireMessage } from '../../engine/cluster/types.ts';
 import type { DirectRead } from '../../raft/command.ts';
+import { entriesOf } from '../../raft/log.ts';
 import type { AppendEntriesRequest } from '../../raft/messages.ts';
 import { getLessonFormatters } from '../../texts/describe/lesson-formatters.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -25,6 +26,8 @@ export interface MessageAppearance {
   readonly label: string;
   /** Set for a file or a part of it, which travels as the cell that its owners show. */
   readonly isCell?: boolean;
+  /** Set for the plain marks of a small ring. */
+  readonly isSmall?: boolean;
 }
 
 const MAX_PAYLOAD_LETTERS = 12;
@@ -47,6 +50,11 @@ export function withoutLabel(appearance: MessageAppearance): MessageAppearance {
   return { ...appearance, label: '' };
 }
 
+/** Returns a message as a plain mark. A question mark keeps its size, because it would be too small to read. */
+export function toPlainMark(appearance: MessageAppearance): MessageAppearance {
+  return { ...appearance, label: '', isSmall: appearance.answer !== 'unknown' };
+}
+
 /** Returns the appearance in the cluster, where several entries are counted and a reply to a client may be hidden. */
 export function getPayloadAppearance(
   message: WireMessage,
@@ -63,7 +71,14 @@ export function getPayloadAppearance(
   }
   if (message.type === 'ClientResponse' && hidesCommitment) return { ...appearance, answer: null, label: '' };
   const count = message.type === 'AppendEntriesRequest' ? message.entries.count : 0;
-  return count > 1 ? { ...appearance, label: text.marks.entries(count) } : appearance;
+  if (count > 1) return { ...appearance, label: text.marks.entries(count) };
+
+  const command =
+    message.type === 'AppendEntriesRequest' && count === 1 ? entriesOf(message.entries)[0]?.command : undefined;
+  if (command?.kind !== 'configuration') return appearance;
+  // A truncated configuration would name the wrong servers.
+  const label = formatCommandLabel(command, name);
+  return { ...appearance, label: label.length > MAX_PAYLOAD_LETTERS ? 'C' : label };
 }
 
 /** Returns the name that labels a message in the cluster. Messages with the same name count as one kind. */

@@ -12,10 +12,12 @@ const LABEL_PADDING = 8;
 const PRE_VOTE_DOT_RADIUS = 3.5;
 
 const LETTER_WIDTH = 7.3;
+const SMALL_GLYPH_SCALE = 0.75;
 
 /** Returns half the width and height of a glyph, excluding its arrow. */
-export function getGlyphHalfSize({ kind, reply, answer, label }: MessageAppearance): Size {
-  const square = (half: number): Size => ({ width: half, height: half });
+export function getGlyphHalfSize({ kind, reply, answer, label, isSmall }: MessageAppearance): Size {
+  const scale = isSmall === true ? SMALL_GLYPH_SCALE : 1;
+  const square = (half: number): Size => ({ width: scale * half, height: scale * half });
   if (kind === 'heartbeat' && answer === null) return square(6);
   if (label !== '')
     return {
@@ -57,6 +59,9 @@ export function drawGlyphShape(appearance: MessageAppearance, style: ShapeStyle)
 
 /** Draws a message centred on (0, 0). A request shows its payload; a reply is a circle with its answer inside. */
 export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
+  if (appearance.isSmall === true)
+    return [groupAt(ORIGIN, drawMessageGlyph({ ...appearance, isSmall: false }), { scale: SMALL_GLYPH_SCALE })];
+
   const { kind, reply, term, label } = appearance;
   const hue = `term-${term}` as const;
   const answer = appearance.answer === null ? [] : [ANSWER_SYMBOLS[appearance.answer]];

@@ -9,6 +9,7 @@ import {
   getLinkBetween,
   getPathBetweenHosts,
   isAreaFree,
+  isOnArrow,
   type OccupiedAreas,
 } from '../layout/cluster-layout.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -38,9 +39,11 @@ import type { ClusterDrawContext } from './hosts.ts';
 import { type FigureMark, groupAt, labelAt, type ShapeStyle, strokedPathMark } from './mark.ts';
 import {
   DEFAULT_MESSAGE_APPEARANCE,
+  getMessageAppearance,
   getMessageName,
   getPayloadAppearance,
   type MessageAppearance,
+  toPlainMark,
   withoutLabel,
 } from './message-appearance.ts';
 import {
@@ -52,7 +55,13 @@ import {
   type MessagePointerKind,
   OUTLINE_STYLE,
 } from './message-glyph.ts';
-import { drawMessageName, type MessageNameLabel, placeMessageNames, withWordGap } from './message-names.ts';
+import {
+  doArrowsCross,
+  drawMessageName,
+  type MessageNameLabel,
+  placeMessageNames,
+  withWordGap,
+} from './message-names.ts';
 
 const MIN_TARGET_DISTANCE = 40;
 const GLYPH_GAP = 6;
@@ -139,8 +148,17 @@ export function getCountLabelOffset(mark: PlacedMessage): Point {
   const { width, height } = getGlyphHalfSize(mark.look);
   const dx = mark.target.x - mark.at.x;
   const dy = mark.target.y - mark.at.y;
-  if (Math.abs(dx) > Math.abs(dy)) return { x: 0, y: (dy > 0 ? -1 : 1) * (height + 9) };
-  return { x: (dx > 0 ? -1 : 1) * (width + getCountHalfWidth(mark) + 2), y: 0 };
+  const vertical = { x: 0, y: (dy > 0 ? -1 : 1) * (height + 9) };
+  const horizontal = { x: (dx > 0 ? -1 : 1) * (width + getCountHalfWidth(mark) + 2), y: 0 };
+  const sides = Math.abs(dx) > Math.abs(dy) ? ([vertical, horizontal] as const) : ([horizontal, vertical] as const);
+
+  // The arrows of a broadcast fan out, and may cross the preferred side.
+  const isClear = ({ x, y }: Point): boolean =>
+    !doArrowsCross(
+      mark,
+      boxAround({ x: mark.at.x + x, y: mark.at.y + y }, { width: getCountHalfWidth(mark), height: 5 }),
+    );
+  return sides.flatMap((side) => [side, { x: -side.x, y: -side.y }]).find(isClear) ?? sides[0];
 }
 
 /** Returns the boxes covered by a message's glyph, pointer and count. */
@@ -183,11 +201,13 @@ function placeAtIdealPosition(
   context: ClusterDrawContext,
   taken: OccupiedAreas,
   atUs: number | null,
+  isLabelled: boolean,
 ): PlacedMessage {
   const { scene, text, hidesCommitment } = context;
   const { from, to, held } = envelope;
-  const look = getPayloadAppearance(envelope.message, context);
-  const name = getMessageName(envelope.message, text, hidesCommitment);
+  const appearance = getPayloadAppearance(envelope.message, context);
+  const look = isLabelled ? appearance : toPlainMark(appearance);
+  const name = isLabelled ? getMessageName(envelope.message, text, hidesCommitment) : '';
   const isStopped = getLinkBetween(world, scene, from, to)?.cut === true;
 
   let pointer: PlacedMessage['pointer'] = null;
@@ -221,6 +241,9 @@ function mergeMessages(first: PlacedMessage, others: readonly PlacedMessage[], s
   const middle = (axis: 'x' | 'y') => receivers.reduce((sum, position) => sum + position[axis], 0) / receivers.length;
   const hasDirection = receivers.length === 1 || envelopes.every(({ from }) => from === envelopes[0].from);
   const label = agree(({ look }) => look.label) ? first.look.label : '';
+  const mixedLook = scene.ring.detail.labelsAllMessages
+    ? DEFAULT_MESSAGE_APPEARANCE
+    : toPlainMark(DEFAULT_MESSAGE_APPEARANCE);
 
   let { pointer } = first;
   if (!agree((mark) => mark.pointer)) pointer = first.arrows.length === 0 ? 'moves' : null;
@@ -228,7 +251,7 @@ function mergeMessages(first: PlacedMessage, others: readonly PlacedMessage[], s
   return {
     ...first,
     envelopes,
-    look: agree(getKindKey) ? { ...first.look, label } : DEFAULT_MESSAGE_APPEARANCE,
+    look: agree(getKindKey) ? { ...first.look, label } : mixedLook,
     name: agree(({ name }) => name) ? first.name : '',
     arrows: [first, ...others].flatMap(({ arrows }) => arrows),
     pointer: hasDirection ? pointer : null,
@@ -295,6 +318,7 @@ function shiftToFreeSpot(
   others: readonly Box[],
 ): PlacedMessage | null {
   const angle = angleTo(mark.at, mark.target);
+  let fallback: PlacedMessage | null = null;
   for (const { ahead, right } of SHIFTS) {
     const moved = {
       ...mark,
@@ -303,9 +327,16 @@ function shiftToFreeSpot(
     // Skip positions beside or behind the receiver, where it would seem to come from elsewhere.
     if (Math.cos(angleTo(moved.at, mark.target) - angleTo(mark.source, mark.target)) < 0.2) continue;
     const boxes = getCoveredBoxes(moved);
-    if (!touches(boxes, others) && boxes.every((box) => isAreaFree(box, taken))) return moved;
+    if (touches(boxes, others) || !boxes.every((box) => isAreaFree(box, taken))) continue;
+
+    // In a paused picture, the labels have made way for the straight arrows. An arrow bends with its glyph.
+    const bendsOntoLabel =
+      taken.arrows.length > 0 && taken.boxes.some((box) => doArrowsCross(moved, box) && !doArrowsCross(mark, box));
+    const countBox = moved.envelopes.length > 1 ? boxes.at(-1) : undefined;
+    if (!bendsOntoLabel && (countBox === undefined || !isOnArrow(expandBox(countBox, -2), taken))) return moved;
+    fallback ??= moved;
   }
-  return null;
+  return fallback;
 }
 
 /** The distance in px between the positions that `moveToNearestFreeSpot` tries. */
@@ -331,22 +362,54 @@ function moveToNearestFreeSpot(mark: PlacedMessage, taken: OccupiedAreas): Place
 /** A glyph with no free position merges with another one within this many px. */
 const MAX_MERGE_DISTANCE = 60;
 
+export function listDrawnMessages(world: World, { scene, spec, omits }: ClusterDrawContext): ClusterEnvelope[] {
+  const omitsVotes = omits?.includes('votes') === true;
+  const inFlight = messagesInFlight(world).filter((envelope) => !isScaffoldingMessage(spec, envelope));
+  return inFlight.filter(
+    ({ from, to, message }) =>
+      scene.places.has(from) && scene.places.has(to) && !(omitsVotes && message.type.startsWith('RequestVote')),
+  );
+}
+
+export function isCrowd(messages: readonly ClusterEnvelope[]): boolean {
+  return messages.length >= CROWD_THRESHOLD;
+}
+
+/** Says whether the stop or the event on show is about a message. */
+export type IsSubject = (envelope: ClusterEnvelope) => boolean;
+
+/** Picks the one message that has a label in a small ring: the subject if any, and requests before replies and heartbeats. */
+function pickLabelledMessage(messages: readonly ClusterEnvelope[], isSubject: IsSubject): ClusterEnvelope | undefined {
+  const getRank = ({ message }: ClusterEnvelope): number => {
+    const { kind, reply } = getMessageAppearance(message);
+    return 2 * Number(kind === 'heartbeat') + Number(reply);
+  };
+  const subjects = messages.filter(isSubject);
+  const candidates = subjects.length > 0 ? subjects : messages;
+  return candidates.toSorted((a, b) => getRank(a) - getRank(b) || a.sentStep - b.sentStep || a.to - b.to)[0];
+}
+
 /** Positions all in-flight messages so that none overlaps another one or an occupied area. */
 export function layOutMessages(
   world: World,
   context: ClusterDrawContext,
   atUs: number,
   taken: OccupiedAreas,
+  isSubject: IsSubject = () => false,
 ): PlacedMessage[] {
   const { scene } = context;
-  const omitsVotes = context.omits?.includes('votes') === true;
-  const inFlight = messagesInFlight(world).filter((envelope) => !isScaffoldingMessage(context.spec, envelope));
-  const messages = inFlight.filter(
-    ({ from, to, message }) =>
-      scene.places.has(from) && scene.places.has(to) && !(omitsVotes && message.type.startsWith('RequestVote')),
-  );
+  const { labelsAllMessages } = scene.ring.detail;
+  const messages = listDrawnMessages(world, context);
+  const labelled = labelsAllMessages ? undefined : pickLabelledMessage(messages, isSubject);
   const ideal = messages.map((envelope) =>
-    placeAtIdealPosition(envelope, world, context, taken, messages.length >= CROWD_THRESHOLD ? null : atUs),
+    placeAtIdealPosition(
+      envelope,
+      world,
+      context,
+      taken,
+      isCrowd(messages) ? null : atUs,
+      labelsAllMessages || envelope === labelled,
+    ),
   );
 
   const placed = new Map<PlacedMessage, Box[]>();
@@ -358,10 +421,10 @@ export function layOutMessages(
     const { at, look } = mark;
     const others = [...placed.values()].flat();
     const neighbour = minBy([...placed.keys()], (other) => distance(other.at, at));
-    const unlabelled = { ...mark, look: withoutLabel(look) };
-    let found = shiftToFreeSpot(mark, 1, taken, others);
-    if (look.label !== '')
-      found ??= shiftToFreeSpot(mark, 1.6, taken, others) ?? shiftToFreeSpot(unlabelled, 1, taken, others);
+    const unlabelled = { ...mark, look: labelsAllMessages ? withoutLabel(look) : toPlainMark(look) };
+    // A label is dropped rather than moved far from its arrow.
+    let found = shiftToFreeSpot(mark, labelsAllMessages ? 1 : 0.6, taken, others);
+    found ??= shiftToFreeSpot(unlabelled, 1, taken, others);
     if (neighbour === undefined || distance(neighbour.at, at) > MAX_MERGE_DISTANCE)
       found ??= shiftToFreeSpot(unlabelled, 3, taken, others);
     // With no neighbour to merge into, drop the pointer, which makes the glyph smaller and lets it go anywhere.

@@ -1,6 +1,12 @@
 import { clamp } from '../../base/clamp.ts';
 import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import { type ClusterLayout, getHostPosition, isAreaFree, type OccupiedAreas } from '../layout/cluster-layout.ts';
+import {
+  type ClusterLayout,
+  getHostPosition,
+  isAreaFree,
+  isOnArrow,
+  type OccupiedAreas,
+} from '../layout/cluster-layout.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { MessagePath } from '../layout/message-path.ts';
 import {
@@ -75,6 +81,10 @@ function chooseCarriers<G extends Glyph>(glyphs: readonly G[], scene: ClusterLay
   return [...carriers.values()].sort((a, b) => getRank(a) - getRank(b));
 }
 
+export function doArrowsCross({ arrows, at }: Pick<Glyph, 'arrows' | 'at'>, box: Box): boolean {
+  return arrows.some(({ path }) => segmentCrossesBox(path.start, at, box) || segmentCrossesBox(at, path.end, box));
+}
+
 /** Widens a box that has words in it, so that no name stands right beside them. */
 export function withWordGap(box: Box): Box {
   return { ...box, x: box.x - MIN_WORD_GAP, width: box.width + 2 * MIN_WORD_GAP };
@@ -87,9 +97,7 @@ export function placeMessageNames<G extends Glyph>(
   scene: ClusterLayout,
 ): Map<G, MessageNameLabel> {
   const crossesArrow = (box: Box): boolean =>
-    glyphs.some(({ arrows, at }) =>
-      arrows.some(({ path }) => segmentCrossesBox(path.start, at, box) || segmentCrossesBox(at, path.end, box)),
-    );
+    isOnArrow(box, taken) || glyphs.some((glyph) => doArrowsCross(glyph, box));
   const labels = new Map<G, MessageNameLabel>();
   for (const glyph of chooseCarriers(glyphs, scene)) {
     const found = findNamePosition(glyph, glyphs, taken, crossesArrow);
@@ -100,7 +108,7 @@ export function placeMessageNames<G extends Glyph>(
   return labels;
 }
 
-/** Returns the best free position. One that crosses an arrow is the last resort: the name's halo masks the line. */
+/** Returns the best position that covers nothing, not even an arrow. */
 function findNamePosition(
   { name, look, at, source, target }: Glyph,
   glyphs: readonly Glyph[],
@@ -112,7 +120,6 @@ function findNamePosition(
   const direction = angleTo(source, target);
   const side = (component: number): number => clamp(1.6 * component, -1, 1);
 
-  let fallback: ReturnType<typeof findNamePosition>;
   for (const gap of GAPS) {
     for (const turn of TURNS) {
       const { x, y } = polarToPoint(ORIGIN, 1, direction + turn);
@@ -128,8 +135,7 @@ function findNamePosition(
       const anchor = end === 0 ? 'middle' : end > 0 ? 'start' : 'end';
       const found = { label: { x: offset.x - end * half.width, y: offset.y, anchor }, box } as const;
       if (!crossesArrow(box)) return found;
-      fallback ??= found;
     }
   }
-  return fallback;
+  return undefined;
 }

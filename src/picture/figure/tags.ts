@@ -11,6 +11,12 @@ export interface Annotation extends Size {
   readonly marks: readonly FigureMark[];
 }
 
+/** A form of a tag at one of its possible centres. */
+export interface TagOption {
+  readonly tag: Annotation;
+  readonly middle: Point;
+}
+
 const TAG_PADDING = 3;
 /** On the smallest disc, a tag keeps this far from the centre, to leave name and term free. */
 const MIN_RIM_DISTANCE = 22;
@@ -23,14 +29,23 @@ export function frameAsTag({ width, height, marks }: Annotation, stroke: ColourT
   return { width: box.width, height, marks: [frame, ...labels] };
 }
 
-/** Returns the centres for a tag at the bottom and at the top of a server's rim. */
-export function listRimPositions(scene: ClusterLayout, server: Address): [bottom: Point, top: Point] {
+/** Returns the centres for a tag at the bottom and the top of a server's rim, and at its sides. */
+export function listRimPositions(
+  scene: ClusterLayout,
+  server: Address,
+  tag: Size,
+): Record<'bottom' | 'top' | 'left' | 'right', Point> {
   const { x, y } = getHostPosition(scene, server);
-  const radius = Math.max(MIN_RIM_DISTANCE, SERVER_RADIUS * scene.ring.scale);
-  return [
-    { x, y: y + radius },
-    { x, y: y - radius },
-  ];
+  const { scale, detail } = scene.ring;
+  const radius = SERVER_RADIUS * scale;
+  const down = detail.discLines === 1 ? radius : Math.max(MIN_RIM_DISTANCE, radius);
+  const across = radius + tag.width / 2 - TAG_PADDING;
+  return {
+    bottom: { x, y: y + down },
+    top: { x, y: y - down },
+    left: { x: x - across, y },
+    right: { x: x + across, y },
+  };
 }
 
 /** Returns the centres for a tag on each side of a client's box. The sides away from its messages come first. */

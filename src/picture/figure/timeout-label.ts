@@ -66,8 +66,4 @@ export function addTimeoutLabel(
       return;
     }
   }
-
-  // In a tight ring, the label stands beside the server without a line.
-  const forms = buildTextAnnotationVariants(text.marks.electionTimeout).slice(0, 3);
-  waiting.some(({ id }) => notes.add(id, 'timeout-word', forms));
 }

@@ -12,6 +12,12 @@ import { frameAsTag, listRimPositions } from './tags.ts';
 /** A tag may be this many times as wide as its server's disc. */
 const MAX_TAG_WIDTH_RATIO = 1.4;
 
+const TALLY_SIDES = {
+  all: ['bottom', 'top', 'left', 'right'],
+  old: ['top', 'left'],
+  new: ['bottom', 'right'],
+} as const;
+
 type VoteState = 'granted' | 'coming' | 'refused' | 'silent';
 
 interface Vote {
@@ -92,19 +98,24 @@ export function addVoteAnnotations(
     const title = marks.voters[half] + (poll.isPre ? marks.preVotes : marks.votes)(granted, needed);
     const fraction = `${granted}/${needed}`;
     const short = half === 'all' && !poll.isPre ? marks.votesShort(fraction) : marks.voters[half] + fraction;
-    const tags = [title, short, fraction].map((words) =>
+    const wordings = { sentence: [title, short, fraction], phrase: [short, fraction], fraction: [fraction] };
+    const tags = wordings[scene.ring.detail.tally].map((words) =>
       frameAsTag(buildTextLines([words], STRONG_TEXT), `term-${candidate.currentTerm}`),
     );
 
-    const [bottom, top] = listRimPositions(scene, candidate.id);
-    const positions = { all: [bottom, top], old: [top], new: [bottom] }[half];
-    const options = positions.flatMap((middle) => tags.map((tag) => ({ middle, tag })));
+    const options = TALLY_SIDES[half].flatMap((side) =>
+      tags.map((tag) => ({ middle: listRimPositions(scene, candidate.id, tag)[side], tag })),
+    );
     const maxWidth = MAX_TAG_WIDTH_RATIO * 2 * SERVER_RADIUS * scene.ring.scale;
-    const fitting = options.find(
+    const fitting = options.filter(
       ({ middle, tag }) => tag.width <= maxWidth && notes.hasRoomForTag(candidate.id, middle, tag),
     );
+    // A large ring has no need to give up words for the sake of an arrow.
+    const acceptable =
+      scene.ring.detail.tally === 'sentence' ? fitting.filter(({ tag }) => tag === fitting[0]?.tag) : fitting;
+    const clear = acceptable.find(({ middle, tag }) => !notes.coversArrow(middle, tag));
     // The shortest tag barely leaves its server's outline, so it is never left out.
-    const chosen = fitting ?? at(options, tags.length - 1);
+    const chosen = clear ?? fitting[0] ?? at(options, tags.length - 1);
 
     const descriptions = votes.map(({ voter, state }) => cluster.voter(name(voter), cluster.voteStates[state]));
     const label = name(candidate.id) + common.signs.colon + [title, ...descriptions].join(common.signs.saying);

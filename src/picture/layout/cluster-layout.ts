@@ -59,8 +59,9 @@ export function findHostByAddress(world: World, layout: ClusterLayout, address: 
 }
 
 /** Returns the radius around a server or client that passing paths must avoid. */
-export function getHostClearance(address: Address, { scale }: RingLayout): number {
-  return (isClient(address) ? 29 * Math.max(0.9, scale) : OUTER_RADIUS * scale) + 2;
+export function getHostClearance(address: Address, { scale, detail }: RingLayout): number {
+  if (!isClient(address)) return OUTER_RADIUS * scale + 2;
+  return detail.hasCaptions ? 29 * Math.max(0.9, scale) + 2 : 22;
 }
 
 /** The space that a message needs on its path: half its length, the arrow ahead of it, and its sideways lane offset. */
@@ -145,6 +146,8 @@ export interface OccupiedAreas {
   readonly boxes: Box[];
   /** Closely spaced points along the cut lines. */
   readonly cuts: readonly Point[];
+  /** Closely spaced points along the arrows of messages. Only labels avoid them. */
+  readonly arrows: readonly Point[];
 }
 
 /** Returns the areas occupied by the servers and the clients. */
@@ -153,7 +156,13 @@ export function getAreasOccupiedByHosts(layout: ClusterLayout): OccupiedAreas {
   const radius = OUTER_RADIUS * ring.scale + 1;
   const circles = layout.servers.map((server) => ({ ...getHostPosition(layout, server), radius }));
   const boxes = layout.clients.map((client) => expandBox(clientBox(getHostPosition(layout, client), ring), 4));
-  return { paper: { x: 0, y: 0, width: ring.width, height: ring.height }, circles, boxes, cuts: [] };
+  return { paper: { x: 0, y: 0, width: ring.width, height: ring.height }, circles, boxes, cuts: [], arrows: [] };
+}
+
+const MIN_DISTANCE_TO_ARROW = 2;
+
+export function isOnArrow(box: Box, { arrows }: OccupiedAreas): boolean {
+  return arrows.some((point) => distanceToBox(point, box) < MIN_DISTANCE_TO_ARROW);
 }
 
 export function isAreaFree(box: Box, { paper, circles, boxes }: OccupiedAreas): boolean {
@@ -165,7 +174,12 @@ export function isAreaFree(box: Box, { paper, circles, boxes }: OccupiedAreas): 
 }
 
 /** Lays out the hosts of a world in a space of the given size. */
-export function layOutCluster(addresses: readonly Address[], links: World['links'], size: Size): ClusterLayout {
+export function layOutCluster(
+  addresses: readonly Address[],
+  links: World['links'],
+  size: Size,
+  hasTable = false,
+): ClusterLayout {
   const servers = addresses.filter((address) => !isClient(address));
   const clients = addresses.filter(isClient);
   const hostIndex = new Map(addresses.map((address, index) => [address, index]));
@@ -173,7 +187,7 @@ export function layOutCluster(addresses: readonly Address[], links: World['links
     links[(hostIndex.get(from) ?? 0) * addresses.length + (hostIndex.get(to) ?? 0)]?.cut === false;
   const groups = findConnectedGroups(servers, connects);
   const order = orderServersOnRing(servers, groups);
-  const ring = layOutRing(size, servers.length);
+  const ring = layOutRing(size, servers.length, hasTable);
   const places = new Map<Address, Point>();
   order.forEach((server, slot) => {
     places.set(server, ring.places[slot] ?? ring.center);

@@ -6,15 +6,15 @@ import type { Box, Size } from './point.ts';
 const MIN_ROW_HEIGHT = 12;
 /** Lines below the table get only the space that rows of this height leave. */
 const ROOMY_ROW_HEIGHT = 29;
-const POINTER_ROW_GAP = 10;
 const TALL_HEADER_HEIGHT = 36;
+const TWO_LINE_HEADER_HEIGHT = 32;
 const HEADER_HEIGHT = 18;
 const WIDE_TABLE_WIDTH = 560;
 const MIN_LOG_WIDTH = 60;
 const MIN_LOG_WIDTH_BESIDE_REQUESTED = 90;
 const MAX_UNFOLDED_ENTRIES = 16;
 const PREFERRED_VISIBLE_ENTRIES = 6;
-const COMPACT_COMMAND_LETTERS = 5;
+const TIGHT_CELL_PADDING = 12;
 const TERM_CELL_SLACK = 6;
 const WIDE_COLUMN_WIDTH = 50;
 const WIDE_CELL_GAP = 6;
@@ -45,8 +45,14 @@ const MIN_ENTRIES_WITH_COMMANDS = 8;
 /** A table narrower than this uses lower rows, and short headings and captions. */
 export const NARROW_TABLE_WIDTH = 440;
 
-/** The columns beside the logs. The optional column `progress` is drawn as pointers, and adds the column `flow`. */
-export type SideColumn = Exclude<TableColumn, 'progress'> | 'name' | 'commitIndex' | 'flow';
+/** The columns beside the logs. The optional column `progress` stands for the last three. */
+export type SideColumn =
+  | Exclude<TableColumn, 'progress'>
+  | 'name'
+  | 'commitIndex'
+  | 'nextIndex'
+  | 'matchIndex'
+  | 'flow';
 
 export interface ColumnPlacement {
   /** The side of the logs on which the column stands. */
@@ -86,8 +92,10 @@ export interface LogGridRequirements {
   readonly isWhole: boolean;
   readonly digits: number;
   readonly letters: number;
-  /** Whether pointers are drawn between the rows. */
-  readonly hasPointers: boolean;
+  /** A cell is worth its width if it fits this many letters. Longer commands are left out if space is short. */
+  readonly minLetters: number;
+  /** Whether the header needs a second line, which names the leader above its nextIndex and matchIndex. */
+  readonly hasProgress: boolean;
   /** If false, the line of counts is given up when the rows need its height. */
   readonly needsCountLine: boolean;
   readonly maxCaptionLines: number;
@@ -142,9 +150,11 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
 function layOutRows(
   width: number,
   height: number,
-  { rows, hasPointers, needsCountLine, maxCaptionLines }: LogGridRequirements,
+  { rows, hasProgress, needsCountLine, maxCaptionLines }: LogGridRequirements,
 ) {
-  const top = (height >= rows * 30 + 100 ? TALL_HEADER_HEIGHT : HEADER_HEIGHT) + (hasPointers ? 3 : 0);
+  const fitsTwoLines = height >= TWO_LINE_HEADER_HEIGHT + rows * MIN_ROW_HEIGHT + COUNT_LINE_HEIGHT;
+  const lowHeader = hasProgress && fitsTwoLines ? TWO_LINE_HEADER_HEIGHT : HEADER_HEIGHT;
+  const top = height >= rows * 30 + 100 ? TALL_HEADER_HEIGHT : lowHeader;
   const hasCountLine = needsCountLine || height >= top + rows * ROOMY_ROW_HEIGHT + COUNT_LINE_HEIGHT;
   const footerHeight = hasCountLine ? COUNT_LINE_HEIGHT : 3;
 
@@ -152,10 +162,7 @@ function layOutRows(
   const notes = clamp(Math.floor((space - rows * ROOMY_ROW_HEIGHT) / CAPTION_LINE_HEIGHT), 0, maxCaptionLines);
   const maxRowHeight = width < NARROW_TABLE_WIDTH ? MAX_ROW_HEIGHT - 10 : MAX_ROW_HEIGHT;
   const rowHeight = clamp((space - notes * CAPTION_LINE_HEIGHT) / rows, MIN_ROW_HEIGHT, maxRowHeight);
-  const gap = Math.min(
-    Math.max(rowHeight * 0.18, hasPointers && rowHeight >= ROOMY_ROW_HEIGHT ? POINTER_ROW_GAP : 0),
-    Math.max(1, (rowHeight - 14) * 0.6),
-  );
+  const gap = Math.min(rowHeight * 0.18, Math.max(1, (rowHeight - 14) * 0.6));
 
   const bottom = top + rows * rowHeight;
   return {
@@ -176,16 +183,19 @@ function layOutRows(
 interface CellWidths {
   readonly full: number;
   readonly compact: number;
+  /** Like `compact`, but without padding or space for a count. */
+  readonly tight: number;
   readonly termOnly: number;
 }
 
-function getCellWidths(cellHeight: number, { digits, letters }: LogGridRequirements): CellWidths {
+function getCellWidths(cellHeight: number, { digits, letters, minLetters }: LogGridRequirements): CellWidths {
   const inOneLine = (count: number): number => (digits + count) * MONO_LETTER_WIDTH + ONE_LINE_CELL_PADDING;
   const getWidth = (count: number): number =>
     Math.max(COUNT_WIDTH, cellHeight >= MIN_TWO_LINE_CELL_HEIGHT ? count * MONO_LETTER_WIDTH + 9 : inOneLine(count));
   return {
     full: getWidth(letters),
-    compact: getWidth(Math.min(COMPACT_COMMAND_LETTERS, letters)),
+    compact: getWidth(minLetters),
+    tight: (digits + minLetters) * MONO_LETTER_WIDTH + TIGHT_CELL_PADDING,
     termOnly: digits * MONO_LETTER_WIDTH + 11,
   };
 }
@@ -198,7 +208,7 @@ function getFoldWidth(lastIndex: number): number {
 function pickSideColumns(
   candidates: readonly MeasuredColumn[],
   getSpaceBeside: (columns: readonly MeasuredColumn[]) => number,
-  { full, compact, termOnly }: CellWidths,
+  { full, compact, tight, termOnly }: CellWidths,
   { lastIndex, isWhole }: LogGridRequirements,
 ): readonly MeasuredColumn[] {
   const isAllShown = isWhole && lastIndex <= MAX_UNFOLDED_ENTRIES;
@@ -214,7 +224,8 @@ function pickSideColumns(
   const bestSpace = getSpaceBeside(candidates.filter((column) => !optional.includes(column)));
 
   // If the commands do not fit in any case, the role and the term need not give way to them.
-  const cellWidth = isAllShown && bestSpace < lastIndex * compact ? termOnly + TERM_CELL_SLACK : compact;
+  const cellWidth =
+    isAllShown && bestSpace < lastIndex * Math.min(tight, compact) ? termOnly + TERM_CELL_SLACK : compact;
   const foldedSpace = 2 * getFoldWidth(lastIndex) + 3 * termOnly;
   const getWantedSpace = ({ isRequested, isInCluster }: MeasuredColumn): number => {
     if (!isRequested) return entries * (isInCluster ? cellWidth : full);

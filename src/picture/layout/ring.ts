@@ -1,4 +1,5 @@
 import { clamp } from '../../base/clamp.ts';
+import { type DetailLevel, getStandaloneDetail, MIN_MEDIUM_SCALE, SMALL_DETAIL, SMALL_SCALE } from './detail-level.ts';
 import {
   type Box,
   boxAround,
@@ -31,6 +32,8 @@ const CLIENT_SERVER_GAP = 56;
 const MIN_CLIENT_GAP = 3;
 const OVERLAP_PENALTY = 10;
 const OTHER_CORNER_PENALTY = 5;
+/** A client among the messages is worse than one in another corner. */
+const IN_RING_PENALTY = 6;
 const CLIENT_GAP = 36;
 /** A penalty point is as bad as this distance from the preferred position. */
 const PENALTY_COST = 300;
@@ -50,6 +53,7 @@ export interface RingLayout extends Size {
   /** The horizontal and vertical radius of the ellipse on which the servers are placed. */
   readonly radius: Point;
   readonly scale: number;
+  readonly detail: DetailLevel;
   /** Positions by slot. Slot 0 is at the top, and the others follow clockwise at equal distances. */
   readonly places: readonly Point[];
 }
@@ -110,11 +114,18 @@ function layOutRingAtScale({ width, height }: Size, count: number, scale: number
   };
   const center = { x: width / 2, y: count < 3 ? height / 2 : (height - down) / 2 + radius.y };
   const places = units.map(({ x, y }) => ({ x: center.x + x * radius.x, y: center.y + y * radius.y }));
-  return { width, height, center, radius, scale, places };
+  return { width, height, center, radius, scale, detail: getStandaloneDetail(scale), places };
+}
+
+/** Lays out the ring. `hasTable` says that the server table has what a small ring leaves out. */
+export function layOutRing(size: Size, count: number, hasTable = false): RingLayout {
+  const ring = layOutLargestRing(size, count);
+  if (!hasTable || ring.scale >= MIN_MEDIUM_SCALE) return ring;
+  return { ...layOutRingAtScale(size, count, SMALL_SCALE), detail: SMALL_DETAIL };
 }
 
 /** Returns the ring with the largest servers that still leaves space for messages between them. */
-export function layOutRing(size: Size, count: number): RingLayout {
+function layOutLargestRing(size: Size, count: number): RingLayout {
   const apart = count >= LARGE_CLUSTER_SIZE ? TIGHT_SPACING : SPACING;
   const fitting = Math.min(
     size.height / FULL_SCALE_HEIGHT,
@@ -130,7 +141,8 @@ export function layOutRing(size: Size, count: number): RingLayout {
   return layOutRingAtScale(size, count, smallest);
 }
 
-export function clientBox(position: Point, { scale }: Pick<RingLayout, 'scale'>): Box {
+export function clientBox(position: Point, { scale, detail }: Pick<RingLayout, 'scale' | 'detail'>): Box {
+  if (!detail.hasCaptions) return boxAround(position, { width: 18, height: 12 });
   return boxAround(position, { width: Math.max(22, 25 * scale), height: Math.max(17, 17 * scale) });
 }
 
@@ -180,7 +192,7 @@ export function positionClients(ring: RingLayout, clients: number): Point[] {
         (isInOtherCorner ? OTHER_CORNER_PENALTY : 0) +
         (gap < 0 || isNear(MIN_CLIENT_GAP) ? OVERLAP_PENALTY : 0) +
         Number(isNear(CLIENT_GAP)) +
-        Number(isInRing) +
+        (isInRing ? IN_RING_PENALTY : 0) +
         2 * Number(isOnLink);
       return distance(position, preferred) + 4 * Math.max(0, CLIENT_SERVER_GAP * scale - gap) + PENALTY_COST * penalty;
     };

@@ -43,7 +43,7 @@ export const actionBar = {
     snapshot: (server: string) => `Take a snapshot on ${server}`,
     remove: (server: string) => `Remove ${server} from the cluster`,
     shutDownAndRemove: (server: string) => `Shut down ${server} and remove it`,
-    withMembership: 'with membership changes',
+    withMembership: 'membership on',
     messyLogs: 'Start over with divergent logs',
     cluster: (servers: number) => `Start over with ${servers} servers`,
   },

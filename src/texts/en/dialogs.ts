@@ -84,6 +84,7 @@ export const dialogs = {
     write: 'Disk write time',
     rules: 'Rules',
     preset: 'Preset',
+    more: 'More settings: clients, disks, membership, reads, snapshots',
     etcdDifferences:
       'The real etcd behaves differently. Its followers forward writes, and a leader with a stalled disk is replaced. It refuses to add a voter if that would break the quorum, and uses a configuration only once it is applied. Its defaults are a heartbeat every 100 ms and an election timeout of 1,000 ms; this preset leaves the timers as they are.',
     ownChoice: 'custom',

@@ -47,8 +47,6 @@ export const legend = {
     count: 'Copies of the entry. A majority alone does not commit it.',
     lock: 'The entry is committed. An entry that can never be lost is safe, and it can be safe before it is committed.',
     lockNotRaft: 'The entry is committed. With a changed rule, it may still be lost.',
-    nextIndex: 'nextIndex: the next entry the leader will send.',
-    matchIndex: 'matchIndex: the leader knows that the logs match up to here.',
   },
   hint: 'Hover over or tap a message to see its fields. Drag a server away to cut it off.',
 };

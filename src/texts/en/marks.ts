@@ -2,6 +2,10 @@
 export const marks = {
   legend: 'Legend',
   client: 'client',
+  newServer: 'new server',
+  waiting: 'waiting',
+  /** Two short words, which fit beside a client in a corner. */
+  unknown: 'not known',
   learner: 'learner',
   outside: 'non-member',
   timerFrozen: 'timer frozen',

@@ -20,6 +20,7 @@ export const palette = {
   also: {
     settings:
       'add remove server number of servers prevote pre-vote checkquorum switches latency timeout seed broken rules loss preset',
+    typeLogs: 'type enter homework exercise slide who can win safe committed',
     branches: 'branches compare diff difference side by side',
     whyLead: 'why no leader',
     whyLeader: 'why no leader',

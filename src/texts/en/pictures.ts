@@ -66,7 +66,6 @@ export const logs = {
   empty: (index: number) => `index ${index}, empty`,
   short: (commit: number, applied: number) => `commit ${commit}, applied ${applied}`,
   compares: (server: string, result: string) => `${server} checks: ${result}`,
-  progress: (leader: string, match: number, next: number) => `${leader} has matchIndex ${match} and nextIndex ${next}`,
   sendsTo: (leader: string, follower: string, flow: string) => `${leader} sends to ${follower}: ${flow}`,
   committedShort: (index: number) => `committed up to ${index}`,
   snapshot: (index: number, term: number) => `snapshot ≤ ${index}, term ${term}`,

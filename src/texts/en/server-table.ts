@@ -20,6 +20,12 @@ export const table = {
   count: (stored: number, voters: number) => `${stored} of ${voters}`,
   oldCount: (stored: number, voters: number) => `${stored} of ${voters} old`,
   newCount: (stored: number, voters: number) => `${stored} of ${voters} new`,
+  progressShort: { nextIndex: 'next', matchIndex: 'match' },
+  /** Stands above the columns of nextIndex and matchIndex. */
+  progressOf: (leader: string) => `kept by ${leader}`,
+  /** Stands for the commitIndex of a crashed server. */
+  forgotten: 'forgotten',
+  voterCount: (stored: number, voters: number) => `${stored} of ${voters} voters`,
   olderTerm: 'older term',
   /** The accessible name of a count. */
   stored: (index: number, term: number, count: string, isCommitted: boolean) =>
@@ -27,6 +33,7 @@ export const table = {
   key: {
     solid: 'this server knows that the entry is committed',
     lock: 'committed: it can never be lost',
+    lockNotKnown: 'committed, but not every server knows it',
     /** Used when the run is not correct Raft, so that a committed entry can be lost. */
     lockWithoutGuarantee: 'committed',
   },

@@ -78,6 +78,7 @@ export const dialogs: Messages['dialogs'] = {
     write: '一次写入耗时',
     rules: '规则',
     preset: '预设',
+    more: '更多设置：客户端、磁盘、成员、读请求、快照',
     etcdDifferences:
       '真实的 etcd 有所不同。它的跟随者会转发写请求，磁盘卡住的领导者会被替换。它拒绝会使集群失去多数派的新投票者，并且配置在应用之后才生效。它默认每 100 ms 发送一次心跳，选举超时为 1,000 ms；这个预设不改变定时器。',
     ownChoice: '自选',

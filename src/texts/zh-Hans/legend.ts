@@ -49,8 +49,6 @@ export const legend: Messages['legend'] = {
     count: '有多少台服务器存有该条目。仅有多数并不等于已提交。',
     lock: '该条目已提交。永远不会丢失的条目是安全的，条目在提交之前也可能已经安全。',
     lockNotRaft: '该条目已提交。但规则被改动后，它仍可能丢失。',
-    nextIndex: 'nextIndex：领导者接下来要发送的条目。',
-    matchIndex: 'matchIndex：领导者知道日志到此为止一致。',
   },
   hint: '指向或轻点一条消息，可查看它的字段。把服务器拖开，可将它隔离。',
 };

@@ -4,6 +4,9 @@ import type { Messages } from '../table.ts';
 export const marks: Messages['marks'] = {
   legend: '图例',
   client: '客户端',
+  newServer: '新服务器',
+  waiting: '等待中',
+  unknown: '未知',
   learner: '学习者',
   outside: '非成员',
   timerFrozen: '定时器已冻结',

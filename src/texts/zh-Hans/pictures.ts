@@ -50,7 +50,6 @@ export const logs: Messages['logs'] = {
   empty: (index) => `索引 ${index}，空`,
   short: (commit, applied) => `提交 ${commit}，应用 ${applied}`,
   compares: (server, result) => `${server} 检查：${result}`,
-  progress: (leader, match, next) => `${leader} 已知 match ${match}，将试 next ${next}`,
   sendsTo: (leader, follower, flow) => `${leader} 向 ${follower} 发送：${flow}`,
   committedShort: (index) => `已提交到 ${index}`,
   snapshot: (index, term) => `快照 ≤ ${index}，任期 ${term}`,

@@ -19,12 +19,17 @@ export const table: Messages['table'] = {
   count: (stored, voters) => `${stored}/${voters} 台`,
   oldCount: (stored, voters) => `旧 ${stored}/${voters}`,
   newCount: (stored, voters) => `新 ${stored}/${voters}`,
+  progressShort: { nextIndex: '下一个', matchIndex: '匹配' },
+  progressOf: (leader) => `由 ${leader} 记录`,
+  forgotten: '已遗忘',
+  voterCount: (stored, voters) => `投票者 ${stored}/${voters}`,
   olderTerm: '较旧任期',
   stored: (index, term, count, isCommitted) =>
     `任期 ${term} 的条目 ${index} 已存储：${count}${isCommitted ? '，已提交' : ''}`,
   key: {
     solid: '这台服务器知道该条目已提交',
     lock: '已提交：永远不会丢失',
+    lockNotKnown: '已提交，但并非每台服务器都知道',
     lockWithoutGuarantee: '已提交',
   },
   menu: '列',

@@ -1,11 +1,12 @@
 import { LIBRARY, MYTHS } from 'virtual:library';
-import { screen, within } from '@testing-library/react';
+import { cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
+import { labels } from '../../../src/features/learn/texts/en/labels.ts';
 import { persistedAnswers, saveAnswerResult } from '../../../src/page/scene/answers.ts';
 import { buildPlaylistSchedule } from '../../../src/page/scene/playlist-schedule.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
-import { app, renderDialog, renderRoute } from '../../page/page.tsx';
+import { app, getFirstPaletteResult, renderDialog, renderRoute } from '../../page/page.tsx';
 import { en } from './texts.ts';
 
 const { learn: words, palette } = en;
@@ -105,4 +106,13 @@ it('folds near-duplicates under the best scene, and shows students no links for 
   expect(similar).not.toBeVisible();
   expect(similar.closest('li')).toHaveTextContent(/^A majority is not enough/);
   expect(screen.queryByText(en.playlistCards.add)).toBeNull();
+});
+
+it('offers to check the logs of an exam, also in the palette', async () => {
+  expect(await getFirstPaletteResult('exam')).toContain(labels.typeLogs);
+  cleanup();
+  await renderRoute('learn');
+  await userEvent.click(screen.getByRole('button', { name: labels.typeLogs }));
+  await expect.poll(() => app().scriptDraft, { timeout: 20_000 }).toContain(en.scriptEditor.titles.logs);
+  expect(app().route).toBeNull();
 });

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { EXERCISES } from '../../../src/features/rules/model/exercises.ts';
+import { EXERCISES, NAIVE_RULES } from '../../../src/features/rules/model/exercises.ts';
 import { messages } from '../../../src/features/rules/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
@@ -22,6 +22,12 @@ async function openExercise(page: Page, name: (typeof EXERCISES)[number]) {
   await page.getByRole('button', { name: rules.questions[name] }).click();
   return getPane(page).getByLabel(rules.questions[name]);
 }
+
+test('the editor offers the other exercises', async ({ page }) => {
+  await openExercise(page, 'win');
+  await getPane(page).getByLabel(rules.choose).selectOption('commit');
+  await expect(getPane(page).getByLabel(rules.questions.commit)).toHaveValue(NAIVE_RULES.commit);
+});
 
 test('an exercise breaks the naive rule, and keeps the solution, whose link shows its verdict', async ({ page }) => {
   const field = await openExercise(page, 'win');

@@ -31,6 +31,13 @@ async function showFoundRun(): Promise<void> {
   expect(screen.queryByRole('main')).not.toBeInTheDocument();
 }
 
+it('opens with examples, each of which starts a search', async () => {
+  const place = await renderRoute('experiment', 'search');
+  await userEvent.click(within(place).getByRole('button', { name: startingWith(en.brokenRules.voteTwice) }));
+  expect(screen.getByRole('heading', { name: en.findRun.titles.broken })).toBeVisible();
+  expect(app().searchRequest?.breaking).toBe('voteTwice');
+});
+
 const PATIENT = { timeout: 20_000 };
 
 it('shows what goes wrong without a rule as a script, beside Raft, and opens it in the editor', async () => {

@@ -72,8 +72,11 @@ it('shows the columns that the viewer asks for, and the leader’s matchIndex an
     fireEvent.click(screen.getByLabelText(label));
   expect([listValues('term'), listValues('lastApplied')]).toEqual([[], ['2', '0', '0']]);
   expect(listValues('disk')).toEqual([en.table.onDisk(3, 2), en.table.onDisk(3, 2), en.table.onDisk(3, 3)]);
-  expect(screen.getByRole('img', { name: en.logs.progress('S1', 2, 3) })).toBeInTheDocument();
-  expect(screen.getByRole('img', { name: en.logs.progress('S1', 1, 2) })).toBeInTheDocument();
+  expect([listValues('nextIndex'), listValues('matchIndex')]).toEqual([
+    ['', '3', '2'],
+    ['', '2', '1'],
+  ]);
+  expect(screen.getByText(en.table.progressOf('S1'))).toBeInTheDocument();
 });
 
 it('shows removed entries as ghosts until the next row, and the comparison that removed them', () => {

@@ -97,6 +97,28 @@ it('promises to wait for a leader only if clients retry, and names its target wi
   expect(lastAction()).toMatchObject({ order: { server: 1 } });
 });
 
+it('offers both leaders on a phone', async () => {
+  openDefaultRun(
+    {
+      actions: [
+        {
+          at: 200,
+          do: 'partition',
+          groups: [
+            ['S1', 'S2'],
+            ['S3', 'S4', 'S5'],
+          ],
+        },
+      ],
+    },
+    1000,
+  );
+  renderBar(true);
+  await press(en.actionBar.sendTo('…'));
+  await choose(en.actionBar.sendTo('S1'));
+  expect(lastAction()).toMatchObject({ order: { server: 1 } });
+});
+
 it('sends the typed command from the menu, too, and explains one that it cannot read', async () => {
   openDefaultRun({}, 200);
   applyActions({ do: 'partition', groups: [[1], [2, 3, 4, 5]] });

@@ -210,3 +210,12 @@ it('offers a read mode only for read commands', async () => {
   const client = world().hosts.find(({ state }) => state.kind === 'client')?.state;
   expect(client?.kind === 'client' && client.finished.toArray()).toMatchObject([{ outcome: 'ok', read: 'local' }]);
 });
+
+it('shows the common settings, and folds the others', async () => {
+  const { settings } = en.dialogs;
+  await renderDialog({ kind: 'settings' }, settings.title);
+  expect(screen.getByLabelText(settings.servers)).toBeVisible();
+  expect(screen.getByLabelText(settings.switches.overlapVoteWrite)).not.toBeVisible();
+  await userEvent.click(screen.getByText(settings.more));
+  expect(screen.getByLabelText(settings.switches.overlapVoteWrite)).toBeVisible();
+});

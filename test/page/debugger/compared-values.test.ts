@@ -7,7 +7,7 @@ import { listDecisionsAt } from '../../../src/run/timeline/decisions.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 
-const SCENES = ['repairing-logs', 'snapshot', 'joint-consensus', 'one-at-a-time', 'pre-vote', 'lease', 'transfer'];
+const SCENES = ['repairing-logs', 'snapshot', 'joint-consensus', 'one-at-a-time', 'split-vote', 'lease', 'transfer'];
 
 async function simulate(scene: string) {
   const { timeline, stops } = await simulateSceneToLastStop(scene);

@@ -82,8 +82,6 @@ describe('servers', () => {
     const change = { at: 400, do: 'removeServer', server: 'leader', remove: 'S2' } as const;
     const scenario: Scenario = { ...defaultScenario, raft: { membership: 'joint' }, actions: [change] };
     expect([401, 417].map((atMs) => readAt(scenario, atMs, 'membership-badge').length)).toEqual([5, 1]);
-    const crowded = readAt({ ...scenario, servers: 6 }, 401, 'membership-badge', { width: 250, height: 240 });
-    expect(crowded, 'and from the start in a crowded ring').toEqual(['123456|13456']);
   });
 
   it('name a frozen server and a partition', () => {

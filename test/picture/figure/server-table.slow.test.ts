@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { getBrokenRule } from '../../../src/engine/broken-rules/broken-rules.ts';
+import { formatConfigurationLabel } from '../../../src/engine/cluster/command-text.ts';
 import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { listTruncatedEntries } from '../../../src/picture/figure/log-facts.ts';
@@ -18,6 +19,7 @@ import { en } from '../../../src/texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 import { sampleSeeds, sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
+import { createFigureInputAt, loadTestScene } from './moments.ts';
 
 const WIDE = { width: 1600, height: 700 };
 
@@ -131,7 +133,7 @@ function expectRowsToMatch({ rows, pointers, grid }: LogsDrawing, world: World, 
     const barX = pointers.find(({ key }) => key === `commit ${address}`)?.x;
     const beforeBar = cells.filter(({ x }) => x < (barX ?? (raft.commitIndex > grid.last ? Infinity : 0))).length;
     expect([values, looks, beforeBar], `${where}, S${address}`).toEqual([
-      [String(raft.currentTerm), String(raft.commitIndex)],
+      [String(raft.currentTerm), rows[row]?.isUp === true ? String(raft.commitIndex) : en.table.forgotten],
       expected,
       cells.filter(({ index }) => index <= raft.commitIndex).length,
     ]);
@@ -357,9 +359,29 @@ it('exports the entries that have just been overwritten, struck out', async () =
 it.each([
   [70, ['2', 'x=2', '3', 'x=3']],
   [52, ['2', '3', 'x=3']],
-  [30, ['2', '3']],
+  [30, ['3', 'x=3']],
   [18, ['3']],
 ])('shows as much of an overwritten entry as fits in a cell of %i px', (width, texts) => {
   const cell = { width, height: 36, term: 3, command: 'x=3', look: 'uncommitted' } as const;
   expect(listTexts(drawLogCell({ ...cell, replacedTerm: 2, replacedCommand: 'x=2' }))).toEqual(texts);
+});
+
+it.each([
+  [100, ['1', 'C 123|345']],
+  [58, ['123|345']],
+  [30, ['1', 'C']],
+])('names the servers of a configuration for as long as they fit, in a cell of %i px', (width, texts) => {
+  expect(listTexts(drawLogCell({ width, height: 20, term: 1, command: 'C 123|345', look: 'committed' }))).toEqual(
+    texts,
+  );
+});
+
+it('lists servers in a configuration by their own names', () => {
+  const name = (id: number): string => ['Ann', 'Bob', 'Cy'][id - 1] ?? '';
+  expect(formatConfigurationLabel({ voters: [1, 2], learners: [3], old: null }, name)).toBe('C Ann,Bob+Cy');
+});
+
+it('says that a count is of voters if other servers have copies too', async () => {
+  const subject = createFigureInputAt(await loadTestScene('joint-consensus'), 800);
+  expect(listTexts(FIGURE_BUILDERS.logs(subject).marks)).toContain(en.table.voterCount(3, 3));
 });

@@ -1,5 +1,5 @@
 import './practise.css';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { usToMs } from '../../../base/time.ts';
 import { useFollowUp } from '../../../page/api/scene.ts';
 import { getPageBaseUrl } from '../../../page/api/sharing.ts';
@@ -86,6 +86,12 @@ function AttemptControls({ task, acts, state, given }: TaskAttempt) {
   const localize = useToolTexts(createTaskLocalizer);
   const playing = useAppState((state) => state.playing);
   const [isHinted, setHinted] = useState(false);
+  const hint = useRef<HTMLParagraphElement>(null);
+  // On a phone, a long hint ends below the card's edge.
+  useEffect(() => {
+    if (isHinted && hint.current !== null && 'scrollIntoView' in hint.current)
+      hint.current.scrollIntoView({ block: 'nearest' });
+  }, [isHinted]);
 
   const isOpen = state === 'open';
   const { play, pause, undo, seekStep } = appStore.getState();
@@ -94,7 +100,9 @@ function AttemptControls({ task, acts, state, given }: TaskAttempt) {
 
   return (
     <>
-      <p role="status">{isHinted && localize(task.hint)}</p>
+      <p role="status" ref={hint}>
+        {isHinted && localize(task.hint)}
+      </p>
       <div className="ways">
         <Button
           className={isOpen ? 'way primary task-main' : 'way task-main'}

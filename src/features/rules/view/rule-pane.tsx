@@ -1,7 +1,7 @@
 import '../../../page/controls/side-pane.css';
 import './rules.css';
 import { type ReactNode, type SubmitEvent, useId, useMemo, useState } from 'react';
-import { CUSTOM_RULES, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';
+import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';
 import { useFollowUp } from '../../../page/api/scene.ts';
 import {
   getCurrentRun,
@@ -16,10 +16,11 @@ import { findCustomDeviation } from '../../../run/story/custom-rules.ts';
 import { listDecisionsAt } from '../../../run/timeline/decisions.ts';
 import { formatInput, formatInputs } from '../describe.ts';
 import { EXERCISES, isClauseMissing, listDecidingInputs, NAIVE_RULES } from '../model/exercises.ts';
-import { applyRuleToRun, closeEditor, setSource, showFullEditor, tryRule } from '../state/editor.ts';
+import { applyRuleToRun, closeEditor, openExercise, setSource, showFullEditor, tryRule } from '../state/editor.ts';
 import { getRuleEditor, type RuleEditorState } from '../state/editor-store.ts';
 import { getShownCounterexample } from '../state/trial.ts';
 import { getRuleTexts } from '../texts/index.ts';
+import { getRuleLabels } from '../texts/labels.ts';
 import { TrialResult } from './trial-result.tsx';
 
 /** The editor of a custom rule. While a lecture shows a run, only the ways back remain of it. */
@@ -159,7 +160,7 @@ function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; r
   return (
     <header>
       {!isExercise && <p>{rules.title}</p>}
-      {isNumbered && <p>{rules.exercise(EXERCISES.indexOf(name) + 1, EXERCISES.length)}</p>}
+      {isNumbered && <ExercisePicker current={name} />}
       <h2>
         <label htmlFor={fieldId}>{rules.questions[name]}</label>
       </h2>
@@ -173,6 +174,25 @@ function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; r
       )}
       <CloseButton editor={editor} />
     </header>
+  );
+}
+
+function ExercisePicker({ current }: { readonly current: CustomRuleName }) {
+  const { rules } = useToolTexts(getRuleTexts);
+  const labels = useToolTexts(getRuleLabels);
+  return (
+    <select
+      className="rule-picker"
+      aria-label={rules.choose}
+      value={current}
+      onChange={({ target }) => openExercise(EXERCISES[target.selectedIndex])}
+    >
+      {EXERCISES.map((name, nth) => (
+        <option key={name} value={name}>
+          {rules.exercise(nth + 1, EXERCISES.length, labels.rules[name])}
+        </option>
+      ))}
+    </select>
   );
 }
 

@@ -62,12 +62,41 @@ export default function SearchPage({ part }: ToolSlotProps['experiment']) {
     <section className="place-sides">
       <div>
         <RoutePageHeader title={messages.alone} />
-        {search}
+        {search || <Examples />}
       </div>
       <div className="place-box">
         <ObjectiveList />
       </div>{' '}
     </section>
+  );
+}
+
+/** Well-known mistakes that make Raft unsafe. */
+const EXAMPLE_MISTAKES = [
+  'voteTwice',
+  'longerLogWins',
+  'skipConsistencyCheck',
+  'commitOldTerm',
+] as const satisfies readonly BrokenRuleName[];
+
+/** What the page shows before the first search. */
+function Examples() {
+  const { findRun: messages, brokenRules } = useToolTexts(getSearchTexts);
+  return (
+    <>
+      <p>{messages.about}</p>
+      <h2>{messages.examples}</h2>
+      <ul className="place-list">
+        {EXAMPLE_MISTAKES.map((breaking) => (
+          <li key={breaking}>
+            <Button onClick={() => requestSearch({ aim: { kind: 'anyRule' }, breaking })}>
+              {brokenRules[breaking]}
+              <small className="place-link">{messages.buttonShort}</small>
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 

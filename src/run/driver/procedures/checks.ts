@@ -1,4 +1,5 @@
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
+import { formatAddress } from '../../../engine/cluster/names.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, formatMissingEntry } from '../entries.ts';
@@ -112,7 +113,8 @@ export function answerCommitIndex(driver: ScriptDriver, { server }: InstructionA
 
 export function answerLog(driver: ScriptDriver, { server }: InstructionArguments['showLog']): void {
   const { log } = driver.state(server);
-  const cells = log.toArray().map(({ term, command }) => `[${term} ${formatCommandLabel(command)}]`);
+  const name = (id: number): string => driver.names[id - 1] ?? formatAddress(id);
+  const cells = log.toArray().map(({ term, command }) => `[${term} ${formatCommandLabel(command, name)}]`);
   if (log.baseIndex > 0) driver.remarks.push({ key: 'compactedUpTo', server, value: log.baseIndex });
   driver.remarks.push({ key: cells.length > 0 ? 'logIs' : 'logIsEmpty', server, value: cells.join(' ') });
 }

@@ -129,7 +129,7 @@ function isServerStep({ host }: StoryStep): boolean {
 function describeDifference({ field, own, raft }: ServerDifference, { name, texts }: StoryTextContext): string {
   const { differences } = texts.story.counterexample;
   const format = (server: ServerDifference['own']): string | number => {
-    if (field === 'log') return formatLog(server.log, texts);
+    if (field === 'log') return formatLog(server.log, texts, name);
     if (field === 'role') return texts.common.roles[server.role];
     if (field === 'votedFor') return server.votedFor === null ? 'none' : name(server.votedFor);
     return server[field];

@@ -40,7 +40,10 @@ export function formatLogs(step: number, { timeline, name, texts }: StoryTextCon
       role: texts.common.roles[raft.role],
       index: raft.commitIndex,
     };
-    return { state: fillTemplate(up ? finalLogs.running : finalLogs.crashed, values), log: formatLog(raft.log, texts) };
+    return {
+      state: fillTemplate(up ? finalLogs.running : finalLogs.crashed, values),
+      log: formatLog(raft.log, texts, name),
+    };
   });
   if (lines.length === 0) return [];
 
@@ -48,11 +51,15 @@ export function formatLogs(step: number, { timeline, name, texts }: StoryTextCon
   return [finalLogs.heading, ...lines.map(({ state, log }) => `  ${state.padEnd(width)}  ${log}`)];
 }
 
-export function formatLog(log: Log, { story: { finalLogs } }: StoryTextContext['texts']): string {
+export function formatLog(
+  log: Log,
+  { story: { finalLogs } }: StoryTextContext['texts'],
+  name: StoryTextContext['name'],
+): string {
   if (log.lastIndex === 0) return finalLogs.empty;
   const index = Math.max(log.baseIndex, log.lastIndex - MAX_LISTED_ENTRIES);
   const cells = entriesOf(log.range(index + 1, log.lastIndex)).map(
-    ({ term, command }) => `[${term} ${formatCommandLabel(command)}]`,
+    ({ term, command }) => `[${term} ${formatCommandLabel(command, name)}]`,
   );
   if (index > 0)
     cells.unshift(fillTemplate(index === log.baseIndex ? finalLogs.snapshot : finalLogs.omitted, { index }));

@@ -4,7 +4,8 @@ const rules = {
   title: 'Write the rule',
   pitch: 'Write one of Raft’s rules yourself, and Raftlight will look for a run where it fails.',
   start: 'Write a rule',
-  exercise: (number: number, all: number) => `Write the rule: ${number} of ${all}`,
+  choose: 'Rule to write',
+  exercise: (number: number, all: number, subject: string) => `${number} of ${all}: ${subject}`,
   solved: (question: string) => `${question} Solved.`,
   close: 'Close',
   questions: {

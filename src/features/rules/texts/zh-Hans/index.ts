@@ -4,7 +4,8 @@ const rules: (typeof english)['rules'] = {
   title: '自己写规则',
   pitch: '自己写一条 Raft 规则，Raftlight 会寻找让它失效的运行。',
   start: '写一条规则',
-  exercise: (number, all) => `自己写规则：第 ${number} 条，共 ${all} 条`,
+  choose: '要编写的规则',
+  exercise: (number, all, subject) => `第 ${number}/${all} 题：${subject}`,
   solved: (question) => `已解决：“${question}”`,
   close: '关闭',
   questions: {

@@ -17,6 +17,7 @@ export const findRun: typeof english = {
 
   heading: '寻找这样的运行…',
   alone: '寻找运行',
+  examples: '试一个例子：这个错误会导致什么问题？',
   aims: {
     twoLeaders: '两台服务器同时领导',
     lostEntry: '已提交的条目丢失',

@@ -1,0 +1,41 @@
+/** What the ring shows. This is the one place where that depends on its size. */
+export interface DetailLevel {
+  /** The lines of text in a server's disc: its name, then its term or role, then both. */
+  readonly discLines: 1 | 2 | 3;
+  /** Whether every message shows what it carries. If not, they are small marks, and only one of them has a label. */
+  readonly labelsAllMessages: boolean;
+  /** Whether followers show their configuration, and not only those that count votes or copies. */
+  readonly showsAllConfigurations: boolean;
+  /** Whether the marks are explained in words, such as "client", "partition" and "election timeout". */
+  readonly hasCaptions: boolean;
+  /** How a candidate's votes are written: "2 votes, needs 3", "2/3 votes" or "2/3". */
+  readonly tally: 'sentence' | 'phrase' | 'fraction';
+}
+
+const LARGE: DetailLevel = {
+  discLines: 3,
+  labelsAllMessages: true,
+  showsAllConfigurations: true,
+  hasCaptions: true,
+  tally: 'sentence',
+};
+const MEDIUM_DETAIL: DetailLevel = { ...LARGE, discLines: 2, tally: 'phrase' };
+/** Relies on the server table beside the ring for terms, commands and configurations. */
+export const SMALL_DETAIL: DetailLevel = {
+  discLines: 1,
+  labelsAllMessages: false,
+  showsAllConfigurations: false,
+  hasCaptions: false,
+  tally: 'fraction',
+};
+
+const MIN_LARGE_SCALE = 0.76;
+/** Below this, "term 1" reaches the rim of a follower's disc. */
+export const MIN_MEDIUM_SCALE = 0.64;
+/** A disc that holds only a name shrinks to this, which leaves the space to the messages. */
+export const SMALL_SCALE = 0.5;
+
+/** Returns the level for discs of a scale that have to speak for themselves, without a server table. */
+export function getStandaloneDetail(scale: number): DetailLevel {
+  return scale >= MIN_LARGE_SCALE ? LARGE : MEDIUM_DETAIL;
+}
