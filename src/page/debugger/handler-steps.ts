@@ -9,7 +9,7 @@ import { describeFact } from '../../texts/describe/story/facts.ts';
 import { describeNotes, describeViolations } from '../../texts/describe/story/notes.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { diffDisks, diffLogs, diffStateMachines, diffVariables } from './server-diff.ts';
+import { diffDisks, diffLogs, diffOtherVariables, diffStateMachines, diffVariables } from './server-diff.ts';
 
 /** A line of the handler: a check with the changes that it made, or changes that needed no check. */
 export type HandlerLine = { readonly changes: readonly string[] } & (
@@ -22,7 +22,10 @@ function getMember(timeline: Timeline, step: number, id: number | null): ServerM
   return state?.kind === 'server' ? state : null;
 }
 
-/** Lists what a server did in a step. What changed between a yes and the next check is the effect of that yes. */
+/**
+ * Lists what a server did in a step. What changed between a yes and the next check is the effect of that yes. The other
+ * variables share one line at the end, so that a long handler fits the pane.
+ */
 export function listHandlerLines(timeline: Timeline, step: number, text: Messages, name: HostNamer): HandlerLine[] {
   const checks = listDecisionsAt(timeline, step);
   const id = checks[0]?.server ?? timeline.index.server(step);
@@ -31,28 +34,29 @@ export function listHandlerLines(timeline: Timeline, step: number, text: Message
   if (first === null || last === null) return [];
 
   const lines: HandlerLine[] = [];
+  const explained: (readonly [Server, Server])[] = [];
   const addLines = (check: StepDecision | null, before: Server, after: Server): void => {
     const { removed, added } = diffLogs(before, after, text, name);
-    const changes = [...removed, ...diffVariables(before, after, text, name)];
-    const isEffect = check?.decision.outcome === true && !isRoutineDecision(check.decision);
+    const isRoutine = check !== null && isRoutineDecision(check.decision);
+    const isEffect = check?.decision.outcome === true && !isRoutine;
+    if (isEffect) explained.push([before, after]);
+
     if (check !== null) {
-      const own = isEffect ? changes : [];
-      lines.push({
-        kind: 'check',
-        check,
-        changes: own,
-        isRoutine: isRoutineDecision(check.decision),
-      });
+      const changes = isEffect ? [...removed, ...diffVariables(before, after, text, name)] : [];
+      lines.push({ kind: 'check', check, changes, isRoutine });
     }
-    if (!isEffect && changes.length > 0) lines.push({ kind: 'update', changes });
+    if (!isEffect && removed.length > 0) lines.push({ kind: 'update', changes: removed });
     if (added.length > 0) lines.push({ kind: 'append', changes: added });
   };
 
   addLines(null, first.raft, checks[0]?.state ?? last.raft);
   for (const [nth, check] of checks.entries()) addLines(check, check.state, checks[nth + 1]?.state ?? last.raft);
 
-  const written = diffDisks(first.raft, last.raft, text);
-  if (written.length > 0) lines.push({ kind: 'update', changes: written });
+  const others = [
+    ...diffOtherVariables(first.raft, last.raft, explained, text, name),
+    ...diffDisks(first.raft, last.raft, text),
+  ];
+  if (others.length > 0) lines.push({ kind: 'update', changes: others });
   const applied = diffStateMachines(first.machine, last.machine, text);
   if (applied.length > 0) lines.push({ kind: 'apply', changes: applied });
   return lines;

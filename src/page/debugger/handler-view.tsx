@@ -159,6 +159,8 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
   const hasPassed = REJECTING_RULES.has(rule) ? !outcome : outcome;
   // In a lab, finding the check that went wrong is the student's task.
   const isWrong = timeline.spec.secret !== true && isAgainstRaft(check.decision);
+  // A source is a section or a figure, or else the name of an implementation.
+  const source = text.ruleSource(rule);
   const flip = (): void => flipDecision(step, check, false, { text, name });
 
   return (
@@ -175,7 +177,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
             title={text.summary.ruleOnPage}
             onClick={() => showRuleInSummary(rule)}
           >
-            {text.ruleSource(rule)}
+            {/\d/.test(source) ? source : workbench.asIn(source)}
           </Button>{' '}
           {isWrong && <strong>{workbench.againstRaft}</strong>}
         </span>

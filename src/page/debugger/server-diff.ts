@@ -118,6 +118,24 @@ export function diffVariables(before: Server, after: Server, text: Messages, nam
   return diff(readVariables(before, text, name), readVariables(after, text, name), text.common.none, isSameRole);
 }
 
+/** Lists what has changed between `first` and `last`, apart from the changes within the `explained` spans. */
+export function diffOtherVariables(
+  first: Server,
+  last: Server,
+  explained: readonly (readonly [before: Server, after: Server])[],
+  text: Messages,
+  name: HostNamer,
+): string[] {
+  const known = { ...readVariables(first, text, name) };
+  for (const span of explained) {
+    const before = readVariables(span[0], text, name);
+    const after = readVariables(span[1], text, name);
+    for (const label of Object.keys({ ...before, ...after }))
+      if (before[label] !== after[label]) known[label] = after[label];
+  }
+  return diff(known, readVariables(last, text, name), text.common.none, first.role === last.role);
+}
+
 /** Lists how much of the log has reached the disk, unless the disk has kept up with the log anyway. */
 export function diffDisks(before: Server, after: Server, { common }: Messages): string[] {
   if ([before, after].every(({ durableIndex, log }) => durableIndex === log.lastIndex)) return [];

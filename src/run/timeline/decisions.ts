@@ -57,6 +57,7 @@ const ROUTINE_OUTCOMES: { readonly [R in RuleId]?: boolean } = {
   pipelineWindowRule: true,
   snapshotSizeRule: false,
   snapshotNeededRule: false,
+  snapshotChunkRule: true,
   removedLeaderRule: false,
   transferTimeoutRule: false,
   transferPauseRule: false,

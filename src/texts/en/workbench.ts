@@ -104,6 +104,7 @@ export const workbench = {
   notInFigure: (figure: number) => `* Not in Figure ${figure} of the Raft paper.`,
   joint: (old: string, voters: string) => `old {${old}} and new {${voters}}`,
   configuration: 'configuration',
+  asIn: (source: string) => `(as in ${source})`,
   follow: 'Follow',
   followHelp: 'Step only through the events of these servers',
   previousEvent: 'Previous event',

@@ -70,6 +70,7 @@ export const workbench: Messages['workbench'] = {
   notInFigure: (figure) => `* Raft 论文的图 ${figure} 中没有这些字段。`,
   joint: (old, voters) => `旧 {${old}} 和新 {${voters}}`,
   configuration: '配置',
+  asIn: (source) => `（同 ${source}）`,
   follow: '跟踪',
   followHelp: '只单步查看这些服务器的事件',
   previousEvent: '上一个事件',
