@@ -310,13 +310,36 @@ const SHIFTS = SHIFT_DISTANCES.flatMap((ahead) =>
   SHIFT_DISTANCES.map((right) => ({ ahead, right, cost: Math.abs(ahead) + Math.max(2 * right, -3 * right) })),
 ).sort((a, b) => a.cost - b.cost);
 
+function getCountBox(mark: PlacedMessage): Box | undefined {
+  const box = mark.envelopes.length > 1 ? getCoveredBoxes(mark).at(-1) : undefined;
+  return box && expandBox(box, -2);
+}
+
+/** An arrow bends with its glyph. Returns whether that takes it through a label, or the glyph's count onto an arrow. */
+function mixesArrowsAndLabels(
+  moved: PlacedMessage,
+  ideal: PlacedMessage,
+  taken: OccupiedAreas,
+  placed: readonly PlacedMessage[],
+): boolean {
+  const labels = [
+    ...taken.boxes.filter((box) => !doArrowsCross(ideal, box)),
+    ...placed.flatMap((other) => getCountBox(other) ?? []),
+  ];
+  if (labels.some((box) => doArrowsCross(moved, box))) return true;
+
+  const count = getCountBox(moved);
+  return count !== undefined && (isOnArrow(count, taken) || placed.some((other) => doArrowsCross(other, count)));
+}
+
 /** Moves a glyph to the nearest free position, or returns null. `stride` scales how far it may move. */
 function shiftToFreeSpot(
   mark: PlacedMessage,
   stride: number,
   taken: OccupiedAreas,
-  others: readonly Box[],
+  placed: ReadonlyMap<PlacedMessage, readonly Box[]>,
 ): PlacedMessage | null {
+  const others = [...placed.values()].flat();
   const angle = angleTo(mark.at, mark.target);
   let fallback: PlacedMessage | null = null;
   for (const { ahead, right } of SHIFTS) {
@@ -329,11 +352,8 @@ function shiftToFreeSpot(
     const boxes = getCoveredBoxes(moved);
     if (touches(boxes, others) || !boxes.every((box) => isAreaFree(box, taken))) continue;
 
-    // In a paused picture, the labels have made way for the straight arrows. An arrow bends with its glyph.
-    const bendsOntoLabel =
-      taken.arrows.length > 0 && taken.boxes.some((box) => doArrowsCross(moved, box) && !doArrowsCross(mark, box));
-    const countBox = moved.envelopes.length > 1 ? boxes.at(-1) : undefined;
-    if (!bendsOntoLabel && (countBox === undefined || !isOnArrow(expandBox(countBox, -2), taken))) return moved;
+    // Only a paused picture has `arrows`. In motion, nobody reads the labels closely enough to pay for this.
+    if (taken.arrows.length === 0 || !mixesArrowsAndLabels(moved, mark, taken, [...placed.keys()])) return moved;
     fallback ??= moved;
   }
   return fallback;
@@ -419,14 +439,13 @@ export function layOutMessages(
   );
   for (let mark = waiting.shift(); mark !== undefined; mark = waiting.shift()) {
     const { at, look } = mark;
-    const others = [...placed.values()].flat();
     const neighbour = minBy([...placed.keys()], (other) => distance(other.at, at));
     const unlabelled = { ...mark, look: labelsAllMessages ? withoutLabel(look) : toPlainMark(look) };
     // A label is dropped rather than moved far from its arrow.
-    let found = shiftToFreeSpot(mark, labelsAllMessages ? 1 : 0.6, taken, others);
-    found ??= shiftToFreeSpot(unlabelled, 1, taken, others);
+    let found = shiftToFreeSpot(mark, labelsAllMessages ? 1 : 0.6, taken, placed);
+    found ??= shiftToFreeSpot(unlabelled, 1, taken, placed);
     if (neighbour === undefined || distance(neighbour.at, at) > MAX_MERGE_DISTANCE)
-      found ??= shiftToFreeSpot(unlabelled, 3, taken, others);
+      found ??= shiftToFreeSpot(unlabelled, 3, taken, placed);
     // With no neighbour to merge into, drop the pointer, which makes the glyph smaller and lets it go anywhere.
     if (neighbour === undefined) found ??= moveToNearestFreeSpot({ ...unlabelled, pointer: null }, taken);
     if (found === null && neighbour !== undefined) {
