@@ -24,7 +24,7 @@ function getMember(timeline: Timeline, step: number, id: number | null): ServerM
 
 /**
  * Lists what a server did in a step. What changed between a yes and the next check is the effect of that yes. The other
- * variables share one line at the end, so that a long handler fits the pane.
+ * variables share one line, where the last of them changed, so that a long handler fits the pane.
  */
 export function listHandlerLines(timeline: Timeline, step: number, text: Messages, name: HostNamer): HandlerLine[] {
   const checks = listDecisionsAt(timeline, step);
@@ -35,6 +35,7 @@ export function listHandlerLines(timeline: Timeline, step: number, text: Message
 
   const lines: HandlerLine[] = [];
   const explained: (readonly [Server, Server])[] = [];
+  let updatePosition = Infinity;
   const addLines = (check: StepDecision | null, before: Server, after: Server): void => {
     const { removed, added } = diffLogs(before, after, text, name);
     const isRoutine = check !== null && isRoutineDecision(check.decision);
@@ -45,6 +46,7 @@ export function listHandlerLines(timeline: Timeline, step: number, text: Message
       const changes = isEffect ? [...removed, ...diffVariables(before, after, text, name)] : [];
       lines.push({ kind: 'check', check, changes, isRoutine });
     }
+    if (!isEffect && diffVariables(before, after, text, name).length > 0) updatePosition = lines.length;
     if (!isEffect && removed.length > 0) lines.push({ kind: 'update', changes: removed });
     if (added.length > 0) lines.push({ kind: 'append', changes: added });
   };
@@ -56,7 +58,7 @@ export function listHandlerLines(timeline: Timeline, step: number, text: Message
     ...diffOtherVariables(first.raft, last.raft, explained, text, name),
     ...diffDisks(first.raft, last.raft, text),
   ];
-  if (others.length > 0) lines.push({ kind: 'update', changes: others });
+  if (others.length > 0) lines.splice(updatePosition, 0, { kind: 'update', changes: others });
   const applied = diffStateMachines(first.machine, last.machine, text);
   if (applied.length > 0) lines.push({ kind: 'apply', changes: applied });
   return lines;
