@@ -42,7 +42,7 @@ import {
   listSceneColumns,
 } from '../scene/focus.ts';
 import { isNarrated, narrator } from '../scene/narration.ts';
-import { getActiveQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { isScriptPresented } from '../store/script.ts';
@@ -57,6 +57,10 @@ const TOOLBAR_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 24;
 
 /** Logs with more entries than this get a slider for the visible range. */
 const LONG_LOG_ENTRIES = 16;
+
+/** Slightly less than the height that live-picture.css gives the table on a phone, if there is space. */
+const PHONE_ROW_HEIGHT = 28;
+const PHONE_MARGINS = 40;
 
 /** Shows the server table. The layout adapts to the container's size. */
 export function LogsView() {
@@ -82,8 +86,6 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     (state) => (state.scriptDraft !== null || isScriptPresented(state)) && getLayout(state).main.active === 'logs',
   );
   const isFollowing = useAppState((state) => state.followedServers.length > 0);
-  // Above the answers to a question, a phone's ring is too small to show the terms.
-  const isRingSmall = useAppState((state) => state.viewport.screen === 'phone' && getActiveQuestion(state) !== null);
   const isPresented = useAppState(isScriptPresented);
   const story = useAppState((state) => (isNarrated(state) ? narrator.peek() : null));
 
@@ -91,7 +93,6 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   return {
     ...drawn,
     columns: {
-      ...(isRingSmall && { term: true }),
       ...(!isDebugging && omitColumns(scenario.view?.omits)),
       ...((isAlone || isAloneWithScript) && { role: true }),
       ...(isDebugging && { term: true }),
@@ -132,14 +133,18 @@ function useFirstVisibleIndex() {
 }
 
 function Logs({ width, height }: Size) {
-  const { table, hasPaneControls, isEnlarged } = useLayout();
+  const { screen, table, hasPaneControls, isEnlarged } = useLayout();
   const options = useLogViewOptions(table.isDetailed);
   const [from, setFrom] = useFirstVisibleIndex();
   const isLong = listLogRows(options.world).some(({ member }) => member.raft.log.lastIndex > LONG_LOG_ENTRIES);
   const hasTools = hasPaneControls && (table.isDetailed || isLong);
   const zoom = table.canScale ? clamp(Math.min(width / 620, height / 300), 1, 1.5) : 1;
   const size = { width: width / zoom, height: (height - (hasTools ? TOOLBAR_HEIGHT : 0)) / zoom };
-  const picture = drawLogs({ ...options, from, omitsKey: isEnlarged }, size);
+  // A phone squeezes the table only once the ring has become too small to show the terms.
+  const isSqueezed =
+    screen === 'phone' && height < listLogRows(options.world).length * PHONE_ROW_HEIGHT + PHONE_MARGINS;
+  const columns = isSqueezed ? { term: true, ...options.columns } : (options.columns ?? {});
+  const picture = drawLogs({ ...options, columns, from, omitsKey: isEnlarged }, size);
   const { grid, rows, lastIndex } = picture;
   const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
 
@@ -175,7 +180,7 @@ function Logs({ width, height }: Size) {
           <TableMotion picture={picture} timeline={options.timeline} step={options.step} />
         </g>
       </SvgCanvas>
-      {hasPaneControls && grid.hasCountLine && <ColumnsMenu grid={grid} zoom={zoom} columns={options.columns ?? {}} />}
+      {hasPaneControls && grid.hasCountLine && <ColumnsMenu grid={grid} zoom={zoom} columns={columns} />}
       {hasTools && (
         <div className="log-tools">
           {lastFrom > 1 && (

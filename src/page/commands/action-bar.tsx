@@ -125,7 +125,7 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
         </p>
       )}
       {asksForLeader ? (
-        <MenuButton menu="send" label={text.sendTo('…')} reasonIfNot={command.reasonIfNot} />
+        <MenuButton menu="send" label={text.sendShort('…')} reasonIfNot={command.reasonIfNot} />
       ) : (
         <CommandButton command={{ ...command, run: send }} />
       )}

@@ -114,7 +114,7 @@ it('offers both leaders on a phone', async () => {
     1000,
   );
   renderBar(true);
-  await press(en.actionBar.sendTo('…'));
+  await press(en.actionBar.sendShort('…'));
   await choose(en.actionBar.sendTo('S1'));
   expect(lastAction()).toMatchObject({ order: { server: 1 } });
 });
