@@ -97,7 +97,8 @@ const FIELD_READERS: Readonly<Record<Field, FieldReader | null>> = {
 };
 
 function readVariables(server: Server, text: Messages, name: HostNamer): Variables {
-  return Object.assign({}, ...Object.values(FIELD_READERS).map((read) => read?.(server, text, name)));
+  const readers = Object.values(FIELD_READERS).filter((read) => read !== null);
+  return Object.fromEntries(readers.flatMap((read) => Object.entries(read(server, text, name))));
 }
 
 /** Lists the changes as `commitIndex 2 → 3`, and a new variable as `nextIndex[S2] = 4`. */

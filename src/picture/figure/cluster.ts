@@ -138,27 +138,20 @@ export function buildClusterAnnotations(
   setting: ClusterDrawContext,
   highlights: Highlights,
 ): { readonly lines: readonly FigureMark[]; readonly notes: AnnotationLayout } {
-  const { scene, spec, name } = setting;
+  const { scene, spec } = setting;
   const { detail } = scene.ring;
   const { events = [] } = highlights;
-  // During playback there are no events, and labels that made way for each message would jump about.
-  const arrows = events.length === 0 ? [] : listArrowPoints(world, events, setting);
-  const notes = new AnnotationLayout(scene, { ...getOccupiedAreas(world, network, setting), arrows });
+  const notes = new AnnotationLayout(scene, {
+    ...getOccupiedAreas(world, network, setting),
+    arrows: listArrowPoints(world, events, setting),
+  });
   const servers = listServerHosts(world).map(({ up, state }) => ({ up, raft: state.raft }));
 
   // Tags cannot leave their owners, so everything else gives way to them.
   addTags(notes, world, setting);
 
   // Add permanent annotations next, so that they keep their position while others come and go.
-  for (const server of scene.servers.filter(
-    (address) => getServerNameFontSize(name(address), scene.ring.scale) === null,
-  )) {
-    notes.add(server, 'long-name', buildTruncatableVariants(name(server), STRONG_TEXT));
-  }
-  if (spec.raft.membership !== 'off') {
-    for (const raft of listServersWithBadge(servers, detail))
-      notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft, name)]);
-  }
+  addNamesAndConfigurations(notes, servers, setting);
   for (const server of scene.servers.filter((address) => highlights.atFault.includes(address)))
     notes.add(server, 'octagon', [VIOLATION_OCTAGON]);
   const { majorities = [] } = highlights;
@@ -192,6 +185,27 @@ export function buildClusterAnnotations(
   return { lines, notes };
 }
 
+interface ServerState {
+  readonly up: boolean;
+  readonly raft: Server;
+}
+
+function addNamesAndConfigurations(
+  notes: AnnotationLayout,
+  servers: readonly ServerState[],
+  { scene, spec, name }: ClusterDrawContext,
+): void {
+  for (const server of scene.servers.filter(
+    (address) => getServerNameFontSize(name(address), scene.ring.scale) === null,
+  )) {
+    notes.add(server, 'long-name', buildTruncatableVariants(name(server), STRONG_TEXT));
+  }
+  if (spec.raft.membership !== 'off') {
+    for (const raft of listServersWithBadge(servers, scene.ring.detail))
+      notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft, name)]);
+  }
+}
+
 function addTags(notes: AnnotationLayout, world: World, setting: ClusterDrawContext): void {
   for (const { up, state } of world.hosts) {
     if (state.kind === 'server' && up) addVoteAnnotations(notes, state.raft, world, setting);
@@ -215,7 +229,7 @@ function addStatusAnnotations(notes: AnnotationLayout, world: World, setting: Cl
  * that count votes or copies show it.
  */
 function listServersWithBadge(
-  hosts: readonly { readonly up: boolean; readonly raft: Server }[],
+  hosts: readonly ServerState[],
   { showsAllConfigurations }: DetailLevel,
 ): readonly Server[] {
   // A server that is removed and shut down never learns of it.

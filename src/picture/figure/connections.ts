@@ -145,6 +145,9 @@ const ARROW_POINT_SPACING = 4;
 
 /** Returns closely spaced points along the arrows of the messages that are in flight or that the events have ended. */
 export function listArrowPoints(world: World, events: readonly TraceEvent[], context: ClusterDrawContext): Point[] {
+  // During playback there are no events, and labels that made way for each message would jump about.
+  if (events.length === 0) return [];
+
   const ended = events.flatMap(({ fact }) =>
     fact.type === 'MessageReceived' || fact.type === 'MessageLost' ? fact.envelope : [],
   );

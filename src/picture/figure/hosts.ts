@@ -171,7 +171,7 @@ function drawClientBox(name: string, text: Messages, ring: RingLayout): FigureMa
 }
 
 /** Returns the word for a disc's role. Empty for a process, which has none. */
-export function getRoleWord(disc: ServerDiscStyle, { common, marks }: Pick<Messages, 'common' | 'marks'>): string {
+function getRoleWord(disc: ServerDiscStyle, { common, marks }: Pick<Messages, 'common' | 'marks'>): string {
   if (disc === 'plain') return '';
   if (disc === 'down') return common.down;
   return disc === 'learner' || disc === 'outside' ? marks[disc] : common.roles[disc];

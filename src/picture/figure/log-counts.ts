@@ -84,6 +84,14 @@ function isLockEnough({ isLocked, tallies, isOlderTerm }: StoredCount): boolean 
   return isLocked && tallies.length === 1 && !isOlderTerm;
 }
 
+/** Shortens "2 of 5" to "2/5". A count that is wider than its column would seem to be about the neighbours too. */
+function shortenIfTooWide(count: StoredCount, lines: readonly string[], { columnWidth }: LogGrid): readonly string[] {
+  const { tallies, isLocked, isOlderTerm, hasOtherCopies } = count;
+  const isPlain = tallies.length === 1 && !isLocked && !isOlderTerm && !hasOtherCopies;
+  const fits = estimateTextWidth(lines.join(''), FontSize.caption) <= columnWidth - 2 * LABEL_GAP;
+  return isPlain && !fits ? tallies.map(({ stored, voters }) => `${stored}/${voters}`) : lines;
+}
+
 /** Returns how many caption lines the counts use in addition to their own. */
 export function countExtraCountLines(counts: readonly StoredCount[], { notes }: LogGrid): number {
   return Math.min(notes, counts.some(({ tallies, isOlderTerm }) => isOlderTerm || tallies.length > 1) ? 1 : 0);
@@ -117,13 +125,7 @@ export function drawStoredCounts(
     const parts = listLabelParts(count, text);
     const whole = parts.join(text.common.signs.part);
     const lines = hasSecondLine ? parts : [whole];
-    // A count that is wider than its column would seem to be about the neighbours too.
-    const isTooWide =
-      parts.length === 1 &&
-      !count.hasOtherCopies &&
-      !isLocked &&
-      estimateTextWidth(whole, FontSize.caption) > grid.columnWidth - 2 * LABEL_GAP;
-    const [first = '', ...rest] = isTooWide ? count.tallies.map(({ stored, voters }) => `${stored}/${voters}`) : lines;
+    const [first = '', ...rest] = shortenIfTooWide(count, lines, grid);
     const second = rest.join(text.common.signs.part);
 
     const lockWidth = isLocked ? LOCK_WIDTH : 0;
