@@ -84,6 +84,16 @@ function isLockEnough({ isLocked, tallies, isOlderTerm }: StoredCount): boolean 
   return isLocked && tallies.length === 1 && !isOlderTerm;
 }
 
+/** Puts "voters" below its count, which then fits a column. */
+function splitIntoLines(
+  { tallies: [tally], hasOtherCopies }: StoredCount,
+  parts: readonly string[],
+  { table }: Messages,
+): readonly string[] {
+  if (parts.length > 1 || !hasOtherCopies || tally === undefined) return parts;
+  return [table.count(tally.stored, tally.voters), table.voters];
+}
+
 /** Shortens "2 of 5" to "2/5". A count that is wider than its column would seem to be about the neighbours too. */
 function shortenIfTooWide(count: StoredCount, lines: readonly string[], { columnWidth }: LogGrid): readonly string[] {
   const { tallies, isLocked, isOlderTerm, hasOtherCopies } = count;
@@ -94,7 +104,10 @@ function shortenIfTooWide(count: StoredCount, lines: readonly string[], { column
 
 /** Returns how many caption lines the counts use in addition to their own. */
 export function countExtraCountLines(counts: readonly StoredCount[], { notes }: LogGrid): number {
-  return Math.min(notes, counts.some(({ tallies, isOlderTerm }) => isOlderTerm || tallies.length > 1) ? 1 : 0);
+  const needsTwoLines = counts.some(
+    ({ tallies, isOlderTerm, hasOtherCopies }) => isOlderTerm || hasOtherCopies || tallies.length > 1,
+  );
+  return Math.min(notes, Number(needsTwoLines));
 }
 
 /**
@@ -124,7 +137,7 @@ export function drawStoredCounts(
     const middle = box.x + box.width / 2;
     const parts = listLabelParts(count, text);
     const whole = parts.join(text.common.signs.part);
-    const lines = hasSecondLine ? parts : [whole];
+    const lines = hasSecondLine ? splitIntoLines(count, parts, text) : [whole];
     const [first = '', ...rest] = shortenIfTooWide(count, lines, grid);
     const second = rest.join(text.common.signs.part);
 
