@@ -56,6 +56,9 @@ export const BLANK_TEXT = { en: '' } as const;
 export const BLANK_QUESTION = { question: BLANK_TEXT, choices: [BLANK_TEXT, BLANK_TEXT] } as const;
 const MAX_TITLE_LENGTH = 200;
 
+/** The store's `editId` after the latest change of the scene. Null makes the next change an undo step of its own. */
+let sceneEditId: number | null = null;
+
 export function openSceneEditor(): void {
   if (isPresentationMode(appStore.getState())) exitPresentationMode();
   closeRoute();
@@ -109,6 +112,7 @@ export function addStopAtCursor(asks: boolean): void {
   const stop: StopJson = stops[index] ?? { ...getCursorPosition(), text: BLANK_TEXT };
   const edited = asks && stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : stop;
   const sorted = sortStops(currentTimeline(state), stops.toSpliced(index, 1, edited));
+  sceneEditId = null;
   if (edited !== stops[index] && !changeScene({ stops: sorted })) return;
   const focusRequests = (appStore.getState().sceneEditor?.focusRequests ?? 0) + 1;
   updateSceneEditor({ openStop: sorted.indexOf(edited), focusRequests });
@@ -124,6 +128,7 @@ export function moveStopToCursor(stop: StopJson, index: number): void {
   const moved = isPastReveal ? omit(placed, 'reveal') : placed;
 
   const sorted = sortStops(currentTimeline(state), getStops(state.scenario).with(index, moved));
+  sceneEditId = null;
   if (changeScene({ stops: sorted })) updateSceneEditor({ openStop: sorted.indexOf(moved) });
 }
 
@@ -134,10 +139,7 @@ function sortStops(timeline: Timeline, stops: readonly StopJson[]): readonly Sto
   return [...reached, ...later].map((stopIndex) => stops[stopIndex]).filter((stop) => stop !== undefined);
 }
 
-/** The store's `editId` after the latest change of the scene. */
-let sceneEditId: number | null = null;
-
-/** Adding or removing a stop begins an undo step, which the typing in its fields continues. */
+/** Adding, moving or removing a stop begins an undo step, which the typing in its fields continues. */
 function applySceneEdit(state: AppState, scenario: Scenario): void {
   const amends = state.editId === sceneEditId && getStops(scenario).length === getStops(state.scenario).length;
   // The guesses may belong to stops that have changed.

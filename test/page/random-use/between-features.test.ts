@@ -1,10 +1,12 @@
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { performActions } from '../../../src/page/commands/action-command.ts';
+import { seekToStop } from '../../../src/page/scene/presenting.ts';
 import { applyEdit } from '../../../src/page/script/editing.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';
 import { getCurrentRun } from '../../../src/page/store/current-run.ts';
 import { getStepAfterLine } from '../../../src/page/store/script.ts';
 import { appStore } from '../../../src/page/store/store.ts';
+import { getStops } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, timeline } from '../page.tsx';
 import type { Input } from './inputs.ts';
@@ -121,6 +123,21 @@ it('keeps the form of a new question open across a reload', async () => {
   await tab.load('#/run?servers=3&at=300ms');
   await play({ kind: 'addQuestion' }, { kind: 'reload' });
   expect(app().sceneEditor).toMatchObject({ openStop: 0 });
+});
+
+it('undoes one added question at a time, also at stops that the scene already has', async () => {
+  await tab.load('#/scene/first-election');
+  const [first = 0, second = 0] = getStops(app().scenario).flatMap(({ question }, index) => (question ? [] : [index]));
+  seekToStop(first);
+  await play({ kind: 'addQuestion' });
+  seekToStop(second);
+  await tab.settle();
+  const { work } = observe();
+
+  await play({ kind: 'addQuestion' });
+  expect(observe().work).not.toBe(work);
+  pressKey('Ctrl Z');
+  expect(observe().work).toBe(work);
 });
 
 it('writes the moment of a playing run when the address bar takes the focus', async () => {
