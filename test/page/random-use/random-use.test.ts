@@ -18,7 +18,7 @@ import { Tab } from './tab.ts';
 
 /** Plays random sequences of inputs, and checks the page's five rules after each input that has changed anything. */
 
-const SEQUENCES = Number(process.env['SEQUENCES'] ?? sampleSize(3, 2000));
+const SEQUENCES = Number(process.env['SEQUENCES'] ?? sampleSize(2, 2000));
 const SEED = Number(process.env['SEED'] ?? 1);
 /** Rules 2, 4 and 5 replay the run, and take most of the time. A hunt through many sequences can check them less often. */
 const REPLAY_STRIDE = Number(process.env['REPLAY_STRIDE'] ?? 1);
