@@ -38,6 +38,8 @@ export interface FreeRunOptions {
 
 /** A run that is not quiet ends after this many times `quietTimeouts`. */
 const RESTLESS_FACTOR = 4;
+/** The long timeouts of nine servers lie in the upper half of the range. */
+const LONG_TIMEOUT_STEPS = 20;
 const EVENTS_PER_SLICE = 256;
 
 /** How a copy draws its election timeouts. */
@@ -45,7 +47,7 @@ type Timing =
   | { readonly kind: 'random' }
   /** All first timeouts are equal, which splits the vote. */
   | { readonly kind: 'tie' }
-  /** One server always has the shortest timeout, or always the longest. */
+  /** One server always has the shortest timeout and the others long ones, or it always has the longest. */
   | { readonly kind: 'fastest' | 'slowest'; readonly server: ServerId };
 
 /** The first run has random timeouts. What happens in it decides which others are worth trying. */
@@ -87,12 +89,16 @@ function listTimeouts(driver: ScriptDriver, server: ServerId, timing: Timing, op
   const { electionTimeout, heartbeatUs } = driver.engine.spec;
   const drawn = driver.run.world().timerDraws[driver.run.timerIndex(server, ELECTION_TIMER)] ?? 0;
   if (timing.kind === 'tie') return new Array<number>(drawn + 1).fill(electionTimeout.lowUs);
-  if (timing.kind === 'random' || timing.server !== server) return [];
+  if (timing.kind === 'random' || (timing.kind === 'slowest' && timing.server !== server)) return [];
 
   // Each heartbeat makes a follower draw again.
   const longestRunUs = RESTLESS_FACTOR * options.quietTimeouts * electionTimeout.highUs;
   const count = drawn + Math.ceil((2 * longestRunUs) / heartbeatUs);
-  return new Array<number>(count).fill(timing.kind === 'fastest' ? electionTimeout.lowUs : electionTimeout.highUs);
+  const { lowUs, highUs } = electionTimeout;
+  if (timing.server === server) return new Array<number>(count).fill(timing.kind === 'fastest' ? lowUs : highUs);
+
+  // These differ from each other, so that they do not split the vote forever.
+  return new Array<number>(count).fill(highUs - Math.floor((server * (highUs - lowUs)) / LONG_TIMEOUT_STEPS));
 }
 
 function openCopy(driver: ScriptDriver, seed: number, timing: Timing, options: FreeRunOptions): ClusterRun {

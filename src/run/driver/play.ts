@@ -5,7 +5,7 @@ import { InstructionError } from './instruction-error.ts';
 import type { Clause, Instruction } from './instructions.ts';
 import { resolvePlaceholders } from './placeholders.ts';
 import { isAction } from './procedures/actions.ts';
-import { playAndExplain } from './procedures/assumptions.ts';
+import { explainHeldRequests, playAndExplain } from './procedures/assumptions.ts';
 import { answerForecast, answerWhoWillWin } from './procedures/forecast.ts';
 import { answerQuestion } from './procedures/questions.ts';
 import type { Answer, Remark } from './remarks.ts';
@@ -99,6 +99,7 @@ function* playLine(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
   } else {
     driver.remarks.push({ key: works ? 'trialWorks' : 'trialFails' }, ...trial.remarks);
     driver.answers.push(works ? 'yes' : 'no');
+    if (works && isForecast === true) driver.remarks.push(...explainHeldRequests(driver));
   }
   driver.entries.mentionIfKnown(trial.entries.lastMentioned);
   return 'answered';

@@ -114,6 +114,7 @@ type RemarkKey =
   | 'cannotWinLater'
   | 'nobodyCanWinLater'
   | 'needsLaterTerm'
+  | 'mayNeedLaterTerm'
   | 'mustLeaveOffice'
   | 'untilRequestArrives'
   | 'newerLeader'

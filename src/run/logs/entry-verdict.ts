@@ -3,6 +3,7 @@ import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { ClusterSpec } from '../../engine/cluster/types.ts';
+import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { isQuorum, type ServerId, votersOf } from '../../raft/configuration.ts';
 import type { Log } from '../../raft/log.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
@@ -58,7 +59,7 @@ export function isInPrefix({ moment }: LogSurvey, prefix: LogPrefix, entry: Entr
 export function judgeEntry(survey: LogSurvey, entry: EntryId): EntryVerdict {
   const { moment, found, isComplete, isCertain, sharedIndex, followsRaft } = survey;
   const log = findLogWith(survey, entry);
-  if (log === undefined) return 'lost';
+  if (log === undefined) return mayArrive(survey, entry) ? 'unknown' : 'lost';
 
   const isOnlyAssumed = findTermAt(moment, log, entry.index) === undefined && entry.term < log.baseTerm;
   if (!followsRaft || isOnlyAssumed) return 'unknown';
@@ -78,6 +79,22 @@ function findLogWith(survey: LogSurvey, entry: EntryId): Log | undefined {
   const { moment, pendingLogs } = survey;
   const holder = listRaftStates(moment.world).find(({ log }) => isStoredIn(moment, log, entry));
   return holder?.log ?? pendingLogs.find((log) => isInPrefix(survey, log, entry))?.source.log;
+}
+
+/**
+ * Whether a request or a snapshot with the entry is in flight to a server that may accept it. Under Raft the search
+ * knows these, but after a lost disk a term can have had two logs.
+ */
+export function mayArrive({ moment, view }: LogSurvey, entry: EntryId): boolean {
+  return messagesInFlight(moment.world).some(({ to, message }) => {
+    if (!('leaderId' in message) || (view.server(to)?.currentTerm ?? 0) > message.term) return false;
+    if (message.type === 'InstallSnapshotRequest')
+      return message.lastIndex >= entry.index && isCommitted(moment, entry);
+    if (message.type !== 'AppendEntriesRequest') return false;
+
+    const { log, first, count } = message.entries;
+    return first <= entry.index && entry.index < first + count && log.termAt(entry.index) === entry.term;
+  });
 }
 
 /**

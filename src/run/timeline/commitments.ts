@@ -56,7 +56,7 @@ export class CommitHistory {
   /** Must be called after every step, in order. */
   observe({ before, after, step }: ClusterStep): void {
     if (after === null || after === before) return;
-    this.recordCommitIndex(after.state, step);
+    this.recordCommitIndex(after.state, step, before?.state.kind === 'server' ? before.state.raft.log : null);
     if (before?.state.kind !== 'server' || after.state.kind !== 'server') return;
     const { id: server, currentTerm: term, log } = before.state.raft;
     const { currentTerm } = after.state.raft;
@@ -66,11 +66,16 @@ export class CommitHistory {
     }
   }
 
-  private recordCommitIndex(member: ClusterMember, step: number): void {
+  /** A step can compact what it commits, and then only the log from before it says which entries those were. */
+  private recordCommitIndex(member: ClusterMember, step: number, earlier: Log | null = null): void {
     if (member.kind !== 'server') return;
     const { commitIndex: index, log } = member.raft;
     const last = this.all[this.all.length - 1] ?? null;
-    if (index > (last?.index ?? 0)) this.all.push(nextCommitPoint(last, step, index, log));
+    if (index <= (last?.index ?? 0)) return;
+
+    const hasMore =
+      earlier !== null && earlier.baseIndex < log.baseIndex && earlier.termAt(index) === log.termAt(index);
+    this.all.push(nextCommitPoint(last, step, index, hasMore ? earlier : log));
   }
 
   /** Returns the commit points recorded in the steps after `from`, up to and including `to`. */

@@ -127,6 +127,8 @@ export const scriptTexts = {
     cannotWinLater: 'Even with all servers back, {others} would not win.',
     nobodyCanWinLater: 'With all servers back, none would win.',
     needsLaterTerm: '{server} has lost term {value}, and can win a later one.',
+    mayNeedLaterTerm:
+      'Whether {server} wins term {value} depends on the order of the messages. It can win a later one.',
     mustLeaveOffice: 'It is the leader, so it would have to restart or step down first.',
     untilRequestArrives: 'That holds until {server}’s vote request for term {value} arrives.',
     newerLeader: 'It does not know that {server} has won term {value}.',

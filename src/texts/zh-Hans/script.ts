@@ -119,6 +119,7 @@ export const scriptTexts = {
     cannotWinLater: '即使所有服务器都恢复，{others} 也不会当选。',
     nobodyCanWinLater: '所有服务器都恢复后，没有服务器会当选。',
     needsLaterTerm: '{server} 在任期 {value} 已经落选，但可以在之后的任期当选。',
+    mayNeedLaterTerm: '{server} 能否在任期 {value} 当选取决于消息的顺序。它可以在之后的任期当选。',
     mustLeaveOffice: '它现在是领导者，所以必须先重启或退位。',
     untilRequestArrives: '{server} 在任期 {value} 的投票请求到达后，它就会退位。',
     newerLeader: '它还不知道 {server} 已在任期 {value} 当选。',

@@ -1,4 +1,5 @@
-import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { getRaftState, listRaftStates } from '../../../src/engine/cluster/hosts.ts';
 import { type ClusterAction, ELECTION_TIMER } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import type { Server } from '../../../src/raft/server.ts';
@@ -80,10 +81,12 @@ function judgeWinners({ moment, servers, dice, ask, disagreements, answers }: In
 
     const row = table?.rows.find(({ server }) => server === id);
     if (row === undefined) continue;
-    // The table is about a new term, so a candidate's old votes are left aside.
+    // Under Raft the table is about a new term, so a candidate's old votes are left aside.
     const fresh = new Cluster(moment, 1).repair();
-    fresh.drop(() => true);
-    if (fresh.server(id).role === 'candidate') fresh.act({ do: 'fireTimer', server: id, timer: ELECTION_TIMER });
+    if (moment.spec.broken.length === 0) {
+      fresh.drop(() => true);
+      if (fresh.server(id).role === 'candidate') fresh.act({ do: 'fireTimer', server: id, timer: ELECTION_TIMER });
+    }
     expectSame('table of winners', row.canWin, fresh.elects(id));
   }
 }
@@ -123,6 +126,18 @@ function listEntries({ moment, servers }: Inquiry): Entry[] {
 function findCommittedTerm(before: Server, after: Server, index: number): number | undefined {
   if (before.commitIndex >= index || after.commitIndex < index) return undefined;
   return after.log.termAt(index) ?? (after.role === 'leader' ? before.log.termAt(index) : undefined);
+}
+
+/** The same for the script's own run. */
+function findPastCommit({ spec, world }: Moment, index: number): number | undefined {
+  const run = openClusterRun(spec);
+  while (run.step < world.step && run.advance()) {
+    const before = getRaftState(run.record.before);
+    const after = getRaftState(run.record.after);
+    const term = before === null || after === null ? undefined : findCommittedTerm(before, after, index);
+    if (term !== undefined) return term;
+  }
+  return undefined;
 }
 
 function judgeForecasts(inquiry: Inquiry): void {
@@ -195,20 +210,23 @@ function judgeWhy({ moment, dice, disagreements, answers }: Inquiry): void {
   const leader = forecast.waiting?.server;
   answers.push({ kind: 'why', answer: leader === undefined ? 'no' : 'yes' });
 
-  const commits = SEEDS.map((seed) => {
+  const outcomes = SEEDS.map((seed) => {
     const cluster = new Cluster(moment, seed).startTimers();
-    let isElected = false;
+    let hasLeader = cluster.listLeaders().length > 0;
+    let commits = false;
     cluster.listen((before, after) => {
-      isElected ||= before.role !== 'leader' && after.role === 'leader';
+      hasLeader ||= after.role === 'leader';
+      commits ||= after.role === 'leader' && after.commitIndex > before.commitIndex;
     });
-    const hadLeader = cluster.listLeaders().length > 0;
     cluster.runFor(FREE_TIMEOUTS * cluster.timeoutUs);
-    return { isElected, hadLeader };
+
+    commits = false;
+    for (const id of cluster.listLeaders()) cluster.submit(id, 1);
+    cluster.runFor(cluster.timeoutUs);
+    return { hasLeader, commits };
   });
   const agrees =
-    leader === undefined
-      ? !commits.every(({ isElected, hadLeader }) => isElected && !hadLeader)
-      : commits.every(({ isElected, hadLeader }) => isElected || hadLeader);
+    leader === undefined ? !outcomes.some(({ commits }) => commits) : outcomes.every(({ hasLeader }) => hasLeader);
   if (!agrees) disagreements.push({ kind: 'why', detail: `forecast leader ${leader}` });
 }
 
@@ -245,6 +263,7 @@ function judgeSettling({ moment, ask, disagreements, answers }: Inquiry): void {
       const expected = said.server(id);
       const actual = free.server(id);
       // Which term an election ends in depends on the seed, and so do the logs if another server can win.
+      if (has(remarks, 'skipsRequests')) continue;
       if (!isElected && !leftOut.includes(id) && actual.currentTerm !== expected.currentTerm)
         differences.push(`S${id} in term ${actual.currentTerm}`);
       if (alternatives.length > 0) continue;
@@ -319,7 +338,9 @@ function judgeFates(inquiry: Inquiry): void {
       continueAtRandom(cluster, favourites, !assumesFixedMembers);
       return isContradicted;
     });
-    if (isRefuted) disagreements.push({ kind: 'fate', detail: `${name} is not ${fate.verdict}` });
+    const past = findPastCommit(moment, index);
+    const isRefutedAlready = past !== undefined && (past === term) !== isSafe && fate.verdict !== 'lost';
+    if (isRefuted || isRefutedAlready) disagreements.push({ kind: 'fate', detail: `${name} is not ${fate.verdict}` });
   }
 }
 

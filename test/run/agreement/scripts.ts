@@ -28,7 +28,7 @@ const OTHER_SETTINGS = [
   ['catchUpRounds=3'],
   ['maxInFlight=1'],
   ['clockDriftPercent=10'],
-  ['snapshotEntries=2'],
+  ['snapshotEntries=1', 'snapshotEntries=2'],
   ['snapshotFactor=1'],
   ['snapshotChunk=1'],
 ];

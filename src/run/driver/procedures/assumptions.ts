@@ -73,3 +73,14 @@ function explainSilence(driver: ScriptDriver, winner: ServerId, leader: ServerId
   const voters = driver.servers.filter(hasHeardLeader);
   return { key: 'missedHeartbeats', server: leader, others: voters.length > 0 ? voters : [winner] };
 }
+
+/** Names the candidates whose requests would raise a term, and which a trial does not deliver. */
+export function explainHeldRequests(driver: ScriptDriver): Remark[] {
+  const requests = driver
+    .listDeliverable()
+    .filter(({ to, message }) => message.type === 'RequestVoteRequest' && message.term > driver.state(to).currentTerm);
+  const others = driver.servers.filter(
+    (server) => driver.state(server).role !== 'leader' && requests.some(({ from }) => from === server),
+  );
+  return others.length > 0 ? [{ key: 'skipsRequests', others }] : [];
+}

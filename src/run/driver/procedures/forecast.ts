@@ -5,7 +5,7 @@ import { LEADER_PLACEHOLDER } from '../../../engine/simulation/types.ts';
 import { membersOf, type ServerId } from '../../../raft/configuration.ts';
 import type { Server } from '../../../raft/server.ts';
 import { BALLOT_EVENTS, type ScriptDriver } from '../driver.ts';
-import type { KnownEntry } from '../entries.ts';
+import type { KnownEntries, KnownEntry } from '../entries.ts';
 import { type FreeRun, type FreeRunObserver, hasFiredElectionTimer, runFreely } from '../free-run.ts';
 import type { Clause, Instruction } from '../instructions.ts';
 import { resolvePlaceholders } from '../placeholders.ts';
@@ -24,24 +24,46 @@ interface Goal {
   /** Whether it is so before the run starts. */
   readonly isReached: boolean;
   /** Whether the run's latest step has brought it about. */
-  readonly isReachedBy: (run: ClusterRun) => boolean;
+  readonly isReachedBy: (run: ClusterRun, entries: KnownEntries) => boolean;
+  /** The term that the question names. */
+  readonly term?: number | null;
   /** Whether it also counts as reached by a run that ends like this. */
   readonly holdsAtEnd?: (run: ClusterRun) => boolean;
 }
 
-/** Waits for each group of goals in turn. Those of one group may be reached in any order. */
-class GoalObserver implements FreeRunObserver {
-  groups: Goal[][];
+/** The goals of one clause, which may be reached in any order. */
+interface GoalGroup {
+  readonly goals: readonly Goal[];
+  /** Whether it repeats the clause before it, as "twice" does, and so needs an event of its own. */
+  readonly isRepeat: boolean;
+}
 
-  constructor(groups: readonly (readonly Goal[])[]) {
-    this.groups = groups.map((goals) => goals.filter(({ isReached }) => !isReached)).filter(({ length }) => length > 0);
+/** Waits for each group of goals in turn. */
+class GoalObserver implements FreeRunObserver {
+  private readonly groups: GoalGroup[];
+  /** A snapshot can be traced back only through all entries that the run has appended. */
+  private readonly entries: KnownEntries;
+
+  constructor(groups: readonly GoalGroup[], entries: KnownEntries) {
+    const open = groups.map((group) => ({ ...group, goals: group.goals.filter(({ isReached }) => !isReached) }));
+    this.groups = open.filter(({ goals }) => goals.length > 0);
+    this.entries = entries.copy();
+  }
+
+  get openGoals(): Goal[] {
+    return this.groups.flatMap(({ goals }) => goals);
   }
 
   observe(run: ClusterRun): boolean {
-    const [first = [], ...later] = this.groups;
-    const open = first.filter(({ isReachedBy }) => !isReachedBy(run));
-    this.groups = open.length > 0 ? [open, ...later] : later;
-    return this.groups.length === 0;
+    const { groups, entries } = this;
+    entries.observe(run.record);
+
+    for (let first = groups.shift(); first !== undefined; first = groups.shift()) {
+      const goals = first.goals.filter(({ isReachedBy }) => !isReachedBy(run, entries));
+      if (goals.length > 0) groups.unshift({ ...first, goals });
+      if (goals.length > 0 || groups[0]?.isRepeat === true) return false;
+    }
+    return true;
   }
 }
 
@@ -52,13 +74,13 @@ export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): 
   if (groups === null) return false;
   driver.entries.mentionIfKnown(start.entries.lastMentioned);
 
-  if (groups.flat().every(({ isReached }) => isReached)) {
+  if (groups.every(({ goals }) => goals.every(({ isReached }) => isReached))) {
     driver.remarks.push({ key: 'hasHappened' }, ...start.remarks);
     driver.answers.push('yes');
     return true;
   }
 
-  const runs = yield* runFreely(start, OPTIONS, () => new GoalObserver(groups));
+  const runs = yield* runFreely(start, OPTIONS, () => new GoalObserver(groups, start.entries));
   const answer = summarizeRuns(runs);
   const keys = { yes: 'willHappen', no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
   driver.remarks.push({ key: keys[answer] }, ...start.remarks, ...explainDelayed(driver));
@@ -71,15 +93,22 @@ function explainDelayed(driver: ScriptDriver): Remark[] {
   return driver.delayed.length > 0 ? [{ key: 'delayedArrive' }] : [];
 }
 
+/** A quiet run can still have a candidate whose term rises towards the one that is asked about. */
+function isFinal({ observer, run, ending }: FreeRun<GoalObserver>): boolean {
+  const candidates = listRaftStates(run.world()).filter(({ role }) => role === 'candidate');
+  const isAhead = ({ term }: Goal): boolean => candidates.some(({ currentTerm }) => currentTerm < (term ?? 0));
+  return ending === 'quiet' && !observer.openGoals.some(isAhead);
+}
+
 function summarizeRuns(runs: readonly FreeRun<GoalObserver>[]): Answer {
   const failed = runs.filter(({ observer, run, ending }) => {
     const holdsAtEnd = (goal: Goal): boolean => ending === 'quiet' && goal.holdsAtEnd?.(run) === true;
-    return !observer.groups.flat().every(holdsAtEnd);
+    return !observer.openGoals.every(holdsAtEnd);
   });
 
   if (failed.length === 0) return 'yes';
-  if (failed.length === runs.length) return failed.every(({ ending }) => ending === 'quiet') ? 'no' : 'unknown';
-  return failed.some(({ ending }) => ending === 'quiet') ? 'depends' : 'unknown';
+  if (failed.length === runs.length) return failed.every(isFinal) ? 'no' : 'unknown';
+  return failed.some(isFinal) ? 'depends' : 'unknown';
 }
 
 /** Gives the reason why a single instruction fails even if a line asks for it. */
@@ -103,17 +132,17 @@ function explainObstacle(driver: ScriptDriver, line: readonly Clause[]): readonl
 }
 
 /** Plays in `start` what the question takes for granted, such as a client's new command. */
-function listGoalGroups(start: ScriptDriver, line: readonly Clause[]): Goal[][] | null {
-  const groups: Goal[][] = [];
+function listGoalGroups(start: ScriptDriver, line: readonly Clause[]): GoalGroup[] | null {
+  const groups: GoalGroup[] = [];
   try {
-    for (const { instructions } of line) {
+    for (const [position, clause] of line.entries()) {
       const goals: Goal[] = [];
-      for (const instruction of instructions) {
+      for (const instruction of clause.instructions) {
         const ofInstruction = listGoals(start, instruction);
         if (ofInstruction === null) return null;
         goals.push(...ofInstruction);
       }
-      groups.push(goals);
+      groups.push({ goals, isRepeat: clause === line[position - 1] });
     }
   } catch (error) {
     if (error instanceof Refusal) return null;
@@ -135,7 +164,7 @@ function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
     case 'elect':
       return [
         createElectionGoal(instruction),
-        ...instruction.others.map((voter) => createVoteGoal(start, voter, instruction.server)),
+        ...instruction.others.map((voter) => createVoteGoal(start, voter, instruction.server, instruction.term)),
       ];
     case 'campaign':
       return [createCampaignGoal(instruction)];
@@ -143,7 +172,7 @@ function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
       return [createStepDownGoal(start, instruction.server)];
     case 'vote':
       startElectionIfFollower(start, instruction.other);
-      return [createVoteGoal(start, instruction.server, instruction.other)];
+      return [createVoteGoal(start, instruction.server, instruction.other, instruction.term)];
     case 'refuse':
       startElectionIfFollower(start, instruction.other);
       return [createRefusalGoal(instruction.server, instruction.other)];
@@ -152,7 +181,9 @@ function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
     case 'heartbeat':
       return listDeliveryGoals(instruction, 'AppendEntriesRequest');
     case 'sendSnapshot':
-      return instruction.others.map((other) => onEvent(other, (fact) => fact.type === 'SnapshotInstalled'));
+      return instruction.others.map((other) =>
+        createInstallationGoal(other, isByAnyLeader ? null : instruction.server),
+      );
     case 'snapshot':
       if (start.engine.spec.raft.snapshotEntries === 0) return null;
       return [onEvent(instruction.server, (fact) => fact.type === 'SnapshotTaken')];
@@ -182,16 +213,17 @@ function createElectionGoal({ server, term }: Instruction<'elect'>): Goal {
     server,
     (fact) => fact.type === 'RoleChanged' && fact.to === 'leader' && fact.term === (term ?? fact.term),
   );
-  return { ...goal, holdsAtEnd };
+  return { ...goal, term, holdsAtEnd };
 }
 
 function createCampaignGoal({ server, term, stage }: Instruction<'campaign'>): Goal {
   const needsTimeout = stage === 'timeout' || stage === 'preVote';
-  return onEvent(server, (fact, run) => {
+  const goal = onEvent(server, (fact, run) => {
     if (fact.type !== 'RoleChanged') return false;
     if (needsTimeout) return hasFiredElectionTimer(run);
     return fact.to === 'candidate' && fact.term === (term ?? fact.term);
   });
+  return { ...goal, term };
 }
 
 function createStepDownGoal(start: ScriptDriver, server: ServerId): Goal {
@@ -199,9 +231,15 @@ function createStepDownGoal(start: ScriptDriver, server: ServerId): Goal {
   return onEvent(server, (fact) => fact.type === 'RoleChanged' && fact.to === 'follower');
 }
 
-function createVoteGoal(start: ScriptDriver, voter: ServerId, candidate: ServerId): Goal {
-  const goal = onEvent(voter, (fact) => fact.type === 'VoteDecided' && fact.candidate === candidate && fact.granted);
-  return { ...goal, isReached: hasVoted(start, voter, candidate) };
+function createVoteGoal(start: ScriptDriver, voter: ServerId, candidate: ServerId, term: number | null): Goal {
+  const isInTerm = (state: Server | null): boolean => term === null || state?.currentTerm === term;
+  const goal = onEvent(voter, (fact, { record }) => {
+    // A candidate votes for itself without being asked.
+    const isOwnVote = voter === candidate && fact.type === 'RoleChanged' && fact.to === 'candidate';
+    const isGranted = fact.type === 'VoteDecided' && fact.candidate === candidate && fact.granted;
+    return (isOwnVote || isGranted) && isInTerm(getRaftState(record.after));
+  });
+  return { ...goal, term, isReached: hasVoted(start, voter, candidate) && isInTerm(start.state(candidate)) };
 }
 
 function createRefusalGoal(voter: ServerId, candidate: ServerId): Goal {
@@ -210,6 +248,14 @@ function createRefusalGoal(voter: ServerId, candidate: ServerId): Goal {
     const isAsked = type === 'RequestVoteRequest' || type === 'PreVoteRequest';
     return isAsked && BALLOT_EVENTS.includes(fact.type) && !('granted' in fact && fact.granted);
   });
+}
+
+function isFrom({ record }: ClusterRun, sender: ServerId | null): boolean {
+  return sender === null || record.envelope?.from === sender;
+}
+
+function createInstallationGoal(recipient: ServerId, sender: ServerId | null): Goal {
+  return onEvent(recipient, (fact, run) => fact.type === 'SnapshotInstalled' && isFrom(run, sender));
 }
 
 /** Without named recipients, any one will do. */
@@ -228,12 +274,20 @@ function listDeliveryGoals(
   return others.length > 0 ? others.map(createGoal) : [createGoal(null)];
 }
 
-function onState(start: ScriptDriver, holds: (state: Server) => boolean, sender: ServerId | null = null): Goal {
+/** With a sender, only a message from it counts. What is so already counts only if the sender leads. */
+function onState(
+  start: ScriptDriver,
+  holds: (state: Server, entries: KnownEntries) => boolean,
+  sender: ServerId | null = null,
+): Goal {
+  const holdsAtStart = listRaftStates(start.run.world()).some((state) => holds(state, start.entries));
   return {
-    isReached: listRaftStates(start.run.world()).some(holds),
-    isReachedBy: ({ record }) => {
-      const state = getRaftState(record.after);
-      return state !== null && (sender === null || record.envelope?.from === sender) && holds(state);
+    isReached: holdsAtStart && (sender === null || start.serverAt(sender)?.role === 'leader'),
+    isReachedBy: (run, entries) => {
+      const before = getRaftState(run.record.before);
+      const after = getRaftState(run.record.after);
+      if (before === null || after === null || before === after) return false;
+      return isFrom(run, sender) && holds(after, entries) && !holds(before, entries);
     },
   };
 }
@@ -278,8 +332,8 @@ function createCopyGoal(
   entries: readonly KnownEntry[],
   sender: ServerId | null,
 ): Goal {
-  const hasEntries = ({ id, log }: Server): boolean =>
-    id === recipient && entries.every((entry) => start.entries.isIn(log, entry));
+  const hasEntries = (state: Server, known: KnownEntries): boolean =>
+    state.id === recipient && entries.every((entry) => known.isStoredOn(state, entry));
   return onState(start, hasEntries, sender);
 }
 
@@ -292,8 +346,8 @@ function listCommitGoals(start: ScriptDriver, instruction: Instruction<'commit'>
     const isByAnyone = server === LEADER_PLACEHOLDER;
     const goal = onState(
       start,
-      ({ id, log, commitIndex }) =>
-        (isByAnyone || id === server) && commitIndex >= entry.index && start.entries.isIn(log, entry),
+      ({ id, log, commitIndex }, known) =>
+        (isByAnyone || id === server) && commitIndex >= entry.index && known.isIn(log, entry),
     );
     return { ...goal, isReached: goal.isReached || (isByAnyone && start.hasCommitted(entry)) };
   });

@@ -1,7 +1,13 @@
 import type { Work } from '../../../base/work.ts';
 import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import { findEntryCopies, findTermAt, isCommitted } from '../../logs/entry-copies.ts';
-import { findMembershipAssumption, judgeCommitment, judgeEntry, type LogSurvey } from '../../logs/entry-verdict.ts';
+import {
+  findMembershipAssumption,
+  judgeCommitment,
+  judgeEntry,
+  type LogSurvey,
+  mayArrive,
+} from '../../logs/entry-verdict.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
 import { buildLogTable, findEntryFate } from '../entry-fate.ts';
@@ -126,10 +132,10 @@ function* answerCommittedEntries(driver: ScriptDriver): Work {
 }
 
 /** The search for endings tells entries apart by index and term, so it cannot judge this one. */
-function getNamesakeFate(driver: ScriptDriver, known: KnownEntry): EntryFate {
+function getNamesakeFate(driver: ScriptDriver, survey: LogSurvey, known: KnownEntry): EntryFate {
   const holders = driver.servers.filter((server) => driver.entries.isStoredOn(driver.state(server), known));
   const entry = { ...findEntryCopies(driver.moment(), known), label: formatEntry(known), holders };
-  if (holders.length === 0) return { verdict: 'lost', entry };
+  if (holders.length === 0 && !mayArrive(survey, known)) return { verdict: 'lost', entry };
   return { verdict: 'unknown', entry, endings: { kept: null, lost: null }, isUntried: true };
 }
 
@@ -138,7 +144,7 @@ function* answerFate(driver: ScriptDriver, { entries, asksIfLost }: QuestionArgu
 
   for (const entry of entries.flatMap((reference) => driver.entries.resolveAll(reference))) {
     const hasNamesake = driver.entries.hasNamesake(entry);
-    const found = hasNamesake ? getNamesakeFate(driver, entry) : yield* findEntryFate(driver, survey, entry);
+    const found = hasNamesake ? getNamesakeFate(driver, survey, entry) : yield* findEntryFate(driver, survey, entry);
     // Only the script knows the command of an entry that no log has.
     const label = entry.command.kind === 'client' ? formatEntry(entry) : null;
     const fate = { ...found, entry: { ...found.entry, label } };

@@ -1,5 +1,5 @@
 import type { Work } from '../../../base/work.ts';
-import { getRaftState, listServerHosts } from '../../../engine/cluster/hosts.ts';
+import { getRaftState, listRaftStates, listServerHosts } from '../../../engine/cluster/hosts.ts';
 import { type ClusterEnvelope, type ClusterRun, ELECTION_TIMER } from '../../../engine/cluster/types.ts';
 import { toMessageRef } from '../../../engine/simulation/world.ts';
 import { isQuorum, isVoter, membersOf, type ServerId } from '../../../raft/configuration.ts';
@@ -151,7 +151,9 @@ function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<Electi
   const remarks = [...reasons].map(([key, others]): Remark => ({ key, others }));
 
   const skipped = leaderless.filter((server) => candidates.has(server));
-  const asking = leaderless.filter((server) => timedOut.has(server) && !skipped.includes(server));
+  const asking = leaderless.filter(
+    (server) => !skipped.includes(server) && later.some(({ run }) => isPreCandidate(run, server)),
+  );
   if (skipped[0] !== undefined) remarks.push({ key: 'skipsElections', server: skipped[0], others: skipped });
   if (asking.length > 0) remarks.push({ key: 'keepsAskingPreVotes', others: asking });
 
@@ -160,18 +162,26 @@ function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<Electi
   return remarks;
 }
 
+function isPreCandidate(run: ClusterRun, server: ServerId): boolean {
+  return getRaftState(run.host(server))?.role === 'pre-candidate';
+}
+
 function listLeaderIds(run: ClusterRun): ServerId[] {
   const leaders = listServerHosts(run).filter((host) => !host.paused && getRaftState(host)?.role === 'leader');
   return leaders.map(({ address }) => address);
 }
 
-function haveSameLogLengths(run: ClusterRun, other: ClusterRun): boolean {
-  return listServerHosts(run).every(
-    (host) => getRaftState(host)?.log.lastIndex === getRaftState(other.host(host.address))?.log.lastIndex,
-  );
+/** The seed decides in which term an election ends, and how far the term of a server without a leader rises. */
+function endsLike(driver: ScriptDriver, { run, observer }: FreeRun<ElectionObserver>): boolean {
+  const hasElection = driver.remarks.some(({ key }) => key === 'wins');
+  return listRaftStates(run.world()).every(({ id, log, currentTerm }) => {
+    const settled = driver.state(id);
+    const isTermOpen = hasElection || observer.candidates.has(id);
+    return log.lastIndex === settled.log.lastIndex && (isTermOpen || currentTerm === settled.currentTerm);
+  });
 }
 
-/** Says what the line has held back, if the cluster would have had another leader or other logs without that. */
+/** Says what the line has held back, if the cluster would have had another leader, other logs or other terms without that. */
 function* describeOtherOutcome(before: ScriptDriver, driver: ScriptDriver): Work<Remark[]> {
   const runs = yield* observeElections(before);
   const leaders = listLeaderIds(driver.run);
@@ -189,8 +199,8 @@ function* describeOtherOutcome(before: ScriptDriver, driver: ScriptDriver): Work
   const skipsRequests: Remark = { key: 'skipsRequests', others: requesters };
 
   if (deposed === undefined && unnamed.length === 0 && isReached) {
-    const haveOtherLogs = possible.length === 0 && runs.some(({ run }) => !haveSameLogLengths(run, driver.run));
-    return haveOtherLogs && requesters.length > 0 ? [skipsRequests] : [];
+    const endsOtherwise = possible.length === 0 && runs.some((run) => !endsLike(driver, run));
+    return endsOtherwise && requesters.length > 0 ? [skipsRequests] : [];
   }
 
   const outcome: Remark =

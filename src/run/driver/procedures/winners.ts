@@ -1,12 +1,12 @@
 import { ELECTION_TIMER } from '../../../engine/cluster/types.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
+import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
 import { type ElectionOutlook, getElectionOutlook } from '../../logs/winners.ts';
 import type { ClusterView } from '../../timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { playAction } from './actions.ts';
-import { elect, hasVoted } from './elections.ts';
+import { elect, finishElection, hasVoted } from './elections.ts';
 import { heal, needsRepairs, restart } from './faults.ts';
 
 /** Who can win as things stand, which is tried, and who could with all servers back, which the logs decide. */
@@ -16,31 +16,54 @@ interface TrialElection {
   readonly defeat: readonly Remark[] | null;
   /** The others that have voted for it in its last election. */
   readonly voters: readonly ServerId[];
-  /** The present term of a candidate that wins only a later one. */
-  readonly lostTerm: number | null;
+  /** The present term of a candidate that wins only a later one in the trial. */
+  readonly openTerm: number | null;
 }
+
+/** Returns why the server loses, or null. */
+function playElection(trial: ScriptDriver, server: ServerId): readonly Remark[] | null {
+  try {
+    // The question is about the next election, in which a leader would have to win again.
+    if (canTimeOut(trial, server)) elect(trial, { server, others: [], term: null, ifLeading: 'restart' });
+    else finishElection(trial, server);
+    return null;
+  } catch (error) {
+    if (error instanceof Refusal) return error.remarks;
+    throw error;
+  }
+}
+
+/** A line can fire any timer, but a broken rule can leave a server with one that never runs again. */
+function canTimeOut(driver: ScriptDriver, server: ServerId): boolean {
+  if (!driver.isRunning(server) || driver.state(server).role !== 'candidate') return true;
+  const { timers } = driver.run;
+  const index = driver.run.timerIndex(server, ELECTION_TIMER);
+  return timers.dueUs[index] !== Infinity || (timers.parkedUs[index] ?? -1) >= 0;
+}
+
+/** Under a broken rule, an election can fail only because of the previous one, or because a refusal arrives first. */
+const RETRIES_WITH_BROKEN_RULE = 2;
 
 /** Plays an election in a copy of the run. */
 function tryElection(driver: ScriptDriver, server: ServerId): TrialElection {
   const trial = driver.fork();
-  let defeat: readonly Remark[] | null = null;
-  try {
-    // The question is about the next election, in which a leader would have to win again.
-    elect(trial, { server, others: [], term: null, ifLeading: 'restart' });
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    defeat = error.remarks;
+  let defeat = playElection(trial, server);
+
+  const retries = driver.engine.spec.broken.length > 0 && canTimeOut(driver, server) ? RETRIES_WITH_BROKEN_RULE : 0;
+  for (let count = 0; count < retries && defeat !== null; count++) {
+    playAction(trial, { kind: 'campaign', server, term: null, stage: 'candidate' });
+    if (trial.state(server).role === 'leader' || playElection(trial, server) === null) defeat = null;
   }
 
   const voters = trial.servers.filter((voter) => voter !== server && hasVoted(trial, voter, server));
   const before = driver.state(server);
   const isLater =
     defeat === null && before.role === 'candidate' && before.currentTerm < trial.state(server).currentTerm;
-  return { defeat, voters, lostTerm: isLater ? before.currentTerm : null };
+  return { defeat, voters, openTerm: isLater ? before.currentTerm : null };
 }
 
 /**
- * Says whether a server can win a new term with all servers back. Under Raft the logs decide that, which is fast enough
+ * Says whether a server can win with all servers back. Under Raft the logs decide that, which is fast enough
  * for every keystroke. A broken rule can make anything matter, so the whole election is played.
  */
 export function findOutlook(driver: ScriptDriver, view: ClusterView, server: ServerId): ElectionOutlook {
@@ -51,7 +74,6 @@ export function findOutlook(driver: ScriptDriver, view: ClusterView, server: Ser
   heal(repaired);
   for (const other of repaired.servers)
     if (!repaired.isRunning(other)) restart(repaired, { server: other, crashesFirst: false });
-  if (repaired.state(server).role === 'candidate') repaired.fireTimer(server, ELECTION_TIMER);
 
   const { defeat, voters } = tryElection(repaired, server);
   const canWin = defeat === null;
@@ -90,8 +112,20 @@ export function findBlockingLeader(driver: ScriptDriver, server: ServerId, trial
   return followed.find((leader) => leader !== null && leader !== server && leads(leader)) ?? null;
 }
 
-function explainLostTerm(server: ServerId, { lostTerm }: TrialElection): Remark[] {
-  return lostTerm === null ? [] : [{ key: 'needsLaterTerm', server, value: lostTerm }];
+/** Whether so many voters have voted for another server, or left the candidate's term, that it cannot win it. */
+function hasLostTerm(driver: ScriptDriver, server: ServerId): boolean {
+  const { currentTerm, configuration } = driver.state(server);
+  const mayVote = (voter: ServerId): boolean => {
+    const state = driver.state(voter);
+    return state.currentTerm < currentTerm || (state.currentTerm === currentTerm && state.votedFor === null);
+  };
+  const possible = driver.servers.filter((voter) => hasVoted(driver, voter, server) || mayVote(voter));
+  return !isQuorum(configuration, possible);
+}
+
+function explainLaterTerm(driver: ScriptDriver, server: ServerId, { openTerm }: TrialElection): Remark[] {
+  if (openTerm === null) return [];
+  return [{ key: hasLostTerm(driver, server) ? 'needsLaterTerm' : 'mayNeedLaterTerm', server, value: openTerm }];
 }
 
 export function explainWhoCanWin(driver: ScriptDriver): Remark[] {
@@ -111,7 +145,7 @@ export function explainWhoCanWin(driver: ScriptDriver): Remark[] {
       server: leader,
       others: winners.filter((server) => !atOnce.includes(server)),
     });
-  for (const [server, election] of elections) remarks.push(...explainLostTerm(server, election));
+  for (const [server, election] of elections) remarks.push(...explainLaterTerm(driver, server, election));
   if (!needsRepairs(driver)) return remarks;
 
   const view = driver.view();
@@ -137,11 +171,13 @@ export function answerCanWin(
     return;
   }
 
-  answers.push(meansOpenElection === true && election.lostTerm !== null ? 'no' : 'yes');
+  if (meansOpenElection !== true || election.openTerm === null) answers.push('yes');
+  else answers.push(hasLostTerm(driver, server) ? 'no' : 'depends');
+
   const leader = findBlockingLeader(driver, server);
-  remarks.push(...explainLostTerm(server, election));
+  remarks.push(...explainLaterTerm(driver, server, election));
   if (leader !== null) remarks.push({ key: 'canWinInSilence', server: leader, others });
-  else if (election.lostTerm === null) remarks.push({ key: 'canWin', others });
+  else if (election.openTerm === null) remarks.push({ key: 'canWin', others });
 
   if (election.voters.length > 0) remarks.push({ key: 'votesFrom', others: election.voters });
   if (driver.state(server).role === 'leader') remarks.push({ key: 'mustLeaveOffice', server });
