@@ -7,6 +7,7 @@ import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
 import { PRESETS } from '../../src/run/scenario/presets.ts';
 import { LINES } from '../../src/run/script/lines.ts';
 import { SETUP_LINES } from '../../src/run/script/setup/lines.ts';
+import { NARRATION_LINES } from '../../src/run/script/source-lines.ts';
 import LAYERS from '../layers.json' with { type: 'json' };
 
 /**
@@ -22,6 +23,7 @@ const TABLES: { readonly [name: string]: () => string } = {
   events: eventsTable,
   layers: layersTable,
   setup: () => scriptTable(Object.values(SETUP_LINES)),
+  narration: () => scriptTable(Object.values(NARRATION_LINES)),
   lines: () => scriptTable(Object.values(LINES)),
 };
 

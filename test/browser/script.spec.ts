@@ -18,7 +18,7 @@ const getLines = (page: Page) => page.locator('.cm-line');
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const toHash = (script: string): string => `#/run?script=${encodeURIComponent(script)}`;
 
-test('the logs of a slide are on the projector in four inputs, and the room predicts each line', async ({ page }) => {
+test('the logs of a slide are on the projector in four inputs, and a refused line is an attempt', async ({ page }) => {
   await openPage(page, '');
   await click(page, en.actionBar.script);
   await expect(getEditor(page)).toBeFocused();
@@ -33,8 +33,7 @@ test('the logs of a slide are on the projector in four inputs, and the room pred
 
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('.headline-main')).toHaveText('C wins');
-  await expect(page.getByRole('main')).not.toContainText('refuses');
-  await page.keyboard.press('ArrowRight');
+  await expect(page.locator('.headline')).toContainText(en.scriptTexts.stops.attempt);
   await expect(page.locator('.headline')).toContainText('more up to date');
 });
 
@@ -170,7 +169,6 @@ test('a script in a playlist is presented line by line, and leads on to the next
 
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('.headline-main')).toHaveText('S2 appends x=1');
-  await page.keyboard.press('ArrowRight');
   await expect(page.locator('.headline')).toContainText(
     fillTemplate(en.scriptTexts.remarks.notLeader, { server: 'S2' }),
   );

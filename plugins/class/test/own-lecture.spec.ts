@@ -1,6 +1,8 @@
+import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { messages as lectureTexts } from '../../../src/features/lecture/texts/en/index.ts';
 import { labels as lectureLabels } from '../../../src/features/lecture/texts/en/labels.ts';
+import { figures } from '../../../src/features/pictures/texts/en/figures.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { getPageScenario, getStateHash } from '../../../test/browser/raftlight.ts';
 import { startingWith } from '../../../test/message-patterns.ts';
@@ -48,7 +50,7 @@ async function prepareLecture(page: Page): Promise<{ readonly link: string; read
   await button(page, 'Move My crash').press('Home');
   await page.keyboard.press('ArrowDown');
   await button(page, 'Copy link: Your playlist').click();
-  await expect(page.getByText(en.playlists.copied, { exact: true })).toBeVisible();
+  await expect(page.getByText(`${en.playlists.copied} ${en.embed.onlyHere}`, { exact: true })).toBeVisible();
   return { link: await page.evaluate(() => navigator.clipboard.readText()), hash };
 }
 
@@ -107,6 +109,89 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
       );
     await button(speaker, lectureTexts.speaker.next).click();
     await expect(room.locator('.presentation-box .headline-main')).toHaveText('The first election');
+  } finally {
+    for (const context of browser.contexts()) if (!others.includes(context)) await context.close();
+    await server.stop();
+  }
+});
+
+const SCRIPT = `# Who takes over?
+servers: 5
+S1 becomes leader
+S1 commits x=1 with S2, S3
+say: Three servers have x=1, and the leader fails.
+S1 crashes
+note: ${NOTE}
+who can win?
+can S4 win?
+S4 tries to become leader`;
+
+test('a script goes into the playlist, is presented and polled, survives a live crash, and becomes a quiz', async ({
+  browser,
+}) => {
+  test.slow();
+  const server = await new ClassServerProcess().start();
+  const others = browser.contexts();
+  try {
+    const page = await openProfile(browser, `${server.page}#/run?script=${encodeURIComponent(SCRIPT)}&p=class`);
+    const code = (await page.locator('.class-invitation strong').innerText()).replace(/\D/g, '');
+    await page.keyboard.press('Escape');
+    const phone = await openProfile(browser, server.phones + code, { width: 390, height: 844 });
+
+    await button(page, lectureLabels.addScript).click();
+    await expect(page.getByText(lectureTexts.author.saved(1))).toBeVisible();
+    await page.locator('.script-pane').getByRole('button', { name: en.scriptEditor.present }).click();
+
+    const headline = page.locator('.headline-main');
+    const expectAfterPress = async (text: string | RegExp): Promise<void> => {
+      await page.keyboard.press('ArrowRight');
+      await expect(headline).toHaveText(text);
+    };
+    await expect(headline).toHaveText('Who takes over?');
+    await expectAfterPress('S1 becomes leader');
+    await expectAfterPress('S1 commits x=1 with S2, S3');
+    await expectAfterPress('Three servers have x=1, and the leader fails.');
+
+    // "What if S3 had crashed too?"
+    await page.locator('.presentation [data-server="3"]').first().click();
+    await page.getByRole('menuitem', { name: en.menus.crash }).click();
+    await expect(button(page, en.scenePlayback.toScript)).toBeVisible();
+    await expect(async () => {
+      await page.keyboard.press('ArrowRight');
+      await expect(button(page, en.scenePlayback.toScript)).toBeHidden({ timeout: 500 });
+    }).toPass({ intervals: [0] });
+    await expect(headline).toHaveText('Three servers have x=1, and the leader fails.');
+
+    await expectAfterPress('who can win?');
+    await expect(phone.getByText('who can win?')).toBeVisible();
+    await expectAfterPress(/^S2 and S3 can win now/);
+    await expect(page.locator('.log-answer')).toContainText(en.scriptTexts.logs.votesFrom);
+
+    await expectAfterPress('can S4 win?');
+    await phone.getByRole('button', { name: en.scriptTexts.stops.no }).last().click();
+    await expect(page.locator('.class-head')).toContainText('1 answer');
+    await expectAfterPress(/^S4 would not win now/);
+    await expect(phone.getByRole('status')).toContainText(en.theClass.phone.right);
+    await expectAfterPress('S4 tries to become leader');
+    await expect(page.getByText(NOTE)).toHaveCount(0);
+    expect((await getPageScenario(page)).script?.text).toBe(SCRIPT);
+
+    const teach = await page.context().newPage();
+    await teach.goto(`${server.page}#/teach`);
+    await button(teach, 'Export: Your playlist').click();
+    await expect(teach.getByText(figures.course.noSecret)).toBeVisible();
+    const saving = teach.waitForEvent('download');
+    await button(teach, en.quiz.saveGift).click();
+    const gift = readFileSync(await (await saving).path(), 'utf8');
+    expect(gift.match(/~%\d+%S\d/g)).toEqual(['~%50%S2', '~%50%S3']);
+    expect(gift).toMatch(/~Yes\s+=No/);
+
+    const student = await openProfile(
+      browser,
+      await teach.getByRole('textbox', { name: figures.course.link }).inputValue(),
+    );
+    await expect(student.locator('.headline-main')).toHaveText('Who takes over?');
+    expect((await getPageScenario(student)).script?.text).toBe(SCRIPT.replace(`note: ${NOTE}`, ''));
   } finally {
     for (const context of browser.contexts()) if (!others.includes(context)) await context.close();
     await server.stop();

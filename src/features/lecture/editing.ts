@@ -9,7 +9,10 @@ import {
   getSourceSceneRef,
   openPlaylist,
   persistedUserPlaylist,
+  showScriptDraft,
   toSceneOrigin,
+  withReplacedScenario,
+  withUnmodifiedScene,
 } from '../../page/api/scene.ts';
 import {
   type AppState,
@@ -19,6 +22,7 @@ import {
   currentTimeline,
   endFirstVisit,
   getCurrentRun,
+  getRunStops,
   getScenarioTitle,
   getStopFinder,
   isOwnRun,
@@ -91,7 +95,7 @@ export function startOwnRun(): void {
 function toEditedOrigin(state: AppState): ScenarioOrigin {
   const { source } = state;
   if (source.kind === 'custom') return { ...source, isDraft: true };
-  const editOf = getCurrentRun(state).kind === 'scene' ? getSourceSceneRef(source) : null;
+  const editOf = getCurrentRun(state).kind === 'whatIf' ? null : getSourceSceneRef(source);
   return editOf === null ? { kind: 'custom', isDraft: true } : { kind: 'custom', isDraft: true, editOf };
 }
 
@@ -204,7 +208,7 @@ export function findSaveTarget(state: AppState, own: Playlist): { readonly list:
 
 /** About half a minute to explain a stop, and two minutes to ask a question and discuss it. */
 function estimateMinutes(scenario: Scenario): number {
-  const stops = getStops(scenario);
+  const stops = getRunStops(withUnmodifiedScene(withReplacedScenario(appStore.getState(), scenario)));
   return Math.max(1, Math.ceil(stops.reduce((sum, { question }) => sum + (question === undefined ? 0.5 : 2), 0)));
 }
 
@@ -219,14 +223,39 @@ function planMinutes(scenario: Scenario, list: Playlist, index: number): number 
 /** Saves the current branch in the user's playlist, which becomes the active one, and closes the editor. */
 export function saveToPlaylist(): void {
   const state = appStore.getState();
-  const { author } = getLectureTexts(state.language);
-  const { list, index } = findSaveTarget(state, persistedUserPlaylist.get());
-  const problems = index < 0 && list.length >= MAX_PLAYLIST_LENGTH ? [author.full] : listGaps(state);
+  const problems = isPlaylistFull(state) ? [getLectureTexts(state.language).author.full] : listGaps(state);
   updateSceneEditor({ problems });
   if (problems.length > 0) return;
 
   const [first] = getStops(state.scenario);
-  const title = getScenarioTitle(state) || (first?.question ?? first?.text)?.en.slice(0, MAX_TITLE_LENGTH);
+  save(getScenarioTitle(state) || (first?.question ?? first?.text)?.en);
+  closeSceneEditor();
+}
+
+/** The script stays in its editor. Without a title, it is named after its first line. */
+export function saveScriptToPlaylist(): void {
+  const state = appStore.getState();
+  const text = state.scenario.script?.text ?? '';
+  if (isPlaylistFull(state)) {
+    state.setNotice({ kind: 'problem', text: getLectureTexts(state.language).author.full });
+    return;
+  }
+
+  const [first] = getRunStops(withUnmodifiedScene(state));
+  save(getScenarioTitle(state) || (first?.question ?? first?.text)?.en);
+  showScriptDraft(state.scriptDraft ?? text);
+}
+
+function isPlaylistFull(state: AppState): boolean {
+  const { list, index } = findSaveTarget(state, persistedUserPlaylist.get());
+  return index < 0 && list.length >= MAX_PLAYLIST_LENGTH;
+}
+
+function save(fullTitle = ''): void {
+  const state = appStore.getState();
+  const { author } = getLectureTexts(state.language);
+  const { list, index } = findSaveTarget(state, persistedUserPlaylist.get());
+  const title = fullTitle.slice(0, MAX_TITLE_LENGTH);
   const scenario = canonicalScenario(
     toScenarioWithActions({ ...state.scenario, ...(title && { title }) }, currentTimeline(state)),
   );
@@ -245,7 +274,6 @@ export function saveToPlaylist(): void {
   state.openScenario(scenario, toSceneOrigin(saved));
   state.openAt(step, offsetUs);
 
-  closeSceneEditor();
   const action = { label: author.showPlaylist, run: () => openRoute('teach') };
   state.setNotice({ kind: 'info', text: author.saved(index < 0 ? list.length + 1 : index + 1), action });
 }

@@ -1,3 +1,4 @@
+import type { RunStop } from '../../run/questions/answer.ts';
 import './speaker.css';
 import { type ChangeEvent, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
@@ -19,10 +20,10 @@ import {
 import {
   appStore,
   clearPenStrokes,
-  findOriginalSceneBranch,
+  getCurrentRun,
+  getRunStops,
   listServerAddresses,
   performActions,
-  scriptRuntime,
   toggleAnnotationTool,
   updateOverlay,
   useAppState,
@@ -34,7 +35,7 @@ import {
 } from '../../page/api/state.ts';
 import { Button, PresentationPicture, ToolSlot } from '../../page/api/ui.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
-import { getStops, type StopJson } from '../../run/scenario/types.ts';
+import type { StopJson } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { getLectureTexts } from './texts/index.ts';
@@ -45,7 +46,7 @@ export default function SpeakerView() {
   const isHeld = useAppState((state) => state.overlay.frozen);
   const [status, setStatus] = useState('');
   const index = useAppState(() => findStopAtOrBeforeCursor()?.stopIndex ?? -1);
-  const stops = useAppState((state) => getStops(state.scenario));
+  const stops = useAppState((state) => getRunStops(state));
 
   useEffect(() => syncPresentationWindows(), []);
   useEffect(() => appStore.subscribe(({ cursor }, before) => cursor.step !== before.cursor.step && setStatus('')), []);
@@ -128,7 +129,7 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
 }
 
 interface StopProps {
-  readonly stops: readonly StopJson[];
+  readonly stops: readonly RunStop[];
   /** The stop at or before the cursor, or -1. */
   readonly index: number;
 }
@@ -267,15 +268,11 @@ function forwardClickerKeys(event: KeyboardEvent): void {
 function SpeakerNotes({ stops, index }: StopProps) {
   const { speaker } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
-  const isOnBranch = useAppState((state) => findOriginalSceneBranch(state) !== null);
-
-  const lineAnswer = useAppState((state) => scriptRuntime.peek()?.getScriptPreview(state)?.answer);
-  const nextLine = useAppState((state) => scriptRuntime.peek()?.getScriptPreview(state)?.next);
+  const isOnBranch = useAppState((state) => getCurrentRun(state).kind === 'whatIf');
 
   const stop = stops[index];
   const next = stops[index + 1];
-  const afterLastStop = useAfterLastStopText();
-  const afterwards = nextLine || afterLastStop;
+  const afterwards = useAfterLastStopText();
   const notes = stop?.notes === undefined ? speaker.noNotes : localize(stop.notes);
 
   return (
@@ -288,7 +285,7 @@ function SpeakerNotes({ stops, index }: StopProps) {
       </ScrollingSection>
       <ScrollingSection label={speaker.expected}>
         {stop?.question === undefined ? (
-          <p className="speaker-next">{lineAnswer || speaker.noQuestion}</p>
+          <p className="speaker-next">{stop?.outcome || speaker.noQuestion}</p>
         ) : (
           <ExpectedAnswer stopIndex={index} json={stop} />
         )}

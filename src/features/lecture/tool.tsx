@@ -1,4 +1,12 @@
-import { getDisplayedQuestion, getPlaylistPosition, startPresenting, useSceneTitle } from '../../page/api/scene.ts';
+import {
+  getDisplayedQuestion,
+  getPlaylistPosition,
+  openPlaylist,
+  showScriptDraft,
+  startPresenting,
+  useSceneTitle,
+  withScriptRuntime,
+} from '../../page/api/scene.ts';
 import {
   type AppState,
   appStore,
@@ -27,6 +35,11 @@ function withEditor(action: (editing: typeof Editing) => unknown): void {
 }
 
 function askHere(): void {
+  if (getCurrentRun(appStore.getState()).kind === 'script') {
+    withScriptRuntime(({ addQuestionLine }) => addQuestionLine());
+    return;
+  }
+
   // The question belongs to this moment, however long the editor takes to load.
   appStore.getState().pause();
   withEditor((editing) => editing.addStopAtCursor(true));
@@ -39,6 +52,7 @@ export const lectureTool: ToolPlugin = {
     side: SceneEditorSlot,
     event: AskHereButton,
     ownPlaylist: EditPlaylistButton,
+    scriptEnd: AddScriptButton,
   },
   commands: ({ kind }, { item, store, why }) => {
     if (kind !== 'cluster') return [];
@@ -80,12 +94,33 @@ function AskHereButton() {
   );
 }
 
+function AddScriptButton() {
+  const labels = useToolTexts(getLectureLabels);
+  const isOffered = useAppState((state) => getCurrentRun(state).kind === 'script' && !isPresentationMode(state));
+  const isSaved = useAppState(({ source }) => source.kind === 'own');
+  const isEdited = useAppState(({ source }) => source.kind === 'custom' && source.editOf !== undefined);
+  if (!isOffered || isSaved) return null;
+
+  const save = (): void =>
+    void loadWithRetry('rest', () => import('./editing.ts')).then(({ saveScriptToPlaylist }) => saveScriptToPlaylist());
+  return (
+    <Button className="quiet" onClick={save}>
+      {isEdited ? labels.updateScript : labels.addScript}
+    </Button>
+  );
+}
+
 function EditPlaylistButton({ list, index }: ToolSlotProps['ownPlaylist']) {
   const labels = useToolTexts(getLectureLabels);
   const getTitle = useSceneTitle();
   const scene = index === null ? undefined : list[index];
-  const edit = (): void =>
-    withEditor((editing) => (index === null ? editing.startOwnRun() : editing.editPlaylistScene(list, index)));
+  const edit = (): void => {
+    const { script, beats } = scene?.own?.scenario ?? {};
+    if (index === null) withEditor((editing) => editing.startOwnRun());
+    else if (script === undefined || beats !== undefined)
+      withEditor((editing) => editing.editPlaylistScene(list, index));
+    else void openPlaylist(list, index).then(() => showScriptDraft(script.text));
+  };
   return (
     <Button className="place-link" aria-label={scene && labels.editScene(getTitle(scene))} onClick={edit}>
       {scene === undefined ? labels.addRun : labels.edit}

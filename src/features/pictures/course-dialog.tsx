@@ -1,3 +1,4 @@
+import { withoutNotes } from '../../run/script/writing/student-copy.ts';
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { escapeHtml } from '../../base/escape-html.ts';
@@ -99,6 +100,7 @@ export default function CourseExportDialog({ request: { name, list } }: { readon
       <SandboxWarning />
       {isLocalUrl(url) && <p className="window-note">{embed.onlyHere}</p>}
       <CopyField label={course.link} value={url + hash} rows={1} />
+      <p className="window-note">{course.noSecret}</p>
       <CopyField label={course.frames} value={frames} rows={2}>
         <Button className="button" onClick={savePage}>
           {course.savePage}
@@ -235,8 +237,13 @@ function useCourseLinks(list: Playlist): CourseLinks | null {
   return links;
 }
 
+function toStudentScene(ref: SceneRef): SceneRef {
+  return ref.own === undefined ? ref : { ...ref, own: { ...ref.own, scenario: withoutNotes(ref.own.scenario) } };
+}
+
 /** The links include the current language unless that is English. */
-async function buildCourseLinks(list: Playlist): Promise<CourseLinks> {
+async function buildCourseLinks(withNotes: Playlist): Promise<CourseLinks> {
+  const list = withNotes.map(toStudentScene);
   const { language } = appStore.getState();
   const view = language === 'en' ? {} : { language };
   const [first, second] = list;

@@ -1,7 +1,7 @@
 import { formatFixedMs } from '../../base/time.ts';
 import { findAllSceneStops, getTimestampMode, withUnmodifiedScene } from '../../page/api/scene.ts';
 import { buildQuizItems } from '../../page/api/sharing.ts';
-import { type AppState, currentTimeline, type TextContext } from '../../page/api/state.ts';
+import { type AppState, currentTimeline, getRunStops, type TextContext } from '../../page/api/state.ts';
 import { listKnownPeers } from '../../picture/figure/connections.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from '../../picture/figure/picture.ts';
@@ -11,7 +11,7 @@ import { hasClocks } from '../../picture/lessons/clock-chart.ts';
 import { buildStoryPages } from '../../picture/story/export.ts';
 import type { QuizItem } from '../../run/questions/answer.ts';
 import { findSceneEnd, simulateToLastStop } from '../../run/questions/locate-stops.ts';
-import { getStops, type StopJson } from '../../run/scenario/types.ts';
+import type { StopJson } from '../../run/scenario/types.ts';
 import { listMessageTransits } from '../../run/timeline/message-transits.ts';
 
 /** A scene's stop, prepared for printing. */
@@ -39,10 +39,10 @@ export async function buildPrintedStops(
   view: FigureName | null,
   isStrip: boolean,
 ): Promise<readonly PrintedStop[]> {
+  const items = await buildQuizItems(state, words);
   const scene = withUnmodifiedScene(state);
   const stops = findAllSceneStops(scene);
   const timeline = currentTimeline(scene);
-  const items = await buildQuizItems(state, words);
 
   const viewsAt = (json: StopJson, subject: FigureInput): readonly FigureName[] => {
     // A figure cannot cover the logs that a question asks about.
@@ -52,7 +52,7 @@ export async function buildPrintedStops(
 
   const printed: PrintedStop[] = [];
   for (const [nth, { stopIndex, step, atUs }] of stops.entries()) {
-    const json = getStops(scene.scenario)[stopIndex];
+    const json = getRunStops(scene)[stopIndex];
     if (json === undefined) continue;
 
     // A diagram covers the time since the previous stop, or a default span if almost nothing has happened since then. A
@@ -72,7 +72,8 @@ export async function buildPrintedStops(
     const views = viewsAt(json, subject);
     const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
     const item = items.find((candidate) => candidate.stopIndex === stopIndex) ?? null;
-    printed.push({ stopIndex, time: formatFixedMs(atUs), text: words.localize(json.text), pictures, item });
+    const text = [words.localize(json.text), json.outcome ?? ''].filter((part) => part !== '').join(' – ');
+    printed.push({ stopIndex, time: formatFixedMs(atUs), text, pictures, item });
   }
   return printed;
 }
@@ -84,7 +85,7 @@ const STORY_WIDTH = 760;
 export function buildPrintedStory(state: AppState, { text }: TextContext): readonly string[] {
   const scene = withUnmodifiedScene(state);
   const timeline = currentTimeline(scene);
-  const end = findSceneEnd(simulateToLastStop(timeline, getStops(scene.scenario)));
+  const end = findSceneEnd(simulateToLastStop(timeline, getRunStops(scene)));
   const input = { ...createFigureInput(scene.scenario, timeline, end, 0, text), room: STORY_WIDTH };
   return buildStoryPages(input).map((figure) => figureToSvg(figure, 'light'));
 }

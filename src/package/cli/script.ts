@@ -58,13 +58,21 @@ const MAX_PADDED_WIDTH = 48;
 /** Prints a script's title, setup and played lines, so that the output can be read as the same script again. */
 export function formatScript({ scenario, compiled }: DescribedScript, lines: readonly DescribedLine[]): string[] {
   const { setup, names, memberCount } = compiled;
-  const digits = String((lines.at(-1) ?? setup.at(-1))?.line).length;
+  const isWhole = lines.length === compiled.lines.length && lines.at(-1)?.status !== 'refused';
+  const narration = compiled.narration.filter(({ line }) => isWhole || line < (lines.at(-1)?.line ?? 0));
+  const digits = String(Math.max(...[...setup, ...lines, ...narration].map(({ line }) => line))).length;
   const output = scenario.title === undefined ? [] : [`# ${scenario.title}`];
 
   if (!setup.some(({ kind }) => kind === 'servers'))
     output.push(`${' '.repeat(digits)}  servers: ${names.slice(0, memberCount).join(' ')}`);
-  for (const { line, text } of setup) output.push(`${String(line).padStart(digits)}. ${text}`);
-  output.push(...formatPlayedLines(lines));
+
+  const numbered = [
+    ...setup,
+    ...narration.map(({ line, kind, text }) => ({ line, text: `${kind}: ${text}` })),
+    ...alignVerdicts(lines),
+  ];
+  for (const { line, text } of numbered.sort((a, b) => a.line - b.line))
+    output.push(`${String(line).padStart(digits)}. ${text}`);
 
   const last = lines.at(-1);
   if (compiled.hidesAnswers || !isAnsweredByLogs(compiled, last?.line ?? 0)) return output;
@@ -76,12 +84,17 @@ export function formatScript({ scenario, compiled }: DescribedScript, lines: rea
   return [...output, ...formatLogTable(table, createHostNamer(scenario))];
 }
 
+function alignVerdicts(lines: readonly DescribedLine[]): { line: number; text: string }[] {
+  const width = Math.min(MAX_PADDED_WIDTH, Math.max(...lines.map(({ text }) => text.length)));
+  return lines.map(({ line, text, status, verdict }) => ({
+    line,
+    text: `${text.padEnd(width)}  ${VERDICT_MARKS[status]} ${verdict}`.trimEnd(),
+  }));
+}
+
 export function formatPlayedLines(lines: readonly DescribedLine[]): string[] {
   const digits = String(lines.at(-1)?.line).length;
-  const width = Math.min(MAX_PADDED_WIDTH, Math.max(...lines.map(({ text }) => text.length)));
-  return lines.map(({ line, text, status, verdict }) =>
-    `${String(line).padStart(digits)}. ${text.padEnd(width)}  ${VERDICT_MARKS[status]} ${verdict}`.trimEnd(),
-  );
+  return alignVerdicts(lines).map(({ line, text }) => `${String(line).padStart(digits)}. ${text}`);
 }
 
 /** A question about one entry's fate has its verdict as the answer, even where it can be read as a yes-or-no question. */

@@ -13,7 +13,7 @@ export {
   replayBlockedReason,
   type UiCommand,
 } from '../store/command.ts';
-export { findOriginalSceneBranch, getCurrentRun, isOwnRun } from '../store/current-run.ts';
+export { findOriginalSceneBranch, getCurrentRun, hasStops, isOwnRun } from '../store/current-run.ts';
 export { getWorldAtCursor, useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 export { beginNavigation } from '../store/navigation.ts';
 export { closeDialog, openDialog } from '../store/open-dialog.ts';
@@ -30,7 +30,13 @@ export {
   replaceBranchTimeline,
   schedulePause,
 } from '../store/scene-actions.ts';
-export { findStopByIndex, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
+export {
+  findStopByIndex,
+  getRunStops,
+  getStopAtCursor,
+  getStopFinder,
+  sceneHasQuestions,
+} from '../store/scene-stops.ts';
 export { closeScriptEditor } from '../store/script.ts';
 export { restoreSession, serializeSession } from '../store/session.ts';
 export { withStopsOrNone } from '../store/stop-list.ts';

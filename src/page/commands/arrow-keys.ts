@@ -1,7 +1,7 @@
 import { lazyModule } from '../controls/lazy-module.ts';
 import { findStopAtOrBeforeCursor, stepByStop } from '../scene/presenting.ts';
 import { withScriptRuntime } from '../script/open.ts';
-import { getCurrentRun, getRunRules } from '../store/current-run.ts';
+import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { getSteppedLine } from '../store/script.ts';
 import { appStore, seekToCursor } from '../store/store.ts';
@@ -37,7 +37,13 @@ export function navigateByArrowKey(direction: 1 | -1): void {
 
   const unit = getArrowUnit();
   if (unit === 'lines') withScriptRuntime(({ stepByLine }) => stepByLine(direction));
-  else if (unit === 'rows' || !stepByStop(direction)) stepByRow(direction);
+  else if (unit === 'rows') stepByRow(direction);
+  else if (appStore.getState().scenario.script === undefined) stepByStopOrRow(direction);
+  else withScriptRuntime(() => stepByStopOrRow(direction));
+}
+
+function stepByStopOrRow(direction: 1 | -1): void {
+  if (!stepByStop(direction)) stepByRow(direction);
 }
 
 /** Goes to the next stop or line or, in a run without those, to the next event. */
@@ -57,6 +63,6 @@ export function returnToOriginal(): void {
   const { kind, original } = getCurrentRun(state);
 
   if (original !== null) state.switchBranch(original.id);
-  else if (kind === 'scene') seekToCursor(findStopAtOrBeforeCursor() ?? { step: 0, atUs: 0 });
+  else if (hasStops(state)) seekToCursor(findStopAtOrBeforeCursor() ?? { step: 0, atUs: 0 });
   else if (kind === 'whatIf') withScriptRuntime(({ returnToScript }) => returnToScript());
 }

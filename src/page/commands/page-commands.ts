@@ -30,7 +30,7 @@ import {
   type UiCommand,
   withOptions,
 } from '../store/command.ts';
-import { getRunRules } from '../store/current-run.ts';
+import { hasStops } from '../store/current-run.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { leavePlaylist } from '../store/page-actions.ts';
 import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
@@ -327,7 +327,7 @@ export function toggleCurrentEventSelection(store: AppStore): void {
 function togglePlay(): void {
   const state = appStore.getState();
   if (state.playing) state.pause();
-  else if (isPresentationMode(state) ? getRunRules(state).arrows !== 'stops' : isAtSceneEnd(state)) state.play();
+  else if (isPresentationMode(state) ? !hasStops(state) : isAtSceneEnd(state)) state.play();
   else navigateByArrowKey(1);
 }
 

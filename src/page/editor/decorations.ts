@@ -53,6 +53,8 @@ class NoteWidget extends WidgetType {
 }
 
 function classifyWord(word: string, names: readonly string[]): string | null {
+  // Narration is the author's text, in which nothing is a comment or an entry.
+  if (word.includes(':') && !word.startsWith('#')) return null;
   if (word.startsWith('#')) return 'script-comment';
   if (word.includes('=')) return 'script-entry';
   return names.includes(word) ? 'script-server' : null;
@@ -60,7 +62,7 @@ function classifyWord(word: string, names: readonly string[]): string | null {
 
 function decorate(doc: Text, { notes, names, currentLine }: Annotations): DecorationSet {
   const ranges: Range<Decoration>[] = [];
-  for (const { 0: word, index } of doc.toString().matchAll(/#(?!\d).*|\w+(?:=\w+)?/g)) {
+  for (const { 0: word, index } of doc.toString().matchAll(/^ *(?:say|note) *:.*\p{L}.*|#(?!\d).*|\w+(?:=\w+)?/gimu)) {
     const className = classifyWord(word, names);
     if (className !== null) ranges.push(Decoration.mark({ class: className }).range(index, index + word.length));
   }

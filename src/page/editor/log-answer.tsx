@@ -25,10 +25,9 @@ import { EndingCards } from '../debugger/ending-cards.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { insertAtCurrentLine } from '../script/inserting.ts';
 import { getRunScript, hasUnreadLogs, isLogAnswerHidden, revealAnswers } from '../script/log-answer-state.ts';
-import { stepByLine } from '../script/stepping.ts';
-import { isShownToOthers } from '../store/current-run.ts';
+import { hasStops } from '../store/current-run.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
-import { getScriptLine, isScriptLineAsked } from '../store/script.ts';
+import { getScriptLine } from '../store/script.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
@@ -58,7 +57,6 @@ function reveal(): void {
   const state = appStore.getState();
   const script = getRunScript(state);
   if (script !== null) revealAnswers(script);
-  if (isScriptLineAsked(state)) stepByLine(1);
 }
 
 /** The answer to typed logs: who can win, and what becomes of each entry. */
@@ -80,8 +78,7 @@ function Table() {
   const timeline = useCurrentTimeline();
   const step = useAppState(({ cursor }) => cursor.step);
   const isHidden = useAppState(isLogAnswerHidden);
-  const hasOnlyLogs = useAppState((state) => getRunScript(state)?.lines.length === 0);
-  const isQuestionTheHeadline = useAppState(isShownToOthers) && hasHeadline && !hasOnlyLogs;
+  const isQuestionTheHeadline = useAppState(hasStops) && hasHeadline;
   const asked = useAppState(findAskedEntry);
   const [clicked, setClicked] = useState<{ readonly id: string; readonly instead: string | null } | null>(null);
   const [box, room] = useElementSize<HTMLDivElement>();
@@ -131,13 +128,13 @@ function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
   const texts = useText();
   const { isEnlarged } = useLayout();
   const isHidden = useAppState(isLogAnswerHidden);
-  const isAsked = useAppState(isScriptLineAsked);
+  const isScene = useAppState(hasStops);
   // The answer to a line's question has both endings.
   const isInHeadline = isEnlarged && !wasClicked;
 
   return (
     <div className="log-answer-below">
-      {isHidden && !(isEnlarged && isAsked) && (
+      {isHidden && !isScene && (
         <Button className="way" onClick={reveal}>
           {texts.scriptEditor.logs.reveal}
         </Button>

@@ -1,5 +1,6 @@
 import { writeStartingLogs } from '../../run/script/writing/from-run.ts';
-import { getRunScript, hidesAnswers } from '../script/log-answer-state.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { hidesAnswers } from '../script/log-answer-state.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { FIRST_SLICE_MS, getDraft, prepareDraft, tryGetDraft } from '../store/script-drafts.ts';
 import '../controls/side-pane.css';
@@ -17,10 +18,9 @@ import { startPresenting } from '../scene/presenting.ts';
 import { editScript, getExample, moveToLine, openText } from '../script/editing.ts';
 import { findInsertion, getMoment, insertAtCurrentLine } from '../script/inserting.ts';
 import { savedScripts } from '../script/saved-scripts.ts';
-import { goToLine } from '../script/stepping.ts';
 import { waitForPaint } from '../script/typing.ts';
 import { useAppState } from '../store/hooks.ts';
-import { closeScriptEditor, getScriptLine, isScriptLineAsked } from '../store/script.ts';
+import { closeScriptEditor, getScriptLine } from '../store/script.ts';
 import { appStore, isPresentationMode } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
@@ -33,14 +33,12 @@ const SHEETS = ['examples', 'help'] as const;
 function getLastRevealedLine(state: AppState): number {
   const current = isPresentationMode(state) ? getScriptLine(state) : null;
   if (current === null) return Infinity;
-  return isScriptLineAsked(state) || state.playing ? current - 1 : current;
+  return isAwaitingAnswer(state) || state.playing ? current - 1 : current;
 }
 
 function presentFromStart(): void {
   moveToLine(0);
   startPresenting('presentation');
-  // Logs alone are a question, whose answer the room sees after one press.
-  if (getRunScript(appStore.getState())?.lines.length === 0) goToLine(1, true);
 }
 
 /** A mistake in the line that is being typed shows only after a pause this long. */
@@ -120,9 +118,11 @@ function CompiledPane({ text }: { readonly text: string }) {
       <CodeEditor text={text} notes={notes} names={names} currentLine={currentLine} onTyping={setTypedLine} />
       <p className="visually-hidden" role="status">
         {spoken &&
-          [actionBar.lineOf(spoken.line, text.split('\n').length), spoken.title, spoken.message || labels.done].join(
-            ' ',
-          )}
+          [
+            actionBar.lineOf(spoken.line, Math.max(spoken.line, text.trimEnd().split('\n').length)),
+            spoken.title,
+            spoken.message || labels.done,
+          ].join(' ')}
       </p>
       {!isRoom && sheet === null && text === getExample('takeover') && <p className="script-hint">{labels.typeLogs}</p>}
       {!isExercise && (

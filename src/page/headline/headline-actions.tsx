@@ -8,7 +8,7 @@ import { ToolSlot } from '../controls/tool-slot.tsx';
 import { askWhyNot, openPane } from '../layout/panes.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { compareWith, getBesideBranch } from '../store/comparison.ts';
-import { findOriginalSceneBranch, getCurrentRun, getRunRules } from '../store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentRun, hasStops } from '../store/current-run.ts';
 import { findLatestViolation, getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { sceneHasQuestions } from '../store/scene-stops.ts';
@@ -25,7 +25,7 @@ export function HeadlineActions() {
   const { scenePlayback, narration } = useText();
   const { timeline, step } = useDisplayedStep();
   const broken = useAppState(findLatestViolation);
-  const hasStops = useAppState((state) => getRunRules(state).arrows === 'stops');
+  const isScene = useAppState(hasStops);
   const isSurprise = useAppState(
     (state) => findOriginalSceneBranch(state) !== null || getDisplayedQuestion(state)?.stage === 'resolved',
   );
@@ -45,7 +45,7 @@ export function HeadlineActions() {
 
   return (
     <div className="ways headline-ways">
-      {hasStops && <NextButton />}
+      {isScene && <NextButton />}
       <ToolSlot at="nextQuestion" />
       <ToolSlot at="event" timeline={timeline} step={step} />
       {broken !== null && (

@@ -3,8 +3,11 @@ import { isServerHost } from '../../engine/cluster/hosts.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
+import type { RunStop } from '../../run/questions/answer.ts';
 import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
 import { isClaimChoice, type StopJson } from '../../run/scenario/types.ts';
+import { findScriptLine } from '../../run/timeline/source-map.ts';
+import { compareCursors } from '../../run/timeline/stop-finder.ts';
 import { detectStallAt } from '../../run/why-not/stall.ts';
 import { describeUserAction } from '../../texts/describe/actions.ts';
 import type { HeadlineText } from '../../texts/describe/story/headline.ts';
@@ -17,17 +20,15 @@ import { FIRST_MOMENT_US } from '../scene/first-run.ts';
 import { isEventRequested, isNarrated, narrator } from '../scene/narration.ts';
 import { isAtSceneEnd } from '../scene/presenting.ts';
 import {
-  compareCursors,
   computeCorrectAnswer,
   type DisplayedQuestion,
   getDisplayedQuestion,
   REVEALED_WITHOUT_GUESS,
 } from '../scene/quiz.ts';
-import { scriptRuntime } from '../script/open.ts';
 import { findOriginalSceneBranch, getCurrentRun, getRunRules } from '../store/current-run.ts';
 import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { getFixedSpeed } from '../store/playback-speed.ts';
-import { getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
+import { getLineUnderWay, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
 import { getTools } from '../store/tool.ts';
@@ -71,14 +72,8 @@ export interface HeadlineContent {
 export function buildHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
   return getTools().reduce(
     (content, { headline }) => replaceTexts(content, headline?.(state, content)),
-    withScriptLine(buildBaseHeadline(state, texts, paced), state),
+    buildBaseHeadline(state, texts, paced),
   );
-}
-
-/** In the room and in a frame, a script's current line is the headline. */
-function withScriptLine(content: HeadlineContent, state: AppState): HeadlineContent {
-  const line = getRunRules(state).headline === 'line' ? scriptRuntime.peek()?.getScriptHeadline(state) : null;
-  return replaceTexts(content, line);
 }
 
 /** An offer belongs to the texts that are replaced. */
@@ -97,7 +92,9 @@ function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineS
   const rule = broken.step === 0 ? narration.atStart(title) : narration.brokenAt(title, broken.step);
   // A scene may violate an invariant on purpose and then ask about it. The invariant status still shows the violation.
   if (content.kind === 'question' || content.kind === 'answer' || content.kind === 'opening') return content;
-  const isNow = broken.step === state.cursor.step;
+  // A line of a script has several events, and its stop comes after the last.
+  const line = getStopAtCursor(state)?.line;
+  const isNow = broken.step === state.cursor.step || line === findScriptLine(currentTimeline(state).spec, broken.step);
   // A later stop has something of its own to say, so the violation steps back, and does not return after it.
   if (content.kind === 'stop' && !isNow) return { ...content, above: content.above ?? rule };
   if (hasSceneMovedOn(state, broken)) return content;
@@ -120,9 +117,20 @@ function describeScene(state: AppStore, texts: TextContext): HeadlineContent | n
   const question = getDisplayedQuestion(state);
   const stopJson = getStopAtCursor(state);
   if (question !== null) return describeQuestion(state, texts, question);
-  if (stopJson !== null) return { kind: 'stop', main: localize(stopJson.text) };
-  if (playing || cursor.step > 0 || cursor.atUs > 0) return null;
-  return describeOpening(state, texts);
+  if (stopJson !== null) return describeStop(stopJson, texts);
+  if (!playing && cursor.step === 0 && cursor.atUs === 0) return describeOpening(state, texts);
+
+  const underWay = getLineUnderWay(state);
+  return underWay === null ? null : { kind: 'stop', main: localize(underWay.text) };
+}
+
+function describeStop(
+  { text: main, outcome = '', isAttempt }: RunStop,
+  { localize, text }: TextContext,
+): HeadlineContent {
+  const content: HeadlineContent = { kind: 'stop', main: localize(main) };
+  if (isAttempt === true) return { ...content, tag: text.scriptTexts.stops.attempt, below: outcome };
+  return outcome === '' ? content : { ...content, below: outcome };
 }
 
 /** A scene opens with the question that its summary begins with, if it has one. */

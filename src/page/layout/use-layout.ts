@@ -6,7 +6,7 @@ import { getTablePlacement } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getBesideBranch } from '../store/comparison.ts';
-import { getCurrentRun, getRunRules, isOwnRun } from '../store/current-run.ts';
+import { hasStops, isOwnRun } from '../store/current-run.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { resizeViewport } from '../store/page-actions.ts';
 import type { PaneId } from '../store/pane-choice.ts';
@@ -48,13 +48,12 @@ function getSceneFacts(state: AppState): SceneFacts {
     primaryPane: getPrimaryPane(state),
     isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs(state),
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
-    isFreePlay: getCurrentRun(state).kind !== 'scene' && isOwnRun(state),
+    isFreePlay: !hasStops(state) && isOwnRun(state),
     isFirstVisit: state.firstVisit,
     isScriptOpen: state.scriptDraft !== null,
     isComparing: getBesideBranch(state) !== null,
     hasOwnHeadline:
-      ['stop', 'line'].includes(getRunRules(state).headline) ||
-      getTools().some(({ headline }) => (headline?.(state, { main: '' }) ?? null) !== null),
+      hasStops(state) || getTools().some(({ headline }) => (headline?.(state, { main: '' }) ?? null) !== null),
   };
 }
 

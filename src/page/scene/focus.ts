@@ -1,8 +1,8 @@
 import { weakMemoize } from '../../base/memoize.ts';
 import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import { type FocusJson, getStops, type TableColumn, type TranslatedTextJson } from '../../run/scenario/types.ts';
-import { getLastReachedStop, getStopAtCursor } from '../store/scene-stops.ts';
+import type { FocusJson, TableColumn, TranslatedTextJson } from '../../run/scenario/types.ts';
+import { getLastReachedStop, getRunStops, getStopAtCursor } from '../store/scene-stops.ts';
 import type { AppState } from '../store/types.ts';
 import { getActiveQuestion } from './quiz.ts';
 
@@ -36,7 +36,7 @@ export function getStopFocus(state: AppState): StopFocus {
 export function getHiddenByQuestion(state: AppState): NonNullable<FocusJson['hides']> {
   const question = getActiveQuestion(state);
   if (question?.stage !== 'asked') return 'nothing';
-  return getStops(state.scenario)[question.stopIndex]?.focus?.hides ?? 'commitment';
+  return getRunStops(state)[question.stopIndex]?.focus?.hides ?? 'commitment';
 }
 
 /** Returns whether a question is open that commit indexes, locks, state machines or replies would give away. */

@@ -1,6 +1,6 @@
 import { loadMessages } from '../../texts/index.ts';
 import { lazyModule } from '../controls/lazy-module.ts';
-import { getCurrentRun } from '../store/current-run.ts';
+import { getCurrentRun, hasStops } from '../store/current-run.ts';
 import { getFixedSpeed } from '../store/playback-speed.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
@@ -20,10 +20,10 @@ const MAX_NARRATED_SPEED = 0.05;
 /** Returns whether the headline tells the story's current fact. A scene has its own texts until it has ended. */
 export function isNarrated(state: AppState): boolean {
   const { scenario, playing } = state;
-  const { kind, base } = getCurrentRun(state);
+  const { base } = getCurrentRun(state);
   if (scenario.lesson !== undefined || base === 'recording') return false;
   if (playing && (getFixedSpeed(state) ?? 0) > MAX_NARRATED_SPEED) return false;
-  return kind !== 'scene' || isAtSceneEnd(state);
+  return !hasStops(state) || isAtSceneEnd(state);
 }
 
 /** Returns whether the user has asked for the event at the cursor, by stepping to it, choosing it or selecting it. */

@@ -11,13 +11,11 @@ import {
 } from '../../run/scenario/playlist.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
-import { getCurrentRun } from '../store/current-run.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { enterPlaylist, leavePlaylist } from '../store/page-actions.ts';
 import { persistedValue } from '../store/persisted.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { closeRoute } from '../store/route.ts';
-import { showScriptDraft } from '../store/script.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
 
@@ -109,12 +107,7 @@ export async function openSceneByRef(ref: SceneRef, onOpened?: () => void): Prom
   if (found.ok) openScenario(found.value, toSceneOrigin(ref));
   else setNotice({ kind: 'problem', text: found.error.map(formatScenarioProblem).join(' ') });
   closeRoute();
-  if (!found.ok) return;
-
-  // Without stops, only its text says what a script is about.
-  const { script } = found.value;
-  if (script !== undefined && getCurrentRun(appStore.getState()).base === 'script') showScriptDraft(script.text);
-  onOpened?.();
+  if (found.ok) onOpened?.();
 }
 
 export function toSceneOrigin({ id, variant, own }: SceneRef): ScenarioOrigin {

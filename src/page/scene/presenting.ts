@@ -1,11 +1,11 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
-import { getStops } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
+import { compareCursors } from '../../run/timeline/stop-finder.ts';
 import { enterViewMode, leaveViewMode } from '../store/page-actions.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { dismissAnswer, showAnswerAgain, withdrawGuess } from '../store/scene-actions.ts';
-import { getStopFinder } from '../store/scene-stops.ts';
+import { getRunStops, getStopFinder } from '../store/scene-stops.ts';
 import {
   appStore,
   currentTimeline,
@@ -19,13 +19,7 @@ import {
 import { findNextSceneGenerator } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
 import { getAdjacentScene, openSceneByRef } from './playlist.ts';
-import {
-  type ActiveQuestion,
-  compareCursors,
-  getActiveQuestion,
-  REVEALED_WITHOUT_GUESS,
-  revealAnswerWithoutGuess,
-} from './quiz.ts';
+import { type ActiveQuestion, getActiveQuestion, REVEALED_WITHOUT_GUESS, revealAnswerWithoutGuess } from './quiz.ts';
 
 /** Further key presses are ignored while the next scene is loading. */
 let isLoadingScene = false;
@@ -118,8 +112,14 @@ export async function advanceScene(): Promise<void> {
   if (state.playing) skipToNextStop();
   else if (question?.stage === 'asked' || question?.stage === 'running') revealAnswerWithoutGuess(question.stopIndex);
   else if (question?.stage === 'resolved' && hasUnreadStopText(state, question)) dismissAnswer(question.stopIndex);
+  else if (isNextStopImmediate(state)) state.jumpToStop(1);
   else state.play();
   if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();
+}
+
+/** A line such as a crash or a question takes no time, so there is nothing to play. */
+function isNextStopImmediate(state: AppState): boolean {
+  return getStopFinder(state).nearest(state.cursor, 1)?.atUs === state.cursor.atUs;
 }
 
 /** Returns whether the question is resolved at a different stop whose own text has not been shown yet. */
@@ -133,9 +133,7 @@ export function isAtSceneEnd(state: AppState): boolean {
   const question = getActiveQuestion(state);
   if (question !== null && (question.stage !== 'resolved' || hasUnreadStopText(state, question))) return false;
   const stops = getStopFinder(state).all();
-  return (
-    stops.length === getStops(state.scenario).length && stops.every((stop) => compareCursors(stop, state.cursor) <= 0)
-  );
+  return stops.length === getRunStops(state).length && stops.every((stop) => compareCursors(stop, state.cursor) <= 0);
 }
 
 /** Opens the next generated or playlist scene. If there is none, resumes playback. */
@@ -189,7 +187,7 @@ function isAtFirstStop(): boolean {
 
 async function openPreviousScene(before: SceneRef): Promise<void> {
   await openOnce(before);
-  const stops = getStops(appStore.getState().scenario);
+  const stops = getRunStops(appStore.getState());
   if (stops.length > 0) seekToStop(stops.length - 1);
 }
 
@@ -211,9 +209,7 @@ export function findStopAtOrBeforeCursor(): SceneStop | null {
   const state = appStore.getState();
   const cursor = appStore.playhead.position();
   const finder = getStopFinder(state);
-  return (
-    finder.all().find((stop) => stop.step === cursor.step && stop.atUs === cursor.atUs) ?? finder.nearest(cursor, -1)
-  );
+  return finder.all().find((stop) => compareCursors(stop, cursor) === 0) ?? finder.nearest(cursor, -1);
 }
 
 /** Seeks to the stop with the given index. */

@@ -1,14 +1,15 @@
 import { runToCompletion } from '../../base/work.ts';
-import { type CorrectAnswer, evaluateQuestion, isGuessCorrect } from '../../run/questions/answer.ts';
+import { type CorrectAnswer, evaluateQuestion, isGuessCorrect, type RunStop } from '../../run/questions/answer.ts';
 import { type ParsedQuestion, parseQuestionOfStop } from '../../run/scenario/question.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import { getStops, type Scenario, type StopJson, withStops } from '../../run/scenario/types.ts';
-import type { SceneStop } from '../../run/timeline/stop-finder.ts';
+import { type Scenario, type StopJson, withStops } from '../../run/scenario/types.ts';
+import { compareCursors, type SceneStop } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { findOriginalSceneBranch } from '../store/current-run.ts';
+import { getBranchScenario } from '../store/branching.ts';
+import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';
 import { schedulePause, storeGuess, withdrawGuess } from '../store/scene-actions.ts';
-import { findStopByIndex, getRevealFinder, getStopFinder } from '../store/scene-stops.ts';
+import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene-stops.ts';
 import { findStopList } from '../store/stop-list.ts';
 import {
   appStore,
@@ -21,7 +22,7 @@ import {
   simulateUntilFound,
 } from '../store/store.ts';
 import { findNextSceneGenerator, getTools } from '../store/tool.ts';
-import type { AppState, GuessesByStop, RunCursor } from '../store/types.ts';
+import type { AppState, GuessesByStop } from '../store/types.ts';
 import { saveAnswerResult } from './answers.ts';
 
 /** A question is 'asked', then 'running' while the run plays to the reveal, and 'resolved' once it is there. */
@@ -35,19 +36,17 @@ export interface ActiveQuestion {
 
 /** Returns where a question is answered, extending the run as needed. Null if the run never gets there. */
 function findRevealStop(state: AppState, stopIndex: number): SceneStop | null {
-  return runToCompletion(
-    simulateUntilFound(currentTimeline(state), () => findStopByIndex(getRevealFinder(state), stopIndex)),
-  );
+  return runToCompletion(simulateUntilFound(currentTimeline(state), () => findRevealByIndex(state, stopIndex)));
 }
 
 /** Time-sliced version of `findRevealStop`: a long search shows progress and can be cancelled. */
 function withRevealStop(stopIndex: number, callback: (stop: SceneStop | null) => void): void {
-  searchRunAhead(() => findStopByIndex(getRevealFinder(appStore.getState()), stopIndex), callback, STOP_SEARCH_LIMIT);
+  searchRunAhead(() => findRevealByIndex(appStore.getState(), stopIndex), callback, STOP_SEARCH_LIMIT);
 }
 
 /** Returns the question at the cursor, or the one whose reveal the run is heading for. Null if there is none. */
 export function getActiveQuestion(state: AppState): ActiveQuestion | null {
-  const stops = getStops(state.scenario);
+  const stops = getRunStops(state);
   if (!stops.some(({ question }) => question !== undefined)) return null;
 
   const { cursor, guesses } = state;
@@ -60,7 +59,7 @@ export function getActiveQuestion(state: AppState): ActiveQuestion | null {
   for (const stopIndex of Object.keys(guesses)
     .map(Number)
     .sort((a, b) => b - a)) {
-    const stop = findStopByIndex(getRevealFinder(state), stopIndex);
+    const stop = findRevealByIndex(state, stopIndex);
     const asked = findStopByIndex(getStopFinder(state), stopIndex);
     if (asked === null || compareCursors(asked, cursor) > 0) continue;
     if (stop === null || compareCursors(cursor, stop) < 0) return { stopIndex, stage: 'running' };
@@ -70,7 +69,7 @@ export function getActiveQuestion(state: AppState): ActiveQuestion | null {
 }
 
 export interface DisplayedQuestion extends ActiveQuestion {
-  readonly json: StopJson;
+  readonly json: RunStop;
 }
 
 /**
@@ -78,7 +77,7 @@ export interface DisplayedQuestion extends ActiveQuestion {
  */
 export function getDisplayedQuestion(state: AppState): DisplayedQuestion | null {
   const active = getActiveQuestion(state);
-  const json = active === null ? undefined : getStops(state.scenario)[active.stopIndex];
+  const json = active === null ? undefined : getRunStops(state)[active.stopIndex];
   if (active === null || json === undefined) return null;
   return active.stage === 'resolved' && (state.dismissedStop === active.stopIndex || state.playing)
     ? null
@@ -92,8 +91,8 @@ export function isAwaitingAnswer(state: AppState): boolean {
 
 /** Returns whether an unanswered question lies at or after the cursor. The run's future would give its answer away. */
 export function isQuestionAhead(state: AppState): boolean {
-  const { cursor, guesses, scenario } = state;
-  return getStops(scenario).some(({ question }, stopIndex) => {
+  const { cursor, guesses } = state;
+  return getRunStops(state).some(({ question }, stopIndex) => {
     if (question === undefined || guesses[stopIndex] !== undefined) return false;
     const stop = findStopByIndex(getStopFinder(state), stopIndex);
     return stop === null || compareCursors(stop, cursor) >= 0;
@@ -102,17 +101,12 @@ export function isQuestionAhead(state: AppState): boolean {
 
 function getStageAtStop(state: AppState, stopIndex: number): QuestionStage {
   if (state.guesses[stopIndex] === undefined) return 'asked';
-  return getStops(state.scenario)[stopIndex]?.reveal === undefined ? 'resolved' : 'running';
-}
-
-/** Returns a negative number if `a` comes before `b` in the run. */
-export function compareCursors(a: RunCursor, b: RunCursor): number {
-  return a.step !== b.step ? a.step - b.step : a.atUs - b.atUs;
+  return getRunStops(state)[stopIndex]?.reveal === undefined ? 'resolved' : 'running';
 }
 
 /** Returns all stops that a scene's run reaches, in order, extending the run as needed. */
 export function findAllSceneStops(scene: AppState): readonly SceneStop[] {
-  const count = getStops(scene.scenario).length;
+  const count = getRunStops(scene).length;
   const finder = getStopFinder(scene);
   runToCompletion(simulateUntilFound(currentTimeline(scene), () => (finder.all().length < count ? null : true)));
   return finder.all();
@@ -125,7 +119,9 @@ function parseStopQuestion(state: AppState, stop: StopJson): ParsedQuestion | nu
 
 /** Returns the correct answer to a stop's question in the current run, or null if this run does not determine it. */
 export function computeCorrectAnswer(state: AppState, stopIndex: number): CorrectAnswer | null {
-  const json = getStops(state.scenario)[stopIndex];
+  const json = getRunStops(state)[stopIndex];
+  if (json?.key !== undefined) return json.key;
+
   const resolved = findRevealStop(state, stopIndex);
   // Must come after the reveal search, which extends the run far enough for this stop to be found.
   const asked = findStopByIndex(getStopFinder(state), stopIndex);
@@ -139,6 +135,13 @@ export function computeCorrectAnswer(state: AppState, stopIndex: number): Correc
  * authored, the user's actions are part of it.
  */
 export function withUnmodifiedScene(state: AppState): AppState {
+  const { base, original } = getCurrentRun(state);
+  if (base === 'script') {
+    const script = original === null ? state.scenario : getBranchScenario(state, original);
+    // That is how a reader gets a script: as a scene, without its text.
+    return { ...withReplacedScenario(state, script), source: { kind: 'link' }, scriptDraft: null };
+  }
+
   const isReady = ['scene', 'own'].includes(state.source.kind) || findNextSceneGenerator(state.source) !== null;
   // After branching, the stops are stored on the original branch.
   const stops = findOriginalSceneBranch(state)?.stops ?? findStopList(state.scenario);
@@ -152,6 +155,7 @@ export function withReplacedScenario(state: AppState, scenario: Scenario): AppSt
     ...state,
     scenario,
     branches: [{ ...currentBranch(state), timeline: Timeline.of(scenarioToSpec(scenario)) }],
+    sceneEditor: undefined,
   };
 }
 
@@ -208,6 +212,6 @@ export function getAnswerKeyHandler(number: number): (() => void) | null {
   const state = appStore.getState();
   const active = getActiveQuestion(state);
   if (active?.stage !== 'asked') return null;
-  const choice = getStops(state.scenario)[active.stopIndex]?.choices?.[number - 1];
+  const choice = getRunStops(state)[active.stopIndex]?.choices?.[number - 1];
   return choice === undefined ? null : () => submitGuess(active.stopIndex, number - 1);
 }

@@ -7,6 +7,7 @@ import { writeStartingLogs } from '../../run/script/writing/from-run.ts';
 import { listScriptLines } from '../../run/timeline/source-map.ts';
 import { getMessages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
+import { getSourceSceneRef } from '../scene/playlist.ts';
 import { withCurrentBranch } from '../store/branching.ts';
 import { getCurrentRun, listLineage } from '../store/current-run.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
@@ -118,8 +119,14 @@ function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
 
   // The scene of a playlist stays as it was saved, and stops belong to the earlier text. Undo brings both back.
   const isSaved = version.source.kind === 'own';
-  if (isSaved || getCurrentRun(version).kind === 'scene')
-    return { ...createInitialSnapshot(scenario, EDITED, shell), scriptDraft: text };
+  if (isSaved || getCurrentRun(version).kind === 'scene') {
+    const editOf = getCurrentRun(version).kind === 'script' ? getSourceSceneRef(version.source) : null;
+    const source: ScenarioOrigin = editOf === null ? EDITED : { kind: 'custom', editOf };
+    return { ...createInitialSnapshot(scenario, source, shell), scriptDraft: text };
+  }
+
+  // The guesses belong to the questions of the earlier text.
+  version.guesses = {};
 
   if (isRunOf(text, version)) return { ...version, scenario };
   return withScriptVersion(version, scenario, (number) => fillTemplate(scriptEditor.version, { number }));

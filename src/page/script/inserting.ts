@@ -3,10 +3,10 @@ import { parseSetupLine } from '../../run/script/setup/lines.ts';
 import { splitLines } from '../../run/script/source-lines.ts';
 import { getMomentAfterLine, listServerLines, type ScriptMoment } from '../../run/script/writing/next-lines.ts';
 import { createCommand, type UiCommand } from '../store/command.ts';
-import { findEditableLine, getScriptLine } from '../store/script.ts';
+import { findEditableLine, getScriptLine, showScriptDraft } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
 import { appStore } from '../store/store.ts';
-import { editLines } from './editing.ts';
+import { editLines, getScriptText } from './editing.ts';
 import { finishPendingEdit, hasPendingEdit } from './typing.ts';
 
 /** Lets buttons and menus write lines. */
@@ -52,6 +52,12 @@ export function insertAtCurrentLine(written: string): void {
   const state = appStore.getState();
   const text = state.scriptDraft ?? '';
   insertLines(text, findInsertion(text, getScriptLine(state) ?? Infinity), written);
+}
+
+/** Adds the question that fits any moment. The editor suggests others below the text. */
+export function addQuestionLine(): void {
+  showScriptDraft(getScriptText(appStore.getState()));
+  insertAtCurrentLine('who can win?');
 }
 
 export function insertLines(text: string, { position, isInstead }: Insertion, written: string): void {

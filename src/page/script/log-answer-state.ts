@@ -1,8 +1,10 @@
 import { type CompiledScript, isAnsweredByLogs } from '../../run/script/compile.ts';
 import { parseSetupLine } from '../../run/script/setup/lines.ts';
 import { splitLines } from '../../run/script/source-lines.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { hasStops } from '../store/current-run.ts';
 import { refreshViews } from '../store/page-actions.ts';
-import { getScriptLine, getStepAfterLine, isScriptLineAsked } from '../store/script.ts';
+import { getScriptLine, getStepAfterLine } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
 import type { AppState } from '../store/types.ts';
 
@@ -30,7 +32,9 @@ export function showsLogAnswer(state: AppState): boolean {
     return false;
 
   const script = getRunScript(state);
-  return script !== null && isAnsweredByLogs(script, line);
+  // A stop that only says something shows the cluster.
+  const isNarration = script?.narration.some((each) => each.line === line) === true && hasStops(state);
+  return script !== null && !isNarration && isAnsweredByLogs(script, line);
 }
 
 /** The starting logs of the exercise whose answers the student has asked for. */
@@ -46,5 +50,6 @@ export function revealAnswers(script: CompiledScript): void {
 }
 
 export function isLogAnswerHidden(state: AppState): boolean {
-  return isScriptLineAsked(state) || hidesAnswers(getRunScript(state));
+  // In a scene, every answer is hidden until it is revealed.
+  return hasStops(state) ? isAwaitingAnswer(state) : hidesAnswers(getRunScript(state));
 }

@@ -1,10 +1,11 @@
+import type { Scenario } from '../../run/scenario/types.ts';
 import type { ExampleName } from '../../run/script/writing/examples.ts';
 import { loadMessages } from '../../texts/index.ts';
 import { lazyModule } from '../controls/lazy-module.ts';
-import { getCurrentRun } from '../store/current-run.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
+import { setScriptStopSource } from '../store/scene-stops.ts';
 import { closeScriptEditor, isEditorShown } from '../store/script.ts';
 import { appStore, isPresentationMode, seekToCursor } from '../store/store.ts';
 import { followPlayback } from './playback.ts';
@@ -15,10 +16,18 @@ export const scriptRuntime = lazyModule(async () => {
   // Knip cannot follow an import that is an element of `Promise.all`, and would call its exports unused.
   const chunk = import('./runtime.ts');
   const [runtime] = await Promise.all([chunk, loadMessages('en')]);
+  setScriptStopSource(runtime.getScriptStops);
   return runtime;
 });
 
 type ScriptRuntime = Awaited<ReturnType<typeof scriptRuntime.load>>;
+
+/** Resolves once the stops of this scenario are known, without blocking the page for a long script. */
+export async function loadScriptStops({ script }: Scenario): Promise<void> {
+  if (script === undefined) return;
+  const runtime = await loadWithRetry('rest', scriptRuntime.load);
+  await runtime.prepareDraft(script.text);
+}
 
 /** The user's inputs that wait for the chunk, in order. */
 const waitingInputs: ((runtime: ScriptRuntime) => void)[] = [];
@@ -45,7 +54,7 @@ async function handleWaitingInputs(): Promise<void> {
 }
 
 appStore.subscribe((state, before) => {
-  if (state.scenario !== before.scenario && getCurrentRun(state).base === 'script')
+  if (state.scenario !== before.scenario && state.scenario.script !== undefined)
     void loadWithRetry('rest', scriptRuntime.load);
   followPlayback(state, before);
 });

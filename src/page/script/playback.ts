@@ -1,4 +1,5 @@
 import { getMessages } from '../../texts/index.ts';
+import { hasStops } from '../store/current-run.ts';
 import { continueOnNewBranch, schedulePause } from '../store/scene-actions.ts';
 import { getScriptLine, getStepAfterLine } from '../store/script.ts';
 import { currentTimeline } from '../store/store.ts';
@@ -13,7 +14,7 @@ export function pauseAfterLine(state: AppState, line: number): void {
 
 /** Playback pauses at the last line. From there, it goes on as a what-if. */
 export function followPlayback(state: AppState, before: AppState): void {
-  if (!state.playing || before.playing || before.scriptDraft === null || getScriptLine(before) === null) return;
+  if (!state.playing || before.playing || hasStops(before) || getScriptLine(before) === null) return;
 
   const { cursor, branches, language } = state;
   if (cursor.step < getStepAfterLine(state, Infinity)) return pauseAfterLine(state, Infinity);

@@ -1,9 +1,10 @@
 /** What a script needs in the page apart from the editor's pane, as one chunk. */
 
+export { prepareDraft } from '../store/script-drafts.ts';
 export { rearrangeLine, writeActionsAsLines, writeSettingsAsLines } from './acting.ts';
 export { openEditorWithLogs, returnToScript } from './editing.ts';
-export { getScriptHeadline, getScriptPreview } from './headline.ts';
-export { listLineCommands } from './inserting.ts';
+export { addQuestionLine, listLineCommands } from './inserting.ts';
 export { showsLogAnswer } from './log-answer-state.ts';
 export { openEditor, prepareOpening } from './opening.ts';
 export { stepByLine } from './stepping.ts';
+export { getScriptStops } from './stops.ts';

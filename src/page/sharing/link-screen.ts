@@ -18,7 +18,7 @@ import { getWorldAtCursor } from '../store/hooks.ts';
 import { type DebuggerArea, SIDE_PANES } from '../store/pane-choice.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';
 import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script.ts';
-import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import { appStore, chooseTiedStop, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import type { AppState, Branch, RunCursor } from '../store/types.ts';
 import type { ViewFieldIn, ViewState } from '../store/view.ts';
 import { showLinkedPanes, showWhyNotAnswer } from '../store/view-actions.ts';
@@ -33,7 +33,11 @@ type LinkedView = Pick<ViewState, ViewFieldIn<'link'>>;
 /** Returns the panes, the selection and the open question, leaving out whatever is in its initial state. */
 export function getScreen(): LinkScreen {
   const state = appStore.getState();
-  const screen = toLinkScreen({ ...state, panes: getPaneChoice(state, state.firstVisit) });
+  const { tie } = state.cursor;
+  const screen = {
+    ...toLinkScreen({ ...state, panes: getPaneChoice(state, state.firstVisit) }),
+    ...(tie !== undefined && { tie }),
+  };
   return state.scriptDraft === null ? screen : { ...screen, scriptLine: getScriptLine(state) ?? 0 };
 }
 
@@ -133,7 +137,7 @@ export async function* openBeside(beside: Beside): AsyncWork<'fine' | 'damaged' 
 }
 
 /** Shows the panes, the selection and the question. Returns false if one of them names something that the run lacks. */
-export function showScreen({ panes, selection, whyNot, scriptLine }: LinkScreen): boolean {
+export function showScreen({ panes, selection, whyNot, scriptLine, tie }: LinkScreen): boolean {
   const isValid = (selection === undefined || existsInRun(selection)) && (whyNot === undefined || existsInRun(whyNot));
   if (isValid && selection !== undefined) appStore.getState().select(selection);
   if (isValid && whyNot !== undefined) {
@@ -142,6 +146,7 @@ export function showScreen({ panes, selection, whyNot, scriptLine }: LinkScreen)
   }
   if (panes !== undefined) showPanes(panes);
   if (scriptLine !== undefined) showScript(scriptLine);
+  if (tie !== undefined) chooseTiedStop(tie);
   return isValid;
 }
 

@@ -1,14 +1,16 @@
 import { stateHash } from '../../engine/cluster/encode.ts';
 import { isServerHost } from '../../engine/cluster/hosts.ts';
 import type { CorrectAnswer, QuizAnswerKey, QuizItem } from '../../run/questions/answer.ts';
-import { encodeRunLink } from '../../run/scenario/link.ts';
+import { appendLinkScreen, encodeRunLink } from '../../run/scenario/link.ts';
 import { formatSceneLink } from '../../run/scenario/scene-link.ts';
-import { getChoiceText, getStops } from '../../run/scenario/types.ts';
+import { getChoiceText } from '../../run/scenario/types.ts';
+import { withoutNotes } from '../../run/script/writing/student-copy.ts';
 import { deflateCompression } from '../../scheduler/compression.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { getPageBaseUrl } from '../controls/page-url.ts';
 import { computeCorrectAnswer, withUnmodifiedScene } from '../scene/quiz.ts';
-import { findStopByIndex, getRevealFinder, getStopFinder } from '../store/scene-stops.ts';
+import { loadScriptStops } from '../script/open.ts';
+import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
@@ -18,9 +20,10 @@ interface SceneQuestion extends QuizItem {
 }
 
 /** Returns all questions of the current scene with their answers, simulating the unmodified scene up to each reveal. */
-export function buildQuizItems(state: AppState, texts: TextContext): Promise<readonly SceneQuestion[]> {
+export async function buildQuizItems(state: AppState, texts: TextContext): Promise<readonly SceneQuestion[]> {
+  await loadScriptStops(state.scenario);
   const scene = withUnmodifiedScene(state);
-  const questions = getStops(scene.scenario).flatMap((json, stopIndex) =>
+  const questions = getRunStops(scene).flatMap((json, stopIndex) =>
     json.question === undefined ? [] : [{ json, stopIndex, question: texts.localize(json.question) }],
   );
 
@@ -51,7 +54,7 @@ function buildAnswerKey(
   if (answer === null) return null;
   if (answer.kind === 'choice') return answer.right === null ? null : { kind: 'choice', right: answer.right };
   if (answer.kind === 'index') return answer;
-  const { hosts } = currentTimeline(scene).worldAt(findStopByIndex(getRevealFinder(scene), stopIndex)?.step ?? 0);
+  const { hosts } = currentTimeline(scene).worldAt(findRevealByIndex(scene, stopIndex)?.step ?? 0);
   const servers = hosts.filter(isServerHost);
   const options = servers.map(({ address }) => ({ name: name(address), isRight: answer.servers.includes(address) }));
   return { kind: 'servers', options: [...options, { name: text.quiz.noServer, isRight: answer.servers.length === 0 }] };
@@ -68,5 +71,7 @@ async function buildQuestionLink(scene: AppState, stopIndex: number): Promise<st
   if (source.kind === 'scene')
     return url + formatSceneLink({ scene: source.id, variant: source.variant, position, view: {} });
   const fingerprint = stateHash(timeline.worldAt(stop.step));
-  return url + (await encodeRunLink({ scenario, position, fingerprint, branch: null, view: {} }, deflateCompression));
+  const link = { scenario: withoutNotes(scenario), position, fingerprint, branch: null, view: {} };
+  const hash = await encodeRunLink(link, deflateCompression);
+  return url + (await appendLinkScreen(hash, stop.tie === undefined ? {} : { tie: stop.tie }, deflateCompression));
 }

@@ -42,6 +42,7 @@ import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { getPageBaseUrl } from '../controls/page-url.ts';
 import { getPlaylistLinkView, getPlaylistPosition, openPlaylist } from '../scene/playlist.ts';
 import { seekToStop } from '../scene/presenting.ts';
+import { loadScriptStops } from '../script/open.ts';
 import { getBranchScenario } from '../store/branching.ts';
 import { getComparedBranches } from '../store/comparison.ts';
 import { findOriginalSceneBranch, getCurrentRun, isSceneDraft } from '../store/current-run.ts';
@@ -49,6 +50,7 @@ import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { applyLinkView } from '../store/page-actions.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';
+import { getRunStops } from '../store/scene-stops.ts';
 import { appStore, currentBranch } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
@@ -289,9 +291,10 @@ async function* openHandwrittenLink(
 /** Seeks to the time, event or stop given in a handwritten link. Returns false if the scene has no such stop. */
 export async function seekToLinkPosition(moment: LinkMoment): Promise<boolean> {
   const { scenario, seekTime, openAt } = appStore.getState();
+  await loadScriptStops(scenario);
   if ('atMs' in moment) seekTime(Math.round(moment.atMs * US_PER_MS));
   else if ('event' in moment) openAt(moment.event, 0);
-  else if (getStops(scenario)[moment.stop - 1] === undefined) return false;
+  else if (getRunStops(appStore.getState())[moment.stop - 1] === undefined) return false;
   else seekToStop(moment.stop - 1);
   await waitForSeekToFinish();
   return true;

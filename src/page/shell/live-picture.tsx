@@ -13,10 +13,10 @@ import { QuestionAnswers } from '../headline/answers.tsx';
 import { Headline } from '../headline/headline.tsx';
 import { HeadlineActions, WhatIfActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
-import type { Layout } from '../layout/layout.ts';
+import type { Layout, PaneSlot } from '../layout/layout.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { scriptRuntime } from '../script/open.ts';
-import { getCurrentRun } from '../store/current-run.ts';
+import { hasStops } from '../store/current-run.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { useText } from '../store/text.ts';
 import { useTools } from '../store/tool.ts';
@@ -36,7 +36,7 @@ function countTableRows(state: AppStore): number {
 
 function hasLongLogs(state: AppStore): boolean {
   return (
-    getCurrentRun(state).kind === 'scene' &&
+    hasStops(state) &&
     getWorldAtCursor(state).hosts.some(
       ({ state }) => state.kind === 'server' && state.raft.log.lastIndex > LONG_LOG_ENTRIES,
     )
@@ -71,12 +71,17 @@ function Foot({ layout }: { readonly layout: Layout }) {
   );
 }
 
+const CLUSTER_SLOT: PaneSlot = { panes: ['cluster'], active: 'cluster', isClosable: false };
+
 function RunPicture({ layout }: { readonly layout: Layout }) {
   const { screen, main, beside, debugger: areas, headlineActions } = layout;
   const rows = useAppState(countTableRows);
   const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
   const areLogsLong = useAppState(hasLongLogs);
   const isReplaced = useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
+  const isScene = useAppState(hasStops);
+  // A table of short logs would leave most of a slide empty.
+  const hasRingBesideLogs = isScene && !areLogsLong && screen !== 'phone' && screen !== 'sideways';
 
   const asks = <Asks hasActions={headlineActions === 'asks'} />;
   const hasTabs = main.panes.length > 1;
@@ -98,6 +103,12 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
         </ErrorBoundary>
       </div>
       {isReplaced && <LogAnswer />}
+      {isReplaced && hasRingBesideLogs && (
+        <div className="live-panels">
+          <PaneRegion slot={CLUSTER_SLOT} isMain />
+        </div>
+      )}
+      {isReplaced && isScene && asks}
       {!isReplaced && areas === null && (
         <>
           <PaneRegion slot={main} isMain />

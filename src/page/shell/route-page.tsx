@@ -1,3 +1,4 @@
+import { isLocalUrl } from '../controls/page-url.ts';
 import '../controls/controls.css';
 import '../controls/dialogs.css';
 import './places.css';
@@ -75,11 +76,13 @@ export function LazySceneThumbnail(props: ComponentProps<typeof SceneThumbnail>)
 /** Copies a link with this hash and shows a confirmation. If the clipboard is blocked, the notice shows the link. */
 export async function copyLinkToClipboard(hash: string, confirmation?: string): Promise<void> {
   const { language, setNotice } = appStore.getState();
-  const { playlists: labels } = getMessages(language);
+  const { playlists: labels, embed, betweenSentences } = getMessages(language);
   const link = getPageBaseUrl().url + hash;
   try {
     await navigator.clipboard.writeText(link);
-    setNotice({ kind: 'info', text: confirmation ?? labels.copied });
+    const sentences = [confirmation ?? labels.copied];
+    if (isLocalUrl(link)) sentences.push(embed.onlyHere);
+    setNotice({ kind: 'info', text: sentences.join(betweenSentences) });
   } catch {
     setNotice({ kind: 'info', text: labels.notCopied(link) });
   }

@@ -82,7 +82,7 @@ interface RunRules {
   /** What the arrow keys go through. A `detour` goes through its rows, and then back to the original. */
   readonly arrows: 'rows' | 'lines' | 'stops' | 'detour';
   /** A task's goal comes from its tool, above the story. */
-  readonly headline: 'story' | 'line' | 'stop' | 'event';
+  readonly headline: 'story' | 'stop' | 'event';
 }
 
 const RULES: { readonly [Kind in RunKind]: RunRules } = {
@@ -99,12 +99,26 @@ export function isShownToOthers({ view }: Pick<AppState, 'view'>): boolean {
   return view.mode === 'presentation' || view.mode === 'speaker' || view.mode === 'embed';
 }
 
-export function getRunRules(state: RunState & Pick<AppState, 'view'>): RunRules {
+type ShownRunState = RunState & Pick<AppState, 'view' | 'scriptDraft'>;
+
+/** A script is a scene while it is shown to others, and for whoever gets it by a link or a playlist without its text. */
+function isScriptShownAsScene(state: ShownRunState): boolean {
+  const isReceived = state.source.kind === 'own' || state.source.kind === 'link';
+  return isShownToOthers(state) || (isReceived && state.scriptDraft === null);
+}
+
+/** Whether the run is read stop by stop. */
+export function hasStops(state: ShownRunState): boolean {
+  return getRunRules(state).arrows === 'stops';
+}
+
+export function getRunRules(state: ShownRunState): RunRules {
   const { kind, base, original } = getCurrentRun(state);
+  if (kind === 'script' && isScriptShownAsScene(state)) return RULES.scene;
+
   const rules = RULES[kind];
   if (!isShownToOthers(state)) return isSceneDraft(state) ? { ...rules, action: 'join' } : rules;
 
-  if (kind === 'script') return { ...rules, action: 'whatIf', headline: 'line' };
   const interruptsLecture = original !== null && (base === 'scene' || base === 'script') && state.view.mode !== 'embed';
   return interruptsLecture ? { ...rules, arrows: 'detour' } : rules;
 }

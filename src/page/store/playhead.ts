@@ -3,9 +3,10 @@ import { clamp } from '../../base/clamp.ts';
 import { US_PER_MS } from '../../base/time.ts';
 import type { AsyncWork, Work } from '../../base/work.ts';
 import type { Pace } from '../../run/story/pace.ts';
+import { toCursor } from '../../run/timeline/stop-finder.ts';
 import type { SimulationLimit, Timeline } from '../../run/timeline/timeline.ts';
 import { runSlice, runWork } from '../../scheduler/run-work.ts';
-import { getCurrentRun } from './current-run.ts';
+import { getCurrentRun, hasStops } from './current-run.ts';
 import { notifyFrameListeners } from './frame.ts';
 import { DEFAULT_SPEED, getFixedSpeed } from './playback-speed.ts';
 import { getStopFinder } from './scene-stops.ts';
@@ -109,7 +110,7 @@ export class Playhead {
   /** Returns the exact cursor position, to the microsecond, without side effects. */
   position(): RunCursor {
     const { cursor } = this.api.getState();
-    return { step: cursor.step, atUs: Math.max(cursor.atUs, this.atUs) };
+    return this.atUs <= cursor.atUs ? cursor : { step: cursor.step, atUs: this.atUs };
   }
 
   /** Starts a short animation to a step that has already been simulated. */
@@ -200,9 +201,7 @@ export class Playhead {
   /** Completes any running animation and returns the exact cursor. Call this before changing the cursor. */
   settle(): RunCursor {
     if (this.glide !== null) this.setCursor({ step: this.glide.toStep, atUs: this.glide.toUs });
-    const { cursor } = this.api.getState();
-    const settled: RunCursor = { step: cursor.step, atUs: Math.max(cursor.atUs, this.atUs) };
-    return settled.atUs === cursor.atUs ? cursor : settled;
+    return this.position();
   }
 
   /** Resynchronizes with the store's cursor after it was set elsewhere, cancelling any animation or task. */
@@ -299,9 +298,9 @@ export class Playhead {
   /** Returns the next scene stop up to `goalUs`, or null. */
   private findNextStop(goalUs: number): RunCursor | null {
     const state = this.api.getState();
-    if (getCurrentRun(state).kind !== 'scene') return null;
-    const stop = getStopFinder(state).nearest({ step: state.cursor.step, atUs: this.atUs }, 1);
-    return stop !== null && stop.atUs <= goalUs ? { step: stop.step, atUs: stop.atUs } : null;
+    if (!hasStops(state)) return null;
+    const stop = getStopFinder(state).nearest(this.position(), 1);
+    return stop !== null && stop.atUs <= goalUs ? toCursor(stop) : null;
   }
 
   /** Pauses playback at the cursor: for a violation, a breakpoint, a scene stop or the run's size limit. */

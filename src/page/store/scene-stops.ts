@@ -1,65 +1,86 @@
+import type { RunStop } from '../../run/questions/answer.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
-import { getStops, type StopJson, type TriggerJson } from '../../run/scenario/types.ts';
+import { getStops, type Scenario, type StopJson, type TriggerJson } from '../../run/scenario/types.ts';
 import { type SceneStop, StopFinder } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { getSnapshotBranch } from './current-run.ts';
-import { findStopList } from './stop-list.ts';
+import type { Language } from '../../texts/index.ts';
+import { getSnapshotBranch, hasStops, isShownToOthers } from './current-run.ts';
 import type { AppState } from './types.ts';
+
+type ScriptStopSource = (scenario: Scenario, language: Language) => readonly RunStop[];
+
+/** Replaced once the code that compiles scripts has loaded. */
+let getScriptStops: ScriptStopSource = getStops;
+
+export function setScriptStopSource(source: ScriptStopSource): void {
+  getScriptStops = source;
+}
+
+/** Returns the stops of the current run: the stored ones, and the lines of its script. The scene editor has only its own. */
+export function getRunStops(state: AppState): readonly RunStop[] {
+  const { scenario, language, sceneEditor } = state;
+  const hasLineStops =
+    scenario.script !== undefined && hasStops(state) && (sceneEditor === undefined || isShownToOthers(state));
+  return hasLineStops ? getScriptStops(scenario, language) : getStops(scenario);
+}
 
 /** Creates a cached getter for a finder that locates one position per stop in the current run. */
 function createFinderGetter(
   getPosition: (stop: StopJson) => TriggerJson,
-  isStop: (stop: StopJson) => boolean,
+  areStops: boolean,
 ): (state: AppState) => StopFinder {
   // Cached per run and per stop list, because the scene editor changes the list while the run stays the same.
   const finders = new WeakMap<Timeline, { readonly stops: readonly StopJson[]; readonly finder: StopFinder }>();
   return (state) => {
     const { timeline } = getSnapshotBranch(state);
-    const stops = getStops(state.scenario);
+    const stops = getRunStops(state);
     const cached = finders.get(timeline);
     if (cached?.stops === stops) return cached.finder;
     const positions = stops.map((stop) => triggerFromJson(getPosition(stop)));
-    const finder = new StopFinder(
-      timeline,
-      positions,
-      (stopIndex) => stops[stopIndex] !== undefined && isStop(stops[stopIndex]),
-    );
+    const finder = new StopFinder(timeline, positions, () => areStops);
     finders.set(timeline, { stops, finder });
     return finder;
   };
 }
 
 /** Returns a finder that locates the scenario's stops in the current run. */
-export const getStopFinder = createFinderGetter(
-  (stop) => stop,
-  () => true,
-);
+export const getStopFinder = createFinderGetter((stop) => stop, true);
 
-/** Returns a finder that locates where each question is answered: at its `reveal`, or else where it is asked. */
-export const getRevealFinder = createFinderGetter(
-  (stop) => stop.reveal ?? stop,
-  ({ reveal }) => reveal === undefined,
-);
+const getRevealFinder = createFinderGetter((stop) => stop.reveal ?? stop, false);
+
+/** Returns where a question is answered: at its `reveal`, or else where it is asked. Null if that is not simulated yet. */
+export function findRevealByIndex(state: AppState, stopIndex: number): SceneStop | null {
+  const isAnsweredLater = getRunStops(state)[stopIndex]?.reveal !== undefined;
+  return findStopByIndex(isAnsweredLater ? getRevealFinder(state) : getStopFinder(state), stopIndex);
+}
 
 export function findStopByIndex(finder: StopFinder, stopIndex: number): SceneStop | null {
   return finder.all().find((stop) => stop.stopIndex === stopIndex) ?? null;
 }
 
 /** Returns the stop at the cursor. Null between stops and during playback. */
-export function getStopAtCursor(state: AppState): StopJson | null {
-  const stops = findStopList(state.scenario);
-  if (stops === undefined || state.playing) return null;
+export function getStopAtCursor(state: AppState): RunStop | null {
+  const stops = getRunStops(state);
+  if (stops.length === 0 || state.playing) return null;
   const stopIndex = getStopFinder(state).at(state.cursor);
   return stopIndex === null ? null : (stops[stopIndex] ?? null);
 }
 
 /** Returns the last stop at or before the cursor, even during playback. Null before the first stop. */
-export function getLastReachedStop(state: AppState): StopJson | null {
+export function getLastReachedStop(state: AppState): RunStop | null {
   const finder = getStopFinder(state);
   const stopIndex = finder.at(state.cursor) ?? finder.nearest(state.cursor, -1)?.stopIndex;
-  return stopIndex === undefined ? null : (getStops(state.scenario)[stopIndex] ?? null);
+  return stopIndex === undefined ? null : (getRunStops(state)[stopIndex] ?? null);
 }
 
-export function sceneHasQuestions({ scenario }: AppState): boolean {
-  return getStops(scenario).some(({ question }) => question !== undefined);
+/** Returns the line whose events are under way at the cursor, between two stops. Null at a stop. */
+export function getLineUnderWay(state: AppState): RunStop | null {
+  if (getStopAtCursor(state) !== null) return null;
+  const next = getStopFinder(state).nearest(state.cursor, 1);
+  const stop = next === null ? undefined : getRunStops(state)[next.stopIndex];
+  return stop?.outcome === undefined ? null : stop;
+}
+
+export function sceneHasQuestions(state: AppState): boolean {
+  return getRunStops(state).some(({ question }) => question !== undefined);
 }

@@ -1,5 +1,6 @@
 import { findScriptLine } from '../../run/timeline/source-map.ts';
-import { getCurrentRun, getRunRules, isShownToOthers } from './current-run.ts';
+import { getCurrentRun, getRunRules, hasStops } from './current-run.ts';
+import { getLastReachedStop, getLineUnderWay } from './scene-stops.ts';
 import { appStore, currentTimeline, isAudienceWindow, isEmbedded, isPresentationMode } from './store.ts';
 import type { AppState } from './types.ts';
 
@@ -14,8 +15,8 @@ export function closeScriptEditor(): void {
   appStore.setState({ scriptDraft: null });
 }
 
-export function chooseScriptLine(line: number, isAsked = false): void {
-  appStore.setState({ chosenLine: { line, isAsked } });
+export function chooseScriptLine(line: number): void {
+  appStore.setState({ chosenLine: { line } });
 }
 
 /** Returns the step at which a line and all before it have happened. */
@@ -25,7 +26,9 @@ export function getStepAfterLine(state: AppState, line: number): number {
 
 /** Returns the line at the cursor. Null unless the page shows a script's lines, and in its what-ifs. */
 export function getScriptLine(state: AppState): number | null {
-  return state.scriptDraft !== null || isShownToOthers(state) ? findLineAtCursor(state) : null;
+  if (hasStops(state) && state.scenario.script !== undefined)
+    return (getLineUnderWay(state) ?? getLastReachedStop(state))?.line ?? (state.cursor.step === 0 ? 0 : null);
+  return state.scriptDraft === null ? null : findLineAtCursor(state);
 }
 
 /** Returns the line at the cursor if changes to the run go into its text. */
@@ -54,26 +57,19 @@ function findLineAtCursor(state: AppState): number | null {
 
   // Questions, comments and empty lines share their step with the line before them.
   const goal = playing ? playUntil?.step : cursor.step;
-  if (chosen !== null && getStepAfterLine(state, chosen.line - Number(chosen.isAsked)) === goal) return chosen.line;
+  if (chosen !== null && getStepAfterLine(state, chosen.line) === goal) return chosen.line;
   if (cursor.step === 0) return Math.max(0, (script.lines[0]?.line ?? 1) - 1);
   return script.lines.find(({ lastStep }) => lastStep >= cursor.step)?.line ?? null;
 }
 
-/** Whether the room sees the current line, but not yet what comes of it. */
-export function isScriptLineAsked(state: AppState): boolean {
-  const chosen = state.chosenLine;
-  if (chosen?.isAsked !== true || chosen.line !== getScriptLine(state)) return false;
-  return isPresentationMode(state) && state.cursor.step === getStepAfterLine(state, chosen.line - 1);
-}
-
 /** Returns the current line if stepping goes by lines. The debugger steps by events. */
 export function getSteppedLine(state: AppState): number | null {
-  const isDebugging = (state.panes ?? state.savedPanes).isDebuggerOpen && !isPresentationMode(state);
-  return isDebugging ? null : getScriptLine(state);
+  const isDebugging = (state.panes ?? state.savedPanes).isDebuggerOpen;
+  return isDebugging || hasStops(state) ? null : getScriptLine(state);
 }
 
 export function countScriptLines({ scriptDraft, scenario }: AppState): number {
-  return (scriptDraft ?? scenario.script?.text ?? '').split('\n').length;
+  return (scriptDraft ?? scenario.script?.text ?? '').trimEnd().split('\n').length;
 }
 
 /** Returns the stepped line, but none after the last that was run: a refused line stops the script. */

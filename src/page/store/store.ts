@@ -9,7 +9,7 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { isStepAmong } from '../../run/timeline/following.ts';
 import { findLastScriptedStep, skipScaffolding } from '../../run/timeline/source-map.ts';
-import type { SceneStop } from '../../run/timeline/stop-finder.ts';
+import { type SceneStop, toCursor } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
@@ -87,9 +87,15 @@ export function isRunLong(state: AppState = appStore.getState()): boolean {
 }
 
 /** Seeks to a position in the current run, however distant. */
-export function seekToCursor({ step, atUs }: RunCursor): void {
+export function seekToCursor({ step, atUs, tie }: RunCursor): void {
   const { index } = currentTimeline(appStore.getState());
   appStore.getState().openAt(step, atUs - index.atUs(step));
+  if (tie !== undefined) chooseTiedStop(tie);
+}
+
+/** Moves to one of the stops that share the cursor's moment. */
+export function chooseTiedStop(tie: number): void {
+  appStore.setState(({ cursor }) => ({ cursor: toCursor({ ...cursor, tie }) }));
 }
 
 /** Seeks to a place that the user has pointed at in the story, so that the next action is inserted there. */
@@ -319,7 +325,7 @@ function seekToAdjacentStop(direction: 1 | -1, moveTo: (cursor: RunCursor) => vo
   const find = (): SceneStop | null => stops.nearest(from, direction);
   const onDone = (stop: SceneStop | null): void => {
     if (stop === null) onNone?.();
-    else moveTo({ step: stop.step, atUs: stop.atUs });
+    else moveTo(toCursor(stop));
   };
   if (direction === 1) searchRunAhead(find, onDone, STOP_SEARCH_LIMIT);
   else onDone(find());

@@ -4,6 +4,7 @@ import type { Query } from '../../run/query/compile.ts';
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
 import type { StepMarkName } from '../../run/timeline/step-index.ts';
+import type { RunCursor } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Variant } from '../../run/timeline/variant.ts';
 import type { Language } from '../../texts/index.ts';
@@ -11,11 +12,7 @@ import type { Preferences } from './preferences.ts';
 import type { ViewState } from './view.ts';
 import type { Notice, Selection } from './view-types.ts';
 
-/** A position in a run: the last executed step, and a virtual time at or after that step and before the next. */
-export interface RunCursor {
-  readonly step: number;
-  readonly atUs: number;
-}
+export type { RunCursor };
 
 /** A run and its position in the branch tree. Acting in the past creates a new branch and keeps the old future. */
 export interface Branch {
@@ -123,7 +120,7 @@ export interface UndoSnapshot {
   /** The text in the script editor, or null while that is closed. The run lags behind a half-typed line. */
   readonly scriptDraft: string | null;
   /** The line of a script that was chosen last. Several lines can share a step. Read it with `getScriptLine`. */
-  readonly chosenLine: { readonly line: number; readonly isAsked: boolean } | null;
+  readonly chosenLine: { readonly line: number } | null;
   /** The user's answers to the scene's questions. */
   readonly guesses: GuessesByStop;
   /**

@@ -4,18 +4,19 @@ import { US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
 import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/term-pattern.ts';
 import { estimateTextWidth } from '../../picture/layout/text-metrics.ts';
-import { type StopJson, withStops } from '../../run/scenario/types.ts';
+import { triggerFromJson } from '../../run/scenario/action-json.ts';
+import type { StopJson } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
+import { compareCursors, StopFinder } from '../../run/timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-keys.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { useElementSize } from '../controls/use-size.ts';
 import { useWork } from '../controls/use-work.ts';
-import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
+import { findOriginalSceneBranch, hasStops } from '../store/current-run.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { getStopFinder } from '../store/scene-stops.ts';
-import { findStopList } from '../store/stop-list.ts';
+import { getRunStops } from '../store/scene-stops.ts';
 import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../store/store.ts';
 import { formatStepPosition, useHostNamer, useText } from '../store/text.ts';
 import { usePins } from './pin-list.ts';
@@ -52,15 +53,18 @@ export function useSceneProgress(): SceneProgress | null {
   const original = useAppState(findOriginalSceneBranch);
   const current = useAppState(currentBranch);
   const { id: branchId, timeline } = original ?? current;
-  const stops = useAppState((state) => original?.stops ?? findStopList(state.scenario));
+  const stops = useAppState((state) => original?.stops ?? (hasStops(state) ? getRunStops(state) : undefined));
   const ahead = useWork(
     useMemo(() => (stops === undefined ? null : () => locateStops(timeline, stops)), [timeline, stops]),
   );
 
   return useAppStateShallow(({ cursor, guesses }) => {
     if (ahead === null || ahead.stops.length === 0) return null;
-    const { step, atUs } = original?.cursor ?? cursor;
-    const passed = ahead.stops.filter((stop) => (stop.fromStep ?? stop.step) <= step && stop.atUs <= atUs).length;
+    const position = original?.cursor ?? cursor;
+    const { step, atUs } = position;
+    const isPassed = (stop: SceneStop): boolean =>
+      stop.atUs <= atUs && compareCursors({ ...stop, step: stop.fromStep ?? stop.step }, position) <= 0;
+    const passed = ahead.stops.filter(isPassed).length;
     const last = ahead.stops[passed - 1];
     const isAtStop = last?.atUs === atUs && last.step >= step;
     const coming = original === null ? ahead.stops.slice(isAtStop ? passed - 1 : passed) : [];
@@ -76,10 +80,8 @@ export function useSceneProgress(): SceneProgress | null {
  * that the user has not reached yet.
  */
 function* locateStops(timeline: Timeline, stops: readonly StopJson[]): Work<Pick<SceneProgress, 'run' | 'stops'>> {
-  const state = appStore.getState();
   const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
-  const branches = [{ ...currentBranch(state), timeline: run }];
-  const finder = getStopFinder({ ...state, scenario: withStops(state.scenario, stops), branches });
+  const finder = new StopFinder(run, stops.map(triggerFromJson), () => true);
   yield* simulateUntilFound(run, () => finder.all()[stops.length - 1] ?? null);
   return { run, stops: finder.all() };
 }
@@ -188,7 +190,7 @@ function onKey(event: KeyboardEvent): void {
     Home: () => store.seekStep(0),
     End: () => store.seekStep(Number.MAX_SAFE_INTEGER),
     // In a scene, leave PageUp and PageDown to the global shortcuts, because presentation clickers send them.
-    ...(getCurrentRun(store).kind !== 'scene' && {
+    ...(!hasStops(store) && {
       PageUp: () => store.seekStep(step + PAGE_STEPS),
       PageDown: () => store.seekStep(Math.max(0, step - PAGE_STEPS)),
     }),

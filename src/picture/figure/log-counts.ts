@@ -84,16 +84,6 @@ function isLockEnough({ isLocked, tallies, isOlderTerm }: StoredCount): boolean 
   return isLocked && tallies.length === 1 && !isOlderTerm;
 }
 
-/** Puts "voters" below its count, which then fits a column. */
-function splitIntoLines(
-  { tallies: [tally], hasOtherCopies }: StoredCount,
-  parts: readonly string[],
-  { table }: Messages,
-): readonly string[] {
-  if (parts.length > 1 || !hasOtherCopies || tally === undefined) return parts;
-  return [table.count(tally.stored, tally.voters), table.voters];
-}
-
 /** Shortens "2 of 5" to "2/5". A count that is wider than its column would seem to be about the neighbours too. */
 function shortenIfTooWide(count: StoredCount, lines: readonly string[], { columnWidth }: LogGrid): readonly string[] {
   const { tallies, isLocked, isOlderTerm, hasOtherCopies } = count;
@@ -104,10 +94,7 @@ function shortenIfTooWide(count: StoredCount, lines: readonly string[], { column
 
 /** Returns how many caption lines the counts use in addition to their own. */
 export function countExtraCountLines(counts: readonly StoredCount[], { notes }: LogGrid): number {
-  const needsTwoLines = counts.some(
-    ({ tallies, isOlderTerm, hasOtherCopies }) => isOlderTerm || hasOtherCopies || tallies.length > 1,
-  );
-  return Math.min(notes, Number(needsTwoLines));
+  return Math.min(notes, counts.some(({ tallies, isOlderTerm }) => isOlderTerm || tallies.length > 1) ? 1 : 0);
 }
 
 /**
@@ -137,7 +124,7 @@ export function drawStoredCounts(
     const middle = box.x + box.width / 2;
     const parts = listLabelParts(count, text);
     const whole = parts.join(text.common.signs.part);
-    const lines = hasSecondLine ? splitIntoLines(count, parts, text) : [whole];
+    const lines = hasSecondLine ? parts : [whole];
     const [first = '', ...rest] = shortenIfTooWide(count, lines, grid);
     const second = rest.join(text.common.signs.part);
 

@@ -1,7 +1,7 @@
 import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { formatMessageName, messageProgressAt, messagesInFlight } from '../../engine/simulation/world.ts';
-import { isScaffoldingMessage } from '../../run/timeline/source-map.ts';
+import { isLeftoverVoteRequest, isScaffoldingMessage } from '../../run/timeline/source-map.ts';
 import {
   type ClusterLayout,
   getHostClearance,
@@ -384,7 +384,9 @@ const MAX_MERGE_DISTANCE = 60;
 
 export function listDrawnMessages(world: World, { scene, spec, omits }: ClusterDrawContext): ClusterEnvelope[] {
   const omitsVotes = omits?.includes('votes') === true;
-  const inFlight = messagesInFlight(world).filter((envelope) => !isScaffoldingMessage(spec, envelope));
+  const inFlight = messagesInFlight(world).filter(
+    (envelope) => !isScaffoldingMessage(spec, envelope) && !isLeftoverVoteRequest(spec, world, envelope),
+  );
   return inFlight.filter(
     ({ from, to, message }) =>
       scene.places.has(from) && scene.places.has(to) && !(omitsVotes && message.type.startsWith('RequestVote')),

@@ -7,6 +7,7 @@ import { couldWinElection } from '../logs/winners.ts';
 import type { Query } from '../query/compile.ts';
 import type { LessonQueryFunction, QueryScope, RunQueryScope } from '../query/scope.ts';
 import type { ParsedQuestion } from '../scenario/question.ts';
+import type { StopJson } from '../scenario/types.ts';
 import { formatVectorClock, getLogicalClocks } from '../timeline/causality.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
 import type { Timeline } from '../timeline/timeline.ts';
@@ -19,6 +20,17 @@ export type CorrectAnswer =
   | { readonly kind: 'choice'; readonly right: number | null; readonly holding: number }
   | { readonly kind: 'index'; readonly index: number }
   | { readonly kind: 'servers'; readonly servers: readonly Address[] };
+
+/** A stop as it is shown: one that a scenario stores, or one that is derived from a line of its script. */
+export interface RunStop extends StopJson {
+  readonly line?: number;
+  /** What a step's verdict says. */
+  readonly outcome?: string;
+  /** Whether Raft has refused the step. */
+  readonly isAttempt?: boolean;
+  /** The line's own answer, which takes the place of `answer` and of the query in `tap`. */
+  readonly key?: CorrectAnswer;
+}
 
 /** The user's answer: a choice index, a log index or a list of servers. */
 export type QuestionGuess = number | readonly Address[];

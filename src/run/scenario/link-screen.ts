@@ -44,6 +44,8 @@ export const linkScreenSchema = objectSchema({
   ),
   /** The script editor is open at this line. */
   scriptLine: v.exactOptional(count),
+  /** The number of stops that share the link's moment and come before its own. */
+  tie: v.exactOptional(count),
   selection: v.exactOptional(
     taggedUnionSchema(
       'kind',

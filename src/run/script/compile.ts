@@ -10,7 +10,6 @@ import type { ScriptDriver } from '../driver/driver.ts';
 import type { InstructionError } from '../driver/instruction-error.ts';
 import type { InstructionKind } from '../driver/instructions.ts';
 import { playLines, type Verdict } from '../driver/play.ts';
-import { isAction } from '../driver/procedures/actions.ts';
 import {
   checkStateReachability,
   type DrawnClusterState,
@@ -28,20 +27,27 @@ import { addCast, type ReadScript, readLines } from './read.ts';
 import type { SetupLine } from './setup/lines.ts';
 import type { ScriptServers } from './setup/servers.ts';
 import { toServerStates } from './setup/starting-state.ts';
-import { normalizeScriptText, type SourceLine, type SplitScript, splitLines } from './source-lines.ts';
+import {
+  type NarrationLine,
+  normalizeScriptText,
+  type SourceLine,
+  type SplitScript,
+  splitLines,
+} from './source-lines.ts';
 
 export interface PlayedLine extends Verdict, Pick<SourceLine, 'line' | 'text'> {
   readonly lastStep: number;
   /** Whether the table of logs answers its question. */
   readonly asksAboutLogs: boolean;
-  /** Whether there is something to predict: it asks or claims something, or Raft could refuse it. */
-  readonly invitesPrediction: boolean;
+  /** The kind of its question or trial step. Null if it asks nothing, or several things. */
+  readonly question: InstructionKind | null;
 }
 
 export interface CompiledScript extends ScriptServers {
   readonly setup: readonly SetupLine[];
   /** Up to and including the first line that is refused. */
   readonly lines: readonly PlayedLine[];
+  readonly narration: readonly NarrationLine[];
   readonly hidesAnswers: boolean;
   readonly initialWorld: World;
   readonly world: World;
@@ -66,16 +72,6 @@ const LOG_QUESTIONS: readonly InstructionKind[] = [
   'listSafe',
   'listCommitted',
 ];
-/** The instructions that depend on what other servers decide. */
-const CONTESTED_INSTRUCTIONS: readonly InstructionKind[] = [
-  'elect',
-  'requestVotes',
-  'vote',
-  'refuse',
-  'commit',
-  'read',
-  'handOver',
-];
 const MAX_TITLE_LENGTH = 200;
 /** Keeps the check of the starting logs fast enough for every keystroke. */
 const MAX_REACHABILITY_ATTEMPTS = 20_000;
@@ -97,10 +93,14 @@ export function* compileDraft(written: string): Work<CompiledDraft> {
   if (problems.length > 0) return { script: null, problems };
 
   const split = splitLines(text);
+  const overlong = split.narration.find((each) => each.text.length > LIMITS.scriptLineLength);
+  if (overlong !== undefined)
+    problems.push({ key: 'lineTooLong', expected: LIMITS.scriptLineLength, line: overlong.line, column: 1 });
 
   // Reading is cheap, and a mistake can hide earlier ones, as a bad name hides those in the logs.
   for (;;) {
-    const sources = split.lines.filter(({ line }) => line < (problems[0]?.line ?? Infinity));
+    const isBeforeProblems = ({ line }: { readonly line: number }): boolean => line < (problems[0]?.line ?? Infinity);
+    const sources = split.lines.filter(isBeforeProblems);
     if (sources.length === 0) return { script: null, problems };
 
     const read = yield* readLines(sources, split.lines);
@@ -109,7 +109,8 @@ export function* compileDraft(written: string): Work<CompiledDraft> {
       continue;
     }
 
-    const { script, problem } = yield* playScript(text, split, read.value);
+    const narration = split.narration.filter(isBeforeProblems);
+    const { script, problem } = yield* playScript(text, { ...split, narration }, read.value);
     if (problem !== null) problems.unshift(addCast(problem, sources, read.value.writtenNames));
     return { script, problems };
   }
@@ -138,7 +139,7 @@ function listLimitProblems(text: string): ScriptProblem[] {
 
 function* playScript(
   text: string,
-  { firstComment, firstSkippedLine }: SplitScript,
+  { narration, firstComment, firstSkippedLine }: SplitScript,
   { names, writtenNames, memberCount, setup, startingState, switches, broken, rules, instructions }: ReadScript,
 ): Work<{ script: CompiledScript; problem: ScriptProblem | null }> {
   const hasTitle = firstComment !== null && firstComment.line < (instructions[0]?.line ?? Infinity);
@@ -164,17 +165,15 @@ function* playScript(
     const instruction = at(instructions, index);
     const asksAboutLogs =
       instruction.clauses.at(-1)?.instructions.some(({ kind }) => LOG_QUESTIONS.includes(kind)) === true;
-    const isUncertain = instruction.clauses.some(
-      ({ instructions: said, isAttempt }) =>
-        isAttempt || said.some((one) => !isAction(one) || CONTESTED_INSTRUCTIONS.includes(one.kind)),
-    );
+    const asked = instruction.clauses.filter(({ mood }) => mood !== 'statement');
+    const isOneQuestion = asked.length === 1 || asked[0]?.mood === 'trial';
     return {
       ...verdict,
       line: instruction.line,
       text: instruction.text,
       lastStep: verdict.world.step,
       asksAboutLogs: asksAboutLogs && verdict.status === 'answered',
-      invitesPrediction: isUncertain || verdict.status !== 'done',
+      question: isOneQuestion ? (asked[0]?.instructions[0]?.kind ?? null) : null,
     };
   });
 
@@ -189,6 +188,7 @@ function* playScript(
     scenario: { ...start, actions: actions.map(scheduledActionToJson), script: attached },
     setup,
     lines,
+    narration,
     hidesAnswers: setup.some(({ kind }) => kind === 'answers'),
     initialWorld,
     world,

@@ -13,8 +13,25 @@ export interface SourceLine {
   readonly cells?: readonly string[];
 }
 
+/** `say:` is shown to the class, and `note:` to the speaker. `text` is what follows the colon, as it was typed. */
+export interface NarrationLine {
+  readonly kind: 'say' | 'note';
+  readonly line: number;
+  readonly text: string;
+}
+
+/** The examples for the editor's help and the manual. */
+export const NARRATION_LINES = {
+  say: {
+    examples: ['say: Now the leader fails.'],
+    meaning: 'Replaces the headline of the next line. At the end, or before another `say:`, it is a stop of its own.',
+  },
+  note: { examples: ['note: Ask who would vote for whom.'], meaning: "Shown in the speaker's view at the next stop." },
+} as const;
+
 export interface SplitScript {
   readonly lines: readonly SourceLine[];
+  readonly narration: readonly NarrationLine[];
   /** The first line that is only a comment. */
   readonly firstComment: SourceLine | null;
   /** The number of the first line with text outside the Markdown code block, if there is such a block. */
@@ -76,8 +93,22 @@ function simplifyCharacters(line: string): string {
     .replace(/[\uff01-\uff5e]/g, (sign) => sign.normalize('NFKC'));
 }
 
+const NARRATION_KEYWORD = /^(say|note) *:/i;
+/** After "note:", this is the starting log of a server with that name. */
+const LOG_OR_NOTHING = /^(?:[\s\d,;|[\]()_–—-]*|\s*(?:\(?empty\)?|none))\s*(?:(?<=[\d\]-]\s*)(?:#|\/\/).*)?$/i;
+
+/** `plain` is the simplified line, without its list marker. */
+function readNarration(raw: string, plain: string, line: number): NarrationLine | null {
+  const [prefix, keyword] = NARRATION_KEYWORD.exec(plain) ?? [];
+  if (prefix === undefined || LOG_OR_NOTHING.test(plain.slice(prefix.length))) return null;
+
+  const text = raw.replace(/^.*?(?:say|note|ｓａｙ|ｎｏｔｅ)\s*[:：]/i, '').trim();
+  return { kind: keyword?.toLowerCase() === 'say' ? 'say' : 'note', line, text };
+}
+
 export function splitLines(text: string): SplitScript {
   const lines: SourceLine[] = [];
+  const narration: NarrationLine[] = [];
   let firstComment: SourceLine | null = null;
 
   const inBlock = stripMarkdownFence(text).split('\n');
@@ -90,6 +121,12 @@ export function splitLines(text: string): SplitScript {
     const marker = !isNumbered && SERVER_LIST.test(plain) ? /^ */ : LIST_MARKER;
     const start = marker.exec(plain)?.[0].length ?? 0;
     const position = { line: index + 1, column: start + 1 };
+    const narrated = readNarration(raw, plain.slice(start), position.line);
+    if (narrated !== null) {
+      narration.push(narrated);
+      continue;
+    }
+
     if (firstComment === null && plain[start] === '#') {
       const comment = raw
         .replace(/^.*?[#＃]+/, '')
@@ -109,5 +146,5 @@ export function splitLines(text: string): SplitScript {
   const isSkipped = (raw: string, index: number): boolean =>
     raw.trim() !== '' && raw !== inBlock[index] && !FENCE_OR_LINK.test(raw);
   const skipped = text.split('\n').findIndex(isSkipped);
-  return { lines, firstComment, firstSkippedLine: skipped < 0 ? null : skipped + 1 };
+  return { lines, narration, firstComment, firstSkippedLine: skipped < 0 ? null : skipped + 1 };
 }

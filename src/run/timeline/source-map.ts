@@ -3,7 +3,8 @@ import { at } from '../../base/assert.ts';
 import { canonicalJson, type Json } from '../../base/canonical.ts';
 import { hash64 } from '../../base/hash.ts';
 import { weakMemoize } from '../../base/memoize.ts';
-import type { AttachedScript, ClusterAction, ClusterSpec, World } from '../../engine/cluster/types.ts';
+import { listRaftStates } from '../../engine/cluster/hosts.ts';
+import type { AttachedScript, ClusterAction, ClusterEnvelope, ClusterSpec, World } from '../../engine/cluster/types.ts';
 import { ELECTION_TIMER, isDecideOrder } from '../../engine/cluster/types.ts';
 import type { MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName } from '../../engine/simulation/world.ts';
@@ -99,6 +100,26 @@ const getScaffoldingMessages = weakMemoize((spec: ClusterSpec): ReadonlySet<stri
 /** Whether a script drops this message because no line needs it. */
 export function isScaffoldingMessage(spec: ClusterSpec, message: MessageRef): boolean {
   return spec.script !== undefined && getScaffoldingMessages(spec).has(formatMessageName(message, String));
+}
+
+const getDeliveredMessages = weakMemoize((spec: ClusterSpec): ReadonlySet<string> => {
+  const names = new Set<string>();
+  for (const { action } of spec.actions) if ('message' in action) names.add(formatMessageName(action.message, String));
+  return names;
+});
+
+/**
+ * Whether a vote request is in flight only because a line could still answer it: its election is over, and no line does.
+ * A request of a crashed candidate that nobody has answered yet still matters.
+ */
+export function isLeftoverVoteRequest(spec: ClusterSpec, world: World, envelope: ClusterEnvelope): boolean {
+  const { from, message } = envelope;
+  if (message.type !== 'RequestVoteRequest' || !isWithinScript(spec, world.step)) return false;
+  if (getDeliveredMessages(spec).has(formatMessageName(envelope, String))) return false;
+
+  const servers = listRaftStates(world);
+  const isOpen = servers.some(({ id, role }) => id === from && role === 'candidate');
+  return !isOpen && servers.some(({ id, currentTerm }) => id !== from && currentTerm >= message.term);
 }
 
 /** Whether a script controls the timers at this step. A what-if that keeps them frozen has to show that. */

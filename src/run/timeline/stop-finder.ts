@@ -5,11 +5,27 @@ import { triggerFromJson } from '../scenario/action-json.ts';
 import type { StopJson } from '../scenario/types.ts';
 import type { Timeline } from './timeline.ts';
 
-/** The resolved position of a scene's stop: right after a step, or at a time between two steps. */
-export interface SceneStop {
-  readonly stopIndex: number;
+/** A position in a run: the last executed step, and a virtual time at or after that step and before the next. */
+export interface RunCursor {
   readonly step: number;
   readonly atUs: number;
+  /** Several stops can share a moment, because a question changes nothing. This counts those before; absent for 0. */
+  readonly tie?: number;
+}
+
+/** Returns a negative number if `a` comes before `b` in the run. */
+export function compareCursors(a: RunCursor, b: RunCursor): number {
+  return a.step - b.step || a.atUs - b.atUs || (a.tie ?? 0) - (b.tie ?? 0);
+}
+
+/** Returns only the position of a stop. */
+export function toCursor({ step, atUs, tie = 0 }: RunCursor): RunCursor {
+  return tie === 0 ? { step, atUs } : { step, atUs, tie };
+}
+
+/** The resolved position of a scene's stop: right after a step, or at a time between two steps. */
+export interface SceneStop extends RunCursor {
+  readonly stopIndex: number;
   /**
    * The step before the crashes, cuts and elections that happen at the stop's time. A position at any step from this
    * one to `step` counts as being at the stop.
@@ -27,10 +43,6 @@ const MAX_SEARCHED_STEPS = 20_000;
 export function listStopsReachedBy(timeline: Timeline, stops: readonly StopJson[], step: number): readonly StopJson[] {
   const reached = new StopFinder(timeline, stops.map(triggerFromJson)).all().filter((stop) => stop.step <= step);
   return stops.filter((_, stopIndex) => reached.some((stop) => stop.stopIndex === stopIndex));
-}
-
-function comesBefore(a: { step: number; atUs: number }, b: { step: number; atUs: number }): boolean {
-  return a.step !== b.step ? a.step < b.step : a.atUs < b.atUs;
 }
 
 /** Actions whose effect is visible in the picture immediately. */
@@ -66,27 +78,35 @@ export class StopFinder {
   }
 
   /** Returns the first stop after a position, or the last one before it. Null if the simulated part has none. */
-  nearest(from: { step: number; atUs: number }, direction: 1 | -1): SceneStop | null {
+  nearest(from: RunCursor, direction: 1 | -1): SceneStop | null {
     const sorted = this.all();
     // Going forward, skip stops whose step can still increase. They would be visited twice: before the crashes and cuts
     // at their time, and again after them.
     const isSettled = ({ stopIndex }: SceneStop): boolean => !this.unsettled.has(stopIndex) || this.timeline.isFull;
-    if (direction === 1) return sorted.find((stop) => isSettled(stop) && comesBefore(from, stop)) ?? null;
-    return sorted.filter((stop) => comesBefore(stop, from)).pop() ?? null;
+    if (direction === 1) return sorted.find((stop) => isSettled(stop) && compareCursors(from, stop) < 0) ?? null;
+    return sorted.filter((stop) => compareCursors(stop, from) < 0).pop() ?? null;
   }
 
   /** Returns the index of the stop at exactly this position, or null. */
-  at(position: { step: number; atUs: number }): number | null {
-    const here = this.all().find(({ step, fromStep = step, atUs }) => {
+  at(position: RunCursor): number | null {
+    const here = this.all().filter(({ step, fromStep = step, atUs }) => {
       return atUs === position.atUs && position.step >= fromStep && position.step <= step;
     });
-    return here?.stopIndex ?? null;
+    return (here[position.tie ?? 0] ?? here.at(-1))?.stopIndex ?? null;
   }
 
   /** Returns all stops in the simulated part of the run, in order. */
   all(): readonly SceneStop[] {
     this.search();
-    return [...this.stops.values()].sort((a, b) => a.step - b.step || a.atUs - b.atUs || a.stopIndex - b.stopIndex);
+    const sorted = [...this.stops.values()].sort((a, b) => compareCursors(a, b) || a.stopIndex - b.stopIndex);
+
+    let previous: SceneStop | null = null;
+    return sorted.map((stop) => {
+      if (!this.isStop(stop.stopIndex)) return stop;
+      const tie = previous?.step === stop.step && previous.atUs === stop.atUs ? (previous.tie ?? 0) + 1 : 0;
+      previous = tie === 0 ? stop : { ...stop, tie };
+      return previous;
+    });
   }
 
   private search(): void {

@@ -52,7 +52,9 @@ export function formatScriptAsMarkdown({ script, scenario }: DescribedDraft, tex
   const violations = describeLineViolations(timeline, getNamerAt(scenario, timeline.spec, 0), texts);
 
   const written = stripMarkdownFence(scenario.script?.text ?? '').split('\n');
-  const lines = written.map((line) => (/^\s*(?:#|\/\/)/.test(line) ? line : stripVerdict(line)));
+  const narrated = script?.compiled.narration.map(({ line }) => line) ?? [];
+  const isText = (line: string, index: number): boolean => /^\s*(?:#|\/\/)/.test(line) || narrated.includes(index + 1);
+  const lines = written.map((line, index) => (isText(line, index) ? line : stripVerdict(line)));
   const played = script?.lines ?? [];
   const width = Math.max(0, ...played.map(({ line }) => lines[line - 1]?.length ?? 0));
 

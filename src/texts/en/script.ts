@@ -195,6 +195,15 @@ export const scriptTexts = {
     yes: 'Yes, {votes} of {voters}',
     no: 'No, {votes} of {voters}',
   },
+  /** A script as the stops of a scene. */
+  stops: {
+    refused: 'Raft does not allow this. {reason}',
+    attempt: 'Attempt',
+    whoCanWin: 'Who can win an election?',
+    yes: 'Yes',
+    no: 'No',
+    fates: { safe: 'It is safe', open: 'It could go either way', doomed: 'It is doomed', lost: 'It is lost already' },
+  },
   refusals: {
     newerLog: '{server} refuses: its log is more up to date.',
     voted: '{server} refuses: it has already voted for {other} in term {term}.',

@@ -181,6 +181,14 @@ export const scriptTexts = {
     yes: '能，{voters} 票中得 {votes} 票',
     no: '不能，{voters} 票中得 {votes} 票',
   },
+  stops: {
+    refused: 'Raft 不允许这样。{reason}',
+    attempt: '尝试',
+    whoCanWin: '谁能赢得选举？',
+    yes: '是',
+    no: '否',
+    fates: { safe: '它是安全的', open: '两种结局都有可能', doomed: '它注定丢失', lost: '它已经丢失' },
+  },
   refusals: {
     newerLog: '{server} 拒绝：它的日志更新。',
     voted: '{server} 拒绝：它在任期 {term} 已经投票给 {other}。',

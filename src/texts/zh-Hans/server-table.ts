@@ -23,7 +23,6 @@ export const table: Messages['table'] = {
   progressOf: (leader) => `由 ${leader} 记录`,
   forgotten: '已遗忘',
   voterCount: (stored, voters) => `投票者 ${stored}/${voters}`,
-  voters: '投票者',
   olderTerm: '较旧任期',
   stored: (index, term, count, isCommitted) =>
     `任期 ${term} 的条目 ${index} 已存储：${count}${isCommitted ? '，已提交' : ''}`,

@@ -373,8 +373,8 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: ROOM,
   },
   'presenting-script-answer': {
-    open: visit(`${toScriptHash(OPEN_ENTRY)}&m=stage`),
-    shows: '.headline-below',
+    open: inRun(`${toScriptHash(OPEN_ENTRY)}&m=stage`, (page) => page.locator('button.answer').first().click()),
+    shows: '.answer.right',
     sizes: ROOM,
   },
   'presenting-rule': { open: editRuleWhilePresenting, shows: '.rule-pane h2', sizes: ROOM },

@@ -58,7 +58,7 @@ it('is shared as a link', async () => {
     within(teach).getByRole('button', { name: en.playlistCards.copyList(en.playlistCards.lecture) }),
   );
   expect(written).toHaveBeenCalledWith(expect.stringMatching(/#\/scene\/same-log\?list=lecture$/));
-  expect(app().notice?.text).toBe(en.playlists.copied);
+  expect(app().notice?.text).toBe(`${en.playlists.copied} ${en.embed.onlyHere}`);
 });
 
 it('navigates from scene to scene in the top bar', async () => {

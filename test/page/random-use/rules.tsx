@@ -7,9 +7,9 @@ import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
 import { buildHeadline } from '../../../src/page/headline/headline-content.ts';
 import { isAtSceneEnd } from '../../../src/page/scene/presenting.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
-import { getCurrentRun, isSceneDraft } from '../../../src/page/store/current-run.ts';
+import { getCurrentRun, hasStops, isSceneDraft } from '../../../src/page/store/current-run.ts';
 import { toScenarioWithActions } from '../../../src/page/store/scenario-actions.ts';
-import { getScriptLine, isScriptLineAsked } from '../../../src/page/store/script.ts';
+import { getScriptLine } from '../../../src/page/store/script.ts';
 import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { appStore, isPresentationMode } from '../../../src/page/store/store.ts';
 import { canonicalScenario } from '../../../src/run/scenario/format.ts';
@@ -112,11 +112,7 @@ export async function expectLinkOpensMoment(tab: Tab, { moment }: Observation): 
 const MAX_PRESSES = 200;
 
 function isAtEnd(): boolean {
-  const { kind } = getCurrentRun(app());
-  if (kind === 'scene') return isAtSceneEnd(app());
-
-  const lastLine = app().scenario.script?.lines.at(-1)?.line ?? 0;
-  return kind === 'script' && (getScriptLine(app()) ?? Infinity) >= lastLine && !isScriptLineAsked(app());
+  return hasStops(app()) && isAtSceneEnd(app());
 }
 
 /** Rule 5. Returns the work that the presentation ends in. Null unless something that has an end is presented. */

@@ -1,15 +1,26 @@
 import { beforeEach, expect, it } from 'vitest';
 import { performActions } from '../../../src/page/commands/action-command.ts';
+import { navigateByArrowKey, returnToOriginal } from '../../../src/page/commands/arrow-keys.ts';
 import { buildHeadline } from '../../../src/page/headline/headline-content.ts';
 import { getLayout } from '../../../src/page/layout/use-layout.ts';
+import { isAtSceneEnd } from '../../../src/page/scene/presenting.ts';
+import { computeCorrectAnswer } from '../../../src/page/scene/quiz.ts';
 import { openText } from '../../../src/page/script/editing.ts';
+import { showsLogAnswer } from '../../../src/page/script/log-answer-state.ts';
 import { scriptRuntime, toggleScriptEditor } from '../../../src/page/script/open.ts';
-import { goToLine, stepByLine } from '../../../src/page/script/stepping.ts';
+import { goToLine } from '../../../src/page/script/stepping.ts';
+import { buildQuizItems } from '../../../src/page/sharing/quiz-items.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
 import { getWorldAtCursor } from '../../../src/page/store/hooks.ts';
 import { enterViewMode } from '../../../src/page/store/page-actions.ts';
-import { isEditorShown } from '../../../src/page/store/script.ts';
+import { getRunStops } from '../../../src/page/store/scene-stops.ts';
+import { countScriptLines, isEditorShown } from '../../../src/page/store/script.ts';
+import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
+import { createSceneTextLocalizer } from '../../../src/page/store/text.ts';
+import { withoutNotes } from '../../../src/run/script/writing/student-copy.ts';
+import { en } from '../../../src/texts/en/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const { getState } = appStore;
@@ -26,53 +37,119 @@ function present(text: string): void {
   goToLine(0);
 }
 
+function getTextContext() {
+  const state = getState();
+  const localize = createSceneTextLocalizer('en', undefined);
+  return { ...createCommandContext(getWorldAtCursor(state), state), localize };
+}
+
 function readHeadline(): string {
   const state = getState();
-  const texts = { ...createCommandContext(getWorldAtCursor(state), state), localize: String };
-  const { main, below } = buildHeadline(state, texts, { timeline: currentTimeline(state), step: state.cursor.step });
-  return `${main} | ${below}`;
+  const moment = { timeline: currentTimeline(state), step: state.cursor.step };
+  const { kind, tag, above, main, below } = buildHeadline(state, getTextContext(), moment);
+  return [kind, tag, above, main, below].filter(Boolean).join(' | ');
 }
 
 function press(direction: 1 | -1): string {
-  stepByLine(direction);
+  navigateByArrowKey(direction);
   return readHeadline();
 }
 
-it('takes one press for a line, and two where there is something to predict', () => {
-  present('S1 wins\nS1 appends x=1\nS1 crashes\nwho is leader?');
-  expect(readHeadline()).not.toContain('recorded');
-  expect(Array.from({ length: 6 }, () => press(1))).toEqual([
-    'S1 wins | What will Raft do?',
-    'S1 wins | ✓ This happens.',
-    'S1 appends x=1 | ',
-    'S1 crashes | ',
-    'who is leader? | What will Raft do?',
-    expect.stringMatching(/^who is leader\? \| (?!What)\w/),
-  ]);
-  expect([press(-1), press(-1), press(-1)]).toEqual([
-    'who is leader? | What will Raft do?',
-    'S1 crashes | ',
-    'S1 appends x=1 | ',
+function pressToEnd(): string[] {
+  const headlines: string[] = [];
+  while (!isAtSceneEnd(getState())) headlines.push(press(1));
+  return headlines;
+}
+
+const LESSON = `servers: A B C
+A wins
+say: Only A has it # so far，对吗？
+A appends k=1
+A crashes
+note: Most will forget A.
+who can win?
+is k=1 safe?
+does B have k=1?
+what is B's term?
+will B win?
+A tries to commit k=1
+say: That is all.
+note: Take a break.`;
+
+it('takes one press for a step and two for a question, also where several share an event', () => {
+  present(LESSON);
+  const headlines = pressToEnd();
+  expect(headlines).toMatchSnapshot();
+  expect([press(-1), press(-1), press(-1)]).toEqual([headlines.at(-2), headlines.at(-4), headlines.at(-6)]);
+});
+
+it('gives each question the key of its own line, and each note its stop', () => {
+  present(LESSON);
+  const stops = getRunStops(getState());
+  const keys = stops.flatMap(({ question }, index) => (question ? [computeCorrectAnswer(getState(), index)] : []));
+  // A would win too if it were running.
+  expect(keys).toMatchObject([{ servers: [2, 3] }, { right: 1 }, { right: 1 }, null, null]);
+  expect(stops.flatMap(({ line, notes }) => (notes ? [[line, notes.en]] : []))).toEqual([
+    [7, 'Most will forget A.'],
+    [13, 'Take a break.'],
   ]);
 });
 
-it('tells the speaker the answer and the next line before the room', async () => {
-  present('S1 wins\nS1 crashes');
-  stepByLine(1);
-  const { getScriptPreview } = await scriptRuntime.load();
-  expect(getScriptPreview(getState())).toEqual({ answer: '✓ This happens.', next: 'S1 crashes' });
+it('links to the second of two questions at one event', async () => {
+  present('S1 wins\nis S1 leader?\nis S2 leader?\nS1 crashes');
+  const [, , , asked] = [press(1), press(1), press(1), press(1)];
+  expect(asked).toContain('is S2 leader?');
+
+  const hash = await buildLinkHash({ mode: 'presentation' });
+  resetAppStore({ raftlight: 1, servers: 5 });
+  await openUrlHash(hash);
+  expect(readHeadline()).toBe(asked);
+});
+
+it('asks who can win for logs alone, beside their table', () => {
+  present('A: 1 2\nB: 1\nC: 1 2');
+  expect(readHeadline()).toContain(en.scriptTexts.stops.whoCanWin);
+  expect(showsLogAnswer(getState())).toBe(true);
+  expect(computeCorrectAnswer(getState(), 0)).toMatchObject({ servers: [1, 3] });
+});
+
+it('keeps the stops of a scene that was made from a script, between its lines', () => {
+  const { scenario } = getDraft('S1 wins\nS1 appends x=1\nS1 crashes');
+  const afterStep = scenario.script?.lines[1]?.lastStep ?? 0;
+  const stop = { afterStep, text: { en: 'Mine' }, question: { en: 'Well?' } };
+  getState().openScenario({ ...scenario, beats: [stop] }, { kind: 'link' });
+  expect(getRunStops(getState()).map(({ text }) => text.en)).toEqual(['S1 wins', 'Mine', 'S1 crashes']);
+  expect(getState().scenario.beats).toEqual([stop]);
+});
+
+it('exports the questions of a script that is being edited, with their answers', async () => {
+  openText(LESSON);
+  const items = await buildQuizItems(getState(), getTextContext());
+  expect(items.map(({ question, right }) => [question, right])).toMatchSnapshot();
+});
+
+it('gives students the same run without the notes', () => {
+  const { scenario } = getDraft(LESSON);
+  const copy = withoutNotes({ ...scenario, beats: [{ at: 0, text: { en: 'Hi' }, notes: { en: 'Most of them' } }] });
+  expect(JSON.stringify(copy)).not.toMatch(/Most|break/);
+  expect(getDraft(copy.script?.text ?? '').scenario.script?.lines).toEqual(scenario.script?.lines);
 });
 
 it('shows the answers of the lines after a violation', () => {
   present('S1 times out\nS3 times out\nS2 votes for S1\nS2 votes for S3 anyway\nwho is leader?');
-  goToLine(5);
-  expect(readHeadline()).toMatch(/^who is leader\? \| .*S3/);
+  expect(pressToEnd().at(-1)).toMatch(/^answer \| who is leader\? \| .*S3/);
 });
 
-it('hides the editor until the lecturer asks for it, and keeps its text after an action', () => {
-  present('S1 wins');
+it('keeps the text after an action, and returns to the question that was left', () => {
+  const text = 'S1 wins\nis S1 leader?\nS1 crashes';
+  present(text);
+  press(1);
+  const asked = press(1);
   performActions({ do: 'crash', server: 3 });
-  expect([isEditorShown(getState()), getState().scriptDraft]).toEqual([false, 'S1 wins']);
+  expect([isEditorShown(getState()), getState().scriptDraft]).toEqual([false, text]);
+
+  returnToOriginal();
+  expect(readHeadline()).toBe(asked);
   toggleScriptEditor();
   expect(isEditorShown(getState())).toBe(true);
 });
@@ -82,4 +159,9 @@ it('gives long logs the place of the cluster', () => {
   expect(getLayout(getState(), 'room').main.active).toBe('cluster');
   goToLine(5);
   expect(getLayout(getState(), 'room')).toMatchObject({ main: { active: 'logs' }, beside: [] });
+});
+
+it('does not count the empty line at the end', () => {
+  openText('S1 wins\nS1 crashes\n');
+  expect(countScriptLines(getState())).toBe(2);
 });

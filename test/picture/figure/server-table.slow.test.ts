@@ -383,5 +383,5 @@ it('lists servers in a configuration by their own names', () => {
 
 it('says that a count is of voters if other servers have copies too', async () => {
   const subject = createFigureInputAt(await loadTestScene('joint-consensus'), 800);
-  expect(listTexts(FIGURE_BUILDERS.logs(subject).marks).join(' ')).toContain(en.table.voterCount(3, 3));
+  expect(listTexts(FIGURE_BUILDERS.logs(subject).marks)).toContain(en.table.voterCount(3, 3));
 });

@@ -1,14 +1,15 @@
-import { compareCursors, hasJustAutoPaused, takeWindowSyncLead } from '../../../../src/page/api/scene.ts';
+import { hasJustAutoPaused, takeWindowSyncLead } from '../../../../src/page/api/scene.ts';
 import {
   type AppState,
   appStore,
   currentTimeline,
-  getCurrentRun,
+  hasStops,
   isAudienceWindow,
   isPresentationMode,
   notifyToolsChanged,
   schedulePause,
 } from '../../../../src/page/api/state.ts';
+import { compareCursors } from '../../../../src/run/timeline/stop-finder.ts';
 import { getRoundPosition } from '../model/decisions.ts';
 import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, classroomStore, classToolHooks, updateClassroomState } from './class-store.ts';
@@ -56,7 +57,7 @@ function handleArrowKey(direction: 1 | -1): boolean {
     return true;
   }
 
-  if (getCurrentRun(state).kind === 'scene') return false;
+  if (hasStops(state)) return false;
   // In a scenario without stops, the arrow key would otherwise step event by event and skip the decisions.
   state.play();
   return true;

@@ -3,12 +3,7 @@ import { weakMemoize } from '../../../../src/base/memoize.ts';
 import { formatCommandLabel } from '../../../../src/engine/cluster/command-text.ts';
 import { formatMessageRef } from '../../../../src/engine/cluster/names.ts';
 import type { Violation } from '../../../../src/engine/safety/invariants.ts';
-import {
-  compareCursors,
-  findLatestViolation,
-  hasSceneMovedOn,
-  takeWindowSyncLead,
-} from '../../../../src/page/api/scene.ts';
+import { findLatestViolation, hasSceneMovedOn, takeWindowSyncLead } from '../../../../src/page/api/scene.ts';
 import {
   type AppState,
   appStore,
@@ -22,6 +17,7 @@ import {
   type ToolPlugin,
 } from '../../../../src/page/api/state.ts';
 import { entriesOf } from '../../../../src/raft/log.ts';
+import { compareCursors } from '../../../../src/run/timeline/stop-finder.ts';
 import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
 import { formatListWithAnd } from '../../../../src/texts/describe/event-context.ts';
 import { describeViolationDetails } from '../../../../src/texts/describe/violations.ts';

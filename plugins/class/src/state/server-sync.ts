@@ -1,5 +1,4 @@
 import { stateHash } from '../../../../src/engine/cluster/encode.ts';
-import { compareCursors } from '../../../../src/page/api/scene.ts';
 import {
   type AppState,
   appStore,
@@ -10,6 +9,8 @@ import {
 } from '../../../../src/page/api/state.ts';
 import { encodeRunLink } from '../../../../src/run/scenario/link.ts';
 import type { Scenario, TranslatedTextJson } from '../../../../src/run/scenario/types.ts';
+import { withoutNotes } from '../../../../src/run/script/writing/student-copy.ts';
+import { compareCursors } from '../../../../src/run/timeline/stop-finder.ts';
 import { deflateCompression } from '../../../../src/scheduler/compression.ts';
 import type { Language } from '../../../../src/texts/index.ts';
 import { sumCounts } from '../model/poll.ts';
@@ -59,11 +60,11 @@ async function buildTakeHomeLink(state: AppState): Promise<string | null> {
       : toScenarioWithActions(state.scenario, timeline);
   const position = { step: cursor.step, offsetUs: cursor.atUs - timeline.index.atUs(cursor.step) };
   const fingerprint = stateHash(timeline.worldAt(cursor.step));
-  const link = { scenario, position, fingerprint, branch: null, view: {} };
+  const link = { scenario: withoutNotes(scenario), position, fingerprint, branch: null, view: {} };
   const hash = await encodeRunLink(link, deflateCompression);
   if (hash.length > MAX_TAKE_HOME_LENGTH) return null;
   if (state.language === 'en') return hash;
-  return encodeRunLink({ ...link, scenario: withTranslations(scenario, state.language) }, deflateCompression);
+  return encodeRunLink({ ...link, scenario: withTranslations(link.scenario, state.language) }, deflateCompression);
 }
 
 /** Embeds the translations of a scenario's texts, because the class server withholds those of the library from phones. */

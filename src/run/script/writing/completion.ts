@@ -3,17 +3,18 @@ import { PRESETS } from '../../scenario/presets.ts';
 import { castExample, castServers } from '../example-cast.ts';
 import { LINES } from '../lines.ts';
 import { parseSetupLine, SETUP_LINES } from '../setup/lines.ts';
+import { NARRATION_LINES } from '../source-lines.ts';
 import { listQuestions, listServerLines, type ScriptMoment } from './next-lines.ts';
 
 interface LineExamples {
-  readonly kind: keyof typeof SETUP_LINES | keyof typeof LINES;
+  readonly kind: keyof typeof SETUP_LINES | keyof typeof LINES | keyof typeof NARRATION_LINES;
   readonly examples: readonly string[];
 }
 
 /** Lists the examples of each kind of line, with a script's own servers in them. `first` takes the place of A. */
 export function listLineExamples(names: readonly string[], first = ''): LineExamples[] {
   const cast = castServers(first, names);
-  return Object.entries({ ...SETUP_LINES, ...LINES }).map(([kind, { examples }]) => ({
+  return Object.entries({ ...SETUP_LINES, ...LINES, ...NARRATION_LINES }).map(([kind, { examples }]) => ({
     kind: kind as LineExamples['kind'],
     examples: examples.map((example) => castExample(example, cast)),
   }));

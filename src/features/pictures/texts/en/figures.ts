@@ -47,6 +47,8 @@ export const figures = {
   course: {
     title: labels.course,
     link: 'Link for your students',
+    noSecret:
+      'The link and the embed code leave out your notes. The answers are computed in the browser, so they are no secret.',
     frames: 'Embed code for your course page',
     copy: 'Copy',
     copied: 'Copied.',

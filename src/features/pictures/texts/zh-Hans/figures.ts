@@ -44,6 +44,7 @@ export const figures: typeof english = {
   course: {
     title: labels.course,
     link: '给学生的链接',
+    noSecret: '链接和嵌入代码不含您的备注。答案是在浏览器中算出的，所以并不保密。',
     frames: '嵌入课程页面的框架代码',
     copy: '复制',
     copied: '已复制。',

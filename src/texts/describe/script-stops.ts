@@ -1,0 +1,132 @@
+import { explainWhoCanWin } from '../../run/driver/procedures/winners.ts';
+import type { Remark } from '../../run/driver/remarks.ts';
+import type { RunStop } from '../../run/questions/answer.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import type { NarrationLine } from '../../run/script/source-lines.ts';
+import { getNamerAt } from '../host-namer.ts';
+import { fillTemplate } from '../text.ts';
+import type { TextTemplates } from '../texts.ts';
+import { type DescribedLine, type DescribedScript, describeRemark } from './script.ts';
+
+/** Turns the lines of a script into the stops of a scene. They are derived when it is shown, and never stored. */
+
+/** The texts of a stop are keyed by language, with English as the fallback. These are in the reader's language. */
+const toText = (text: string) => ({ en: text });
+
+export function listScriptStops(script: DescribedScript, texts: TextTemplates): RunStop[] {
+  const { narration, reachability } = script.compiled;
+  const hasOnlyLogs = script.lines.length === 0 && reachability !== null;
+  const stops: RunStop[] = [];
+  let previous = { line: 0, lastStep: 0 };
+
+  for (const played of script.lines) {
+    const before = narration.filter(({ line }) => line > previous.line && line < played.line);
+    stops.push(...narrate(before, previous.lastStep, (said) => createLineStop(played, said, texts)));
+    previous = played;
+  }
+
+  if (hasOnlyLogs) stops.push(createLogsStop(script, texts));
+  // What follows a refused line belongs to lines that are not played.
+  if (script.lines.at(-1)?.status === 'refused') return stops;
+
+  const trailing = narration.filter(({ line }) => line > previous.line);
+  stops.push(...narrate(trailing, previous.lastStep, null));
+  const lastSaid = trailing.findLastIndex(({ kind }) => kind === 'say');
+  const last = stops.pop();
+  return last === undefined ? [] : [...stops, withNotes(last, trailing.slice(lastSaid + 1))];
+}
+
+/**
+ * The last `say:` before a line replaces its headline, and any other is a stop of its own at `step`. A note belongs to
+ * the next stop that follows it, but between a `say:` and its line it belongs to that line.
+ */
+function narrate(
+  narration: readonly NarrationLine[],
+  step: number,
+  createStop: ((said: string | null) => RunStop) | null,
+): RunStop[] {
+  const headline = createStop === null ? undefined : narration.findLast(({ kind }) => kind === 'say');
+  const stops: RunStop[] = [];
+  const notes: NarrationLine[] = [];
+
+  for (const each of narration) {
+    if (each.kind === 'note') notes.push(each);
+    else if (each !== headline)
+      stops.push(withNotes({ afterStep: step, line: each.line, text: toText(each.text) }, notes.splice(0)));
+  }
+
+  if (createStop !== null) stops.push(withNotes(createStop(headline?.text ?? null), notes));
+  return stops;
+}
+
+function withNotes(stop: RunStop, notes: readonly NarrationLine[]): RunStop {
+  if (notes.length === 0) return stop;
+  const all = [stop.notes?.en ?? '', ...notes.map(({ text }) => text)];
+  return { ...stop, notes: toText(all.join(' ').trim()) };
+}
+
+function createLineStop(played: DescribedLine, said: string | null, texts: TextTemplates): RunStop {
+  const { line, lastStep: afterStep, status, verdict } = played;
+  const headline = toText(said ?? played.text);
+
+  if (status === 'answered') {
+    // Only the line says what exactly is asked, so it stays above the author's words.
+    const text = toText(said === null ? '' : played.text);
+    return { afterStep, line, text, question: headline, because: toText(verdict), ...createAnswerForm(played, texts) };
+  }
+
+  const outcome = status === 'done' ? verdict : fillTemplate(texts.scriptTexts.stops.refused, { reason: verdict });
+  return { afterStep, line, text: headline, outcome, isAttempt: status !== 'done' };
+}
+
+/** Logs alone are a question. */
+function createLogsStop({ compiled, scenario }: DescribedScript, texts: TextTemplates): RunStop {
+  const remarks = explainWhoCanWin(compiled.resume());
+  const context = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
+  const because = remarks.map((remark) => describeRemark(remark, context)).join(texts.betweenSentences);
+
+  return {
+    afterStep: 0,
+    line: compiled.setup.at(-1)?.line ?? 0,
+    text: toText(''),
+    question: toText(texts.scriptTexts.stops.whoCanWin),
+    because: toText(because),
+    ...createWinnersForm(remarks),
+  };
+}
+
+type AnswerForm = Pick<RunStop, 'choices' | 'tap' | 'key'>;
+
+const FATES = ['safe', 'open', 'doomed', 'lost'] as const;
+
+/** A question whose answer is unknown, depends on something or is no choice gets no form, and so no key. */
+function createAnswerForm({ remarks, answer, question }: DescribedLine, texts: TextTemplates): AnswerForm {
+  const { stops } = texts.scriptTexts;
+  const offer = (choices: readonly string[], right: number): AnswerForm =>
+    right < 0 ? {} : { choices: choices.map(toText), key: { kind: 'choice', right, holding: 1 } };
+
+  if (question === 'whoCanWin') return createWinnersForm(remarks);
+
+  const table = remarks.find((remark) => remark.key === 'safeEntries')?.table;
+  if (question === 'listSafe' && table !== undefined) {
+    const isDecided = table.rows.every(({ cells }) => cells.every(({ verdict }) => verdict !== 'unknown'));
+    return isDecided ? { tap: { index: '' }, key: { kind: 'index', index: table.safeIndex } } : {};
+  }
+
+  const [fate, ...moreFates] = remarks.filter((remark) => remark.key === 'fate');
+  if (question === null || moreFates.length > 0) return {};
+  if (fate === undefined) return offer([stops.yes, stops.no], ['yes', 'no'].indexOf(answer ?? ''));
+
+  const choices = FATES.map((each) => stops.fates[each]);
+  const { verdict } = fate.fate;
+  return verdict === 'unknown' ? {} : offer(choices, FATES.indexOf(verdict));
+}
+
+/** "Who will win?" has none of these remarks. */
+function createWinnersForm(remarks: readonly Remark[]): AnswerForm {
+  const aboutNow = remarks.filter(({ key }) => key === 'canWin' || key === 'canWinInSilence' || key === 'nobodyCanWin');
+  if (aboutNow.length === 0) return {};
+
+  const servers = aboutNow.flatMap((remark) => ('others' in remark ? (remark.others ?? []) : []));
+  return { tap: { servers: '' }, key: { kind: 'servers', servers: servers.toSorted((a, b) => a - b) } };
+}
