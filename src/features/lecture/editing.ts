@@ -24,7 +24,7 @@ import {
   getCurrentRun,
   getRunStops,
   getScenarioTitle,
-  getStopFinder,
+  getStopAtCursor,
   isOwnRun,
   isPresentationMode,
   openRoute,
@@ -112,7 +112,8 @@ export function addStopAtCursor(asks: boolean): void {
   openSceneEditor();
   const state = appStore.getState();
   const stops = getStops(state.scenario);
-  const index = getStopFinder(state).at(state.cursor) ?? stops.length;
+  const here = getStopAtCursor(state);
+  const index = here !== null && stops.includes(here) ? stops.indexOf(here) : stops.length;
   const stop: StopJson = stops[index] ?? { ...getCursorPosition(), text: BLANK_TEXT };
   const edited = asks && stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : stop;
   const sorted = sortStops(currentTimeline(state), stops.toSpliced(index, 1, edited));
@@ -120,6 +121,12 @@ export function addStopAtCursor(asks: boolean): void {
   if (edited !== stops[index] && !changeScene({ stops: sorted })) return;
   const focusRequests = (appStore.getState().sceneEditor?.focusRequests ?? 0) + 1;
   updateSceneEditor({ openStop: sorted.indexOf(edited), focusRequests });
+}
+
+/** The run has the lines of a script as stops too, between the stored ones that are edited. */
+export function toRunStopIndex(state: AppState, storedIndex: number): number {
+  const stop = getStops(state.scenario)[storedIndex];
+  return stop === undefined ? -1 : getRunStops(state).indexOf(stop);
 }
 
 /** Moves a stop to the cursor. If it passes the moment of its answer, the answer shows at once. */

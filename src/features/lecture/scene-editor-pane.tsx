@@ -8,7 +8,7 @@ import { appStore, getScenarioTitle, useAppState, useSceneTextLocalizer, useTool
 import { Button, CheckboxField, ValidationErrorList } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { getStops, type Scenario, type StopJson } from '../../run/scenario/types.ts';
-import { addStopAtCursor, changeScene, checkScene, findSaveTarget, saveToPlaylist } from './editing.ts';
+import { toRunStopIndex, addStopAtCursor, changeScene, checkScene, findSaveTarget, saveToPlaylist } from './editing.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { StopEditor, usePositionFormatter } from './stop-editor.tsx';
 import { getLectureTexts } from './texts/index.ts';
@@ -62,7 +62,7 @@ function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
 
   const toggle = (index: number): void => {
     updateSceneEditor({ openStop: openStop === index ? null : index, focusRequests: 0 });
-    if (openStop !== index) seekToStop(index);
+    if (openStop !== index) seekToStop(toRunStopIndex(appStore.getState(), index));
   };
   const remove = (index: number): void => {
     updateSceneEditor({ openStop: null });

@@ -6,7 +6,7 @@ import { Button } from '../../page/api/ui.ts';
 import type { StopJson, TriggerJson } from '../../run/scenario/types.ts';
 import { compareCursors } from '../../run/timeline/stop-finder.ts';
 import { QuestionAnswerEditor } from './answer-fields.tsx';
-import { BLANK_QUESTION, getCursorPosition, moveStopToCursor } from './editing.ts';
+import { toRunStopIndex, BLANK_QUESTION, getCursorPosition, moveStopToCursor } from './editing.ts';
 import { SceneTextField } from './text-field.tsx';
 import { getLectureTexts } from './texts/index.ts';
 
@@ -76,7 +76,7 @@ function RevealField({ stop: stopJson, index, onChange }: Props & { readonly ind
   const { author } = useToolTexts(getLectureTexts);
   const formatPosition = usePositionFormatter();
   const isLater = useAppState((state) => {
-    const stop = findStopByIndex(getStopFinder(state), index);
+    const stop = findStopByIndex(getStopFinder(state), toRunStopIndex(state, index));
     return stop !== null && compareCursors(state.cursor, stop) > 0;
   });
 

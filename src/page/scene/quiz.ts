@@ -155,7 +155,6 @@ export function withReplacedScenario(state: AppState, scenario: Scenario): AppSt
     ...state,
     scenario,
     branches: [{ ...currentBranch(state), timeline: Timeline.of(scenarioToSpec(scenario)) }],
-    sceneEditor: undefined,
   };
 }
 

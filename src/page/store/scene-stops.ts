@@ -4,7 +4,7 @@ import { getStops, type Scenario, type StopJson, type TriggerJson } from '../../
 import { type SceneStop, StopFinder } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language } from '../../texts/index.ts';
-import { getSnapshotBranch, hasStops, isShownToOthers } from './current-run.ts';
+import { getSnapshotBranch, hasStops } from './current-run.ts';
 import type { AppState } from './types.ts';
 
 type ScriptStopSource = (scenario: Scenario, language: Language) => readonly RunStop[];
@@ -16,12 +16,10 @@ export function setScriptStopSource(source: ScriptStopSource): void {
   getScriptStops = source;
 }
 
-/** Returns the stops of the current run: the stored ones, and the lines of its script. The scene editor has only its own. */
+/** Returns the stops of the current run: the stored ones, and the lines of its script. */
 export function getRunStops(state: AppState): readonly RunStop[] {
-  const { scenario, language, sceneEditor } = state;
-  const hasLineStops =
-    scenario.script !== undefined && hasStops(state) && (sceneEditor === undefined || isShownToOthers(state));
-  return hasLineStops ? getScriptStops(scenario, language) : getStops(scenario);
+  const { scenario, language } = state;
+  return scenario.script !== undefined && hasStops(state) ? getScriptStops(scenario, language) : getStops(scenario);
 }
 
 /** Creates a cached getter for a finder that locates one position per stop in the current run. */

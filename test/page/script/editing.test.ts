@@ -1,3 +1,4 @@
+import { getRunStops } from '../../../src/page/store/scene-stops.ts';
 import { beforeEach, expect, it } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
@@ -134,10 +135,11 @@ it('writes the script that leads to starting logs', () => {
   expect(writeStartingLogs(getWorldAtCursor(getState()))).toBe('S1: 1 1 4\nS2: 1 1 3\nS3: 1 1\n');
 });
 
-it('shows the text of a script in a playlist', async () => {
+it('opens a script of a playlist as a scene, without its text', async () => {
   const { scenario } = getDraft('S2 wins');
   await openPlaylist([{ id: 'own-1', variant: null, own: { minutes: 1, scenario } }]);
-  expect(getState().scriptDraft).toBe('S2 wins');
+  expect(getState().scriptDraft).toBeNull();
+  expect(getRunStops(getState())).toMatchObject([{ text: { en: 'S2 wins' } }]);
 });
 
 it('opens the example after an untouched first visit, and the run once the user has acted', async () => {

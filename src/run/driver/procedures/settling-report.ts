@@ -172,11 +172,11 @@ function listLeaderIds(run: ClusterRun): ServerId[] {
 }
 
 /** The seed decides in which term an election ends, and how far the term of a server without a leader rises. */
-function endsLike(driver: ScriptDriver, { run, observer }: FreeRun<ElectionObserver>): boolean {
+function endsLike(driver: ScriptDriver, { run }: FreeRun<unknown>): boolean {
   const hasElection = driver.remarks.some(({ key }) => key === 'wins');
   return listRaftStates(run.world()).every(({ id, log, currentTerm }) => {
     const settled = driver.state(id);
-    const isTermOpen = hasElection || observer.candidates.has(id);
+    const isTermOpen = hasElection || driver.skippedCandidates.has(id);
     return log.lastIndex === settled.log.lastIndex && (isTermOpen || currentTerm === settled.currentTerm);
   });
 }
