@@ -8,7 +8,7 @@ import { appStore, getScenarioTitle, useAppState, useSceneTextLocalizer, useTool
 import { Button, CheckboxField, ValidationErrorList } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { getStops, type Scenario, type StopJson } from '../../run/scenario/types.ts';
-import { toRunStopIndex, addStopAtCursor, changeScene, checkScene, findSaveTarget, saveToPlaylist } from './editing.ts';
+import { addStopAtCursor, changeScene, checkScene, findSaveTarget, saveToPlaylist, toRunStopIndex } from './editing.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { StopEditor, usePositionFormatter } from './stop-editor.tsx';
 import { getLectureTexts } from './texts/index.ts';

@@ -6,7 +6,7 @@ import { Button } from '../../page/api/ui.ts';
 import type { StopJson, TriggerJson } from '../../run/scenario/types.ts';
 import { compareCursors } from '../../run/timeline/stop-finder.ts';
 import { QuestionAnswerEditor } from './answer-fields.tsx';
-import { toRunStopIndex, BLANK_QUESTION, getCursorPosition, moveStopToCursor } from './editing.ts';
+import { BLANK_QUESTION, getCursorPosition, moveStopToCursor, toRunStopIndex } from './editing.ts';
 import { SceneTextField } from './text-field.tsx';
 import { getLectureTexts } from './texts/index.ts';
 

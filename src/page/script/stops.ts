@@ -1,7 +1,7 @@
 import { createWeakCache } from '../../base/memoize.ts';
+import type { ClusterSpec } from '../../engine/cluster/types.ts';
 import type { RunStop } from '../../run/questions/answer.ts';
 import { simulateToLastStop } from '../../run/questions/locate-stops.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getStops, type Scenario } from '../../run/scenario/types.ts';
 import { listScriptLines } from '../../run/timeline/source-map.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
@@ -11,25 +11,24 @@ import { getDraft } from '../store/script-drafts.ts';
 
 const getCachedStops = createWeakCache<object, readonly RunStop[]>();
 
-/** Returns the stops of a scenario that has a script. The same scenario gives the same array. */
-export function getScriptStops(scenario: Scenario, language: Language): readonly RunStop[] {
-  const { script: attached, beats, actions } = scenario;
+/** Returns the stops of a scenario that has a script, in the run of `spec`. The same input gives the same array. */
+export function getScriptStops(scenario: Scenario, spec: ClusterSpec, language: Language): readonly RunStop[] {
+  const { script: attached, beats } = scenario;
   if (attached === undefined) return getStops(scenario);
 
-  return getCachedStops(attached, [language, beats, beats && actions], () => {
+  return getCachedStops(attached, [language, beats, beats && spec], () => {
     const { script } = getDraft(attached.text, language);
     const derived = script === null ? [] : listScriptStops(script, getMessages(language));
-    return beats === undefined ? derived : mergeWithStoredStops(scenario, derived);
+    return beats === undefined ? derived : mergeWithStoredStops(spec, beats, derived);
   });
 }
 
 /** A stored stop at the end of a step takes the place of its line, as `say:` does. */
-function mergeWithStoredStops(scenario: Scenario, derived: readonly RunStop[]): RunStop[] {
-  const stored = getStops(scenario);
-  const timeline = Timeline.of(scenarioToSpec(scenario));
+function mergeWithStoredStops(spec: ClusterSpec, stored: readonly RunStop[], derived: readonly RunStop[]): RunStop[] {
+  const timeline = Timeline.of(spec);
   const storedSteps = simulateToLastStop(timeline, stored).map(({ asked }) => asked?.step ?? Infinity);
   // The author may have left the script before its end.
-  const lastStep = listScriptLines(timeline.spec).at(-1)?.lastStep ?? 0;
+  const lastStep = listScriptLines(spec).at(-1)?.lastStep ?? 0;
 
   const placed = stored.map((stop, index) => ({ stop, step: storedSteps[index] ?? Infinity }));
   for (const stop of derived) {

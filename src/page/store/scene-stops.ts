@@ -1,3 +1,4 @@
+import type { ClusterSpec } from '../../engine/cluster/types.ts';
 import type { RunStop } from '../../run/questions/answer.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { getStops, type Scenario, type StopJson, type TriggerJson } from '../../run/scenario/types.ts';
@@ -7,7 +8,7 @@ import type { Language } from '../../texts/index.ts';
 import { getSnapshotBranch, hasStops } from './current-run.ts';
 import type { AppState } from './types.ts';
 
-type ScriptStopSource = (scenario: Scenario, language: Language) => readonly RunStop[];
+type ScriptStopSource = (scenario: Scenario, spec: ClusterSpec, language: Language) => readonly RunStop[];
 
 /** Replaced once the code that compiles scripts has loaded. */
 let getScriptStops: ScriptStopSource = getStops;
@@ -19,7 +20,8 @@ export function setScriptStopSource(source: ScriptStopSource): void {
 /** Returns the stops of the current run: the stored ones, and the lines of its script. */
 export function getRunStops(state: AppState): readonly RunStop[] {
   const { scenario, language } = state;
-  return scenario.script !== undefined && hasStops(state) ? getScriptStops(scenario, language) : getStops(scenario);
+  if (scenario.script === undefined || !hasStops(state)) return getStops(scenario);
+  return getScriptStops(scenario, getSnapshotBranch(state).timeline.spec, language);
 }
 
 /** Creates a cached getter for a finder that locates one position per stop in the current run. */

@@ -1,4 +1,3 @@
-import { getRunStops } from '../../../src/page/store/scene-stops.ts';
 import { beforeEach, expect, it } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
@@ -12,6 +11,7 @@ import { savedScripts } from '../../../src/page/script/saved-scripts.ts';
 import { goToLine, stepByLine } from '../../../src/page/script/stepping.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import { getWorldAtCursor } from '../../../src/page/store/hooks.ts';
+import { getRunStops } from '../../../src/page/store/scene-stops.ts';
 import { getScriptLine } from '../../../src/page/store/script.ts';
 import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
