@@ -2,6 +2,7 @@ import type { ClusterSpec } from '../../engine/cluster/types.ts';
 import type { RunStop } from '../../run/questions/answer.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { getStops, type Scenario, type StopJson, type TriggerJson } from '../../run/scenario/types.ts';
+import { findScriptLine } from '../../run/timeline/source-map.ts';
 import { type SceneStop, StopFinder } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language } from '../../texts/index.ts';
@@ -75,10 +76,12 @@ export function getLastReachedStop(state: AppState): RunStop | null {
 
 /** Returns the line whose events are under way at the cursor, between two stops. Null at a stop. */
 export function getLineUnderWay(state: AppState): RunStop | null {
-  if (getStopAtCursor(state) !== null) return null;
-  const next = getStopFinder(state).nearest(state.cursor, 1);
-  const stop = next === null ? undefined : getRunStops(state)[next.stopIndex];
-  return stop?.outcome === undefined ? null : stop;
+  const { cursor, playing } = state;
+  const isOpening = cursor.step === 0 && cursor.atUs === 0 && !playing;
+  if (isOpening || getStopAtCursor(state) !== null) return null;
+
+  const line = findScriptLine(getSnapshotBranch(state).timeline.spec, cursor.step + 1);
+  return getRunStops(state).find((stop) => stop.line === line && stop.outcome !== undefined) ?? null;
 }
 
 export function sceneHasQuestions(state: AppState): boolean {
