@@ -7,6 +7,7 @@ import {
   type ClusterEnvelope,
   type ClusterHost,
   ELECTION_TIMER,
+  isDecideOrder,
   type TraceEvent,
   type World,
 } from '../../engine/cluster/types.ts';
@@ -22,7 +23,7 @@ import type { LogSurvey } from '../logs/entry-verdict.ts';
 import { bidirectionalLinkConditions, serverRunningCondition } from '../preconditions/condition.ts';
 import { LIMITS } from '../scenario/schema.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
-import { CommitHistory } from '../timeline/commitments.ts';
+import { CommitHistory, type CommitPoint } from '../timeline/commitments.ts';
 import { KnownEntries, type KnownEntry } from './entries.ts';
 import { InstructionError } from './instruction-error.ts';
 import type { CampaignStage } from './instructions.ts';
@@ -92,6 +93,7 @@ export class ScriptDriver extends RunDriver {
   /** Called directly before a request is delivered. */
   beforeRequest: ((request: ClusterEnvelope) => void) | null = null;
   private lastSurvey: LogSurvey | null = null;
+  private unknownCommit: CommitPoint | null = null;
   private commits: Commit[] = [];
   private readonly ledTerms = new Set<number>();
   private readonly ballots = new Map<string, Ballot>();
@@ -132,6 +134,7 @@ export class ScriptDriver extends RunDriver {
     copy.hasLeftRaft = this.hasLeftRaft;
     copy.delayed.push(...this.delayed);
     copy.commits = [...this.commits];
+    copy.unknownCommit = this.unknownCommit;
     for (const server of this.skippedCandidates) copy.skippedCandidates.add(server);
     for (const term of this.ledTerms) copy.ledTerms.add(term);
     for (const [server, campaign] of this.campaigns) copy.campaigns.set(server, campaign);
@@ -164,6 +167,8 @@ export class ScriptDriver extends RunDriver {
 
   /** An election timer runs from a pause until it is reset. It is then frozen at once, with a whole timeout left. */
   override perform(action: ClusterAction): void {
+    const leavesRaft = action.do === 'wipe' || (action.do === 'tell' && isDecideOrder(action.order));
+    if (leavesRaft) this.rememberUnknownCommit();
     super.perform(action);
 
     const { run } = this;
@@ -211,6 +216,14 @@ export class ScriptDriver extends RunDriver {
       this.commits.push({ log: after.log, after: before.commitIndex, upTo: after.commitIndex });
   }
 
+  /** A commit that no server knows of is read from the disks, which only Raft keeps from changing. */
+  private rememberUnknownCommit(): void {
+    const { committed } = this.moment();
+    if (committed?.isUnknown !== true) return;
+    this.unknownCommit = committed;
+    this.commits.push({ log: committed.log, after: 0, upTo: committed.index });
+  }
+
   /** Whether any server has committed the entry. Outside Raft's guarantees, that can hold for two at one index. */
   hasCommitted(entry: KnownEntry): boolean {
     return this.commits.some(
@@ -247,7 +260,9 @@ export class ScriptDriver extends RunDriver {
 
   moment(): LogMoment {
     const { spec } = this.engine;
-    return { spec, world: this.run.world(), committed: this.commitments.getActualCommitPoint(spec, this.run) };
+    const actual = this.commitments.getActualCommitPoint(spec, this.run);
+    const isForgotten = (this.unknownCommit?.index ?? 0) > (actual?.index ?? 0);
+    return { spec, world: this.run.world(), committed: isForgotten ? this.unknownCommit : actual };
   }
 
   *survey(): Work<LogSurvey> {

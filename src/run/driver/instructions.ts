@@ -155,7 +155,7 @@ export interface QuestionArguments {
   listCommitted: object;
   whoCanWin: object;
   /** With `meansOpenElection`, a candidate must win its present term. */
-  canWin: ByServer & { readonly meansOpenElection?: boolean };
+  canWin: ByServer & { readonly meansOpenElection?: boolean; readonly readsAsState?: boolean };
   /** With `asksIfLost`, the answer begins with whether the entry is lost already. */
   canBeLost: AboutEntries & { readonly asksIfLost: boolean };
 }

@@ -2,7 +2,7 @@ import type { Work } from '../../base/work.ts';
 import type { ClusterPlacedAction, World } from '../../engine/cluster/types.ts';
 import type { ScriptDriver } from './driver.ts';
 import { InstructionError } from './instruction-error.ts';
-import type { Clause, Instruction } from './instructions.ts';
+import type { Clause, EntryReference, Instruction } from './instructions.ts';
 import { resolvePlaceholders } from './placeholders.ts';
 import { isAction } from './procedures/actions.ts';
 import { explainHeldRequests, playAndExplain } from './procedures/assumptions.ts';
@@ -87,8 +87,13 @@ function* playLine(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
   if (line[0]?.mood !== 'trial') return yield* playClauses(driver, line);
 
   const { instead, isForecast } = line[0];
-  if (isForecast === true && (yield* answerForecast(driver, line))) return 'answered';
-  if (line.length === 1 && instead?.entries.every((entry) => driver.entries.list(entry).length > 0) === true)
+  const isAboutKnownEntries =
+    line.length === 1 && instead?.entries.every((entry) => driver.entries.list(entry).length > 0) === true;
+  if (isForecast === true) {
+    if (isAboutKnownEntries && (yield* answerIfCommitted(driver, instead.entries))) return 'answered';
+    if (yield* answerForecast(driver, line)) return 'answered';
+  }
+  if (isAboutKnownEntries)
     return yield* playClauses(driver, [{ instructions: [instead], mood: 'question', isAttempt: false }]);
 
   const trial = driver.copy();
@@ -103,6 +108,18 @@ function* playLine(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
   }
   driver.entries.mentionIfKnown(trial.entries.lastMentioned);
   return 'answered';
+}
+
+/** An entry can be committed although no server knows it, or ever will. Returns false if one is known not to be. */
+function* answerIfCommitted(driver: ScriptDriver, entries: readonly EntryReference[]): Work<boolean> {
+  const copy = driver.copy();
+  yield* answerQuestion(copy, { kind: 'isCommitted', entries, claim: null });
+  if (copy.answers.includes('no')) return false;
+
+  driver.remarks.push(...copy.remarks);
+  driver.answers.push(...copy.answers);
+  driver.entries.mentionIfKnown(copy.entries.lastMentioned);
+  return true;
 }
 
 /** "Will A read x?" takes for granted that a client asks. */
@@ -121,8 +138,13 @@ function* playInstruction(
   const isAboutWinners = instruction.kind === 'canWin' || instruction.kind === 'whoCanWin';
   if (clause.isForecast !== true || !isAboutWinners) return yield* answerQuestion(driver, instruction);
 
-  if (instruction.kind === 'whoCanWin') yield* answerWhoWillWin(driver);
-  else yield* answerForecast(driver, toLine([{ kind: 'elect', server: instruction.server, others: [], term: null }]));
+  if (instruction.kind === 'whoCanWin') {
+    yield* answerWhoWillWin(driver);
+    return null;
+  }
+
+  const { server, readsAsState = false } = instruction;
+  yield* answerForecast(driver, toLine([{ kind: 'elect', server, others: [], term: null, readsAsState }]));
   return null;
 }
 

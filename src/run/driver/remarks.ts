@@ -138,6 +138,7 @@ type RemarkKey =
   | 'futureUnknown'
   | 'needsLine'
   | 'delayedArrive'
+  | 'briefPause'
   | 'nobodyWillWin'
   | 'willWin'
   | 'mayWin';

@@ -182,9 +182,14 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
       {
         spellings: [
           `(can|could) {server} ${CAN_WIN} <question>`,
-          `(will|would) {server} ([still] ${WIN_NEXT}|${BE_NEXT_LEADER}) <question>`,
+          `(will|would) {server} ([still] ${WIN_NEXT}|be (next|new) leader) <question>`,
         ],
         toInstructions: forEachSubject((server) => ({ kind: 'canWin', server })),
+        adverbs: ['later'],
+      },
+      {
+        spellings: ['(will|would) {server} be leader <question>'],
+        toInstructions: forEachSubject((server) => ({ kind: 'canWin', server, readsAsState: true })),
         adverbs: ['later'],
       },
       {

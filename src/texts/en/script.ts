@@ -155,6 +155,7 @@ export const scriptTexts = {
     futureUnknown: 'That is unknown: the cluster did not settle in the trial runs.',
     needsLine: 'That depends on what you do next. If a line asks for it, it works.',
     delayedArrive: 'This assumes that the delayed messages arrive now.',
+    briefPause: 'This assumes that {others} {count:was|were} frozen for less than an election timeout.',
     nobodyWillWin: 'No server won an election in the trial runs in which the cluster ran by itself.',
     willWin: '{others} won in every trial run in which the cluster ran by itself.',
     mayWin: 'That depends on whose election timer runs out first. {others} won in some of the trial runs.',

@@ -144,6 +144,7 @@ export const scriptTexts = {
     futureUnknown: '无法确定：集群在试运行中没有稳定下来。',
     needsLine: '这取决于接下来的操作。如果写一行要求这样做，它会成功。',
     delayedArrive: '这假定被延迟的消息现在到达。',
+    briefPause: '这假定 {others} 冻结的时间短于一个选举超时。',
     nobodyWillWin: '让集群自行运行，试运行中没有服务器赢得选举。',
     willWin: '让集群自行运行，每次试运行都是 {others} 当选。',
     mayWin: '这取决于谁的选举计时器先到期。{others} 在部分试运行中当选。',

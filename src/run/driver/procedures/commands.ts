@@ -25,7 +25,7 @@ import {
 
 /** The lines in which a client or an administrator asks something of a server. */
 
-function getClient({ run }: ScriptDriver): ClientMember {
+export function getClient({ run }: ScriptDriver): ClientMember {
   const client = run.hosts.find(({ address }) => address === SCRIPTED_CLIENT_ADDRESS)?.state;
   if (client?.kind !== 'client') throw new Refusal({ key: 'noClient' });
   return client;
@@ -222,7 +222,7 @@ export function hasCommitted(driver: ScriptDriver, instruction: { readonly serve
   );
 }
 
-function findAnswer(driver: ScriptDriver): FinishedOperation | null {
+export function findAnswer(driver: ScriptDriver): FinishedOperation | null {
   const client = getClient(driver);
   return client.pending.get(client.requestCount) === undefined
     ? findFinishedOperation(client, client.requestCount)

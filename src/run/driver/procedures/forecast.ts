@@ -4,6 +4,7 @@ import type { ClusterRun, TraceEvent, WireMessage } from '../../../engine/cluste
 import { LEADER_PLACEHOLDER } from '../../../engine/simulation/types.ts';
 import { membersOf, type ServerId } from '../../../raft/configuration.ts';
 import type { Server } from '../../../raft/server.ts';
+import { findFinishedOperation } from '../../timeline/cluster-view.ts';
 import { BALLOT_EVENTS, type ScriptDriver } from '../driver.ts';
 import type { KnownEntries, KnownEntry } from '../entries.ts';
 import { type FreeRun, type FreeRunObserver, hasFiredElectionTimer, runFreely } from '../free-run.ts';
@@ -11,7 +12,7 @@ import type { Clause, Instruction } from '../instructions.ts';
 import { resolvePlaceholders } from '../placeholders.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import { playAction } from './actions.ts';
-import { appendOperation, isNew, toOperation } from './commands.ts';
+import { appendOperation, findAnswer, getClient, isNew, toOperation } from './commands.ts';
 import { hasVoted, startElectionIfFollower } from './elections.ts';
 import { explainDefeat } from './winners.ts';
 
@@ -27,7 +28,7 @@ interface Goal {
   readonly isReachedBy: (run: ClusterRun, entries: KnownEntries) => boolean;
   /** The term that the question names. */
   readonly term?: number | null;
-  /** Whether it also counts as reached by a run that ends like this. */
+  /** Set for a goal that is about the end of a run, and not about an event in it. */
   readonly holdsAtEnd?: (run: ClusterRun) => boolean;
 }
 
@@ -40,12 +41,15 @@ interface GoalGroup {
 
 /** Waits for each group of goals in turn. */
 class GoalObserver implements FreeRunObserver {
+  readonly endGoals: readonly Goal[];
   private readonly groups: GoalGroup[];
   /** A snapshot can be traced back only through all entries that the run has appended. */
   private readonly entries: KnownEntries;
 
   constructor(groups: readonly GoalGroup[], entries: KnownEntries) {
-    const open = groups.map((group) => ({ ...group, goals: group.goals.filter(({ isReached }) => !isReached) }));
+    const isEvent = ({ isReached, holdsAtEnd }: Goal): boolean => !isReached && holdsAtEnd === undefined;
+    const open = groups.map((group) => ({ ...group, goals: group.goals.filter(isEvent) }));
+    this.endGoals = groups.flatMap(({ goals }) => goals).filter(({ holdsAtEnd }) => holdsAtEnd !== undefined);
     this.groups = open.filter(({ goals }) => goals.length > 0);
     this.entries = entries.copy();
   }
@@ -63,7 +67,7 @@ class GoalObserver implements FreeRunObserver {
       if (goals.length > 0) groups.unshift({ ...first, goals });
       if (goals.length > 0 || groups[0]?.isRepeat === true) return false;
     }
-    return true;
+    return this.endGoals.length === 0;
   }
 }
 
@@ -83,14 +87,21 @@ export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): 
   const runs = yield* runFreely(start, OPTIONS, () => new GoalObserver(groups, start.entries));
   const answer = summarizeRuns(runs);
   const keys = { yes: 'willHappen', no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
-  driver.remarks.push({ key: keys[answer] }, ...start.remarks, ...explainDelayed(driver));
+  driver.remarks.push({ key: keys[answer] }, ...start.remarks, ...explainAssumptions(driver));
   if (answer === 'no') driver.remarks.push(...explainObstacle(driver, line));
   driver.answers.push(answer);
   return true;
 }
 
-function explainDelayed(driver: ScriptDriver): Remark[] {
-  return driver.delayed.length > 0 ? [{ key: 'delayedArrive' }] : [];
+function explainAssumptions(driver: ScriptDriver): Remark[] {
+  const remarks: Remark[] = driver.delayed.length > 0 ? [{ key: 'delayedArrive' }] : [];
+
+  // Only a pause leaves an election timer running, and in a script little time passes during one.
+  const view = driver.view();
+  const hasTimeLeft = (server: ServerId): boolean => (view.electionDueUs(server) ?? 0) > driver.run.nowUs;
+  const others = driver.servers.filter(hasTimeLeft);
+  if (others.length > 0) remarks.push({ key: 'briefPause', others });
+  return remarks;
 }
 
 /** A quiet run can still have a candidate whose term rises towards the one that is asked about. */
@@ -103,7 +114,7 @@ function isFinal({ observer, run, ending }: FreeRun<GoalObserver>): boolean {
 function summarizeRuns(runs: readonly FreeRun<GoalObserver>[]): Answer {
   const failed = runs.filter(({ observer, run, ending }) => {
     const holdsAtEnd = (goal: Goal): boolean => ending === 'quiet' && goal.holdsAtEnd?.(run) === true;
-    return !observer.openGoals.every(holdsAtEnd);
+    return observer.openGoals.length > 0 || !observer.endGoals.every(holdsAtEnd);
   });
 
   if (failed.length === 0) return 'yes';
@@ -163,11 +174,13 @@ function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
   switch (instruction.kind) {
     case 'elect':
       return [
-        createElectionGoal(instruction),
+        createElectionGoal(start, instruction),
         ...instruction.others.map((voter) => createVoteGoal(start, voter, instruction.server, instruction.term)),
       ];
     case 'campaign':
       return [createCampaignGoal(instruction)];
+    case 'read':
+      return listReadGoals(start, instruction);
     case 'stepDown':
       return [createStepDownGoal(start, instruction.server)];
     case 'vote':
@@ -203,17 +216,40 @@ function onEvent(server: ServerId, matches: (fact: TraceEvent['fact'], run: Clus
   };
 }
 
-/** A server that leads already, and goes on leading, is "the leader" of that future too. */
-function createElectionGoal({ server, term }: Instruction<'elect'>): Goal {
-  const holdsAtEnd = (run: ClusterRun): boolean => {
-    const state = getRaftState(run.host(server));
-    return state?.role === 'leader' && !run.host(server).paused && state.currentTerm === (term ?? state.currentTerm);
-  };
+/** "Will A be leader?" asks whether a leader stays the newest one, and "will A win?" whether it is elected. */
+function createElectionGoal(start: ScriptDriver, { server, term, readsAsState }: Instruction<'elect'>): Goal {
   const goal = onEvent(
     server,
     (fact) => fact.type === 'RoleChanged' && fact.to === 'leader' && fact.term === (term ?? fact.term),
   );
-  return { ...goal, term, holdsAtEnd };
+  const state = start.serverAt(server);
+  if (state?.role !== 'leader') return { ...goal, term };
+
+  if (readsAsState !== true) {
+    start.remarks.push({ key: 'alreadyLeads', server, value: state.currentTerm });
+    return { ...goal, term };
+  }
+
+  const holdsAtEnd = (run: ClusterRun): boolean => {
+    const leaders = listRaftStates(run.world()).filter(({ role }) => role === 'leader');
+    const newest = leaders.toSorted((a, b) => b.currentTerm - a.currentTerm)[0];
+    return newest?.id === server && newest.currentTerm === (term ?? newest.currentTerm);
+  };
+  return { ...goal, holdsAtEnd };
+}
+
+/** Returns null if the client has its answer at once, so that the future does not matter. */
+function listReadGoals(start: ScriptDriver, { server, key, mustExist }: Instruction<'read'>): Goal[] | null {
+  if (!start.isRunning(server) || (mustExist === true && !start.entries.hasKey(key))) return null;
+  start.submitCommand(server, { kind: 'get', key: start.entries.spellKey(key) });
+  if (findAnswer(start) !== null) return null;
+
+  const { requestCount } = getClient(start);
+  const isReachedBy = ({ record }: ClusterRun): boolean => {
+    const state = record.after?.state;
+    return state?.kind === 'client' && findFinishedOperation(state, requestCount)?.outcome === 'ok';
+  };
+  return [{ isReached: false, isReachedBy }];
 }
 
 function createCampaignGoal({ server, term, stage }: Instruction<'campaign'>): Goal {
@@ -321,8 +357,12 @@ function listReplicationGoals(
   const entries = resolveEntries(start, instruction);
   if (entries === null) return null;
 
-  const followers = membersOf(start.state(server).configuration).filter((other) => other !== server);
+  const followers = membersOf(start.state(server).configuration).filter(
+    (other) => other !== server && start.reaches(server, other),
+  );
   const recipients = others.length > 0 ? others : followers;
+  if (recipients.length === 0) return null;
+
   return recipients.map((recipient) => createCopyGoal(start, recipient, entries, isByAnyLeader ? null : server));
 }
 
@@ -370,5 +410,5 @@ export function* answerWhoWillWin(driver: ScriptDriver): Work {
 
   if (others.length === 0) driver.remarks.push({ key: 'nobodyWillWin' });
   else driver.remarks.push({ key: isCertain ? 'willWin' : 'mayWin', others });
-  driver.remarks.push(...explainDelayed(driver));
+  driver.remarks.push(...explainAssumptions(driver));
 }
