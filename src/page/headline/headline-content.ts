@@ -86,7 +86,15 @@ function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineS
   const stop = getRunRules(state).headline === 'stop' ? describeScene(state, texts) : null;
   const content = stop ?? describeRun(state, texts, paced);
   const broken = findLatestViolation(state);
-  if (broken === null) return content;
+  return broken === null ? content : withViolation(content, broken, state, texts);
+}
+
+function withViolation(
+  content: HeadlineContent,
+  broken: Violation,
+  state: AppStore,
+  texts: TextContext,
+): HeadlineContent {
   const { narration, invariants, betweenSentences } = texts.text;
   const { title } = invariants[broken.invariant];
   const rule = broken.step === 0 ? narration.atStart(title) : narration.brokenAt(title, broken.step);
@@ -97,7 +105,7 @@ function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineS
   const isNow = broken.step === state.cursor.step || line === findScriptLine(currentTimeline(state).spec, broken.step);
   // A later stop has something of its own to say, so the violation steps back, and does not return after it.
   if (content.kind === 'stop' && !isNow) return { ...content, above: content.above ?? rule };
-  if (hasSceneMovedOn(state, broken)) return content;
+  if (!isNow && hasSceneMovedOn(state, broken)) return content;
   const main = narrator.peek()?.describeViolationDetails(broken, texts.name, texts.text) ?? title;
   if (content.kind === 'stop') return { kind: 'broken', main, below: rule + betweenSentences + content.main };
   return { kind: 'broken', ...(!isNow && { above: content.main }), main, below: rule };

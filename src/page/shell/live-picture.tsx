@@ -1,5 +1,5 @@
 import './live-picture.css';
-import { type CSSProperties, Fragment, type TouchEvent, useRef } from 'react';
+import { type CSSProperties, Fragment, type ReactNode, type TouchEvent, useRef } from 'react';
 import { takesPart } from '../../engine/protocols/process-state.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { LegendButton } from '../cluster/legend-button.tsx';
@@ -73,15 +73,31 @@ function Foot({ layout }: { readonly layout: Layout }) {
 
 const CLUSTER_SLOT: PaneSlot = { panes: ['cluster'], active: 'cluster', isClosable: false };
 
+/** In a scene, the table of logs comes with the answers. Short logs would leave most of a slide empty, so with the ring too. */
+function LogAnswerArea({ screen, asks }: { readonly screen: Layout['screen']; readonly asks: ReactNode }) {
+  const isScene = useAppState(hasStops);
+  const areLogsLong = useAppState(hasLongLogs);
+  const hasRing = isScene && !areLogsLong && screen !== 'phone' && screen !== 'sideways';
+
+  return (
+    <>
+      <LogAnswer />
+      {hasRing && (
+        <div className="live-panels">
+          <PaneRegion slot={CLUSTER_SLOT} isMain />
+        </div>
+      )}
+      {isScene && asks}
+    </>
+  );
+}
+
 function RunPicture({ layout }: { readonly layout: Layout }) {
   const { screen, main, beside, debugger: areas, headlineActions } = layout;
   const rows = useAppState(countTableRows);
   const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
   const areLogsLong = useAppState(hasLongLogs);
   const isReplaced = useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
-  const isScene = useAppState(hasStops);
-  // A table of short logs would leave most of a slide empty.
-  const hasRingBesideLogs = isScene && !areLogsLong && screen !== 'phone' && screen !== 'sideways';
 
   const asks = <Asks hasActions={headlineActions === 'asks'} />;
   const hasTabs = main.panes.length > 1;
@@ -102,13 +118,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
           <ToolSlot at="head" />
         </ErrorBoundary>
       </div>
-      {isReplaced && <LogAnswer />}
-      {isReplaced && hasRingBesideLogs && (
-        <div className="live-panels">
-          <PaneRegion slot={CLUSTER_SLOT} isMain />
-        </div>
-      )}
-      {isReplaced && isScene && asks}
+      {isReplaced && <LogAnswerArea screen={screen} asks={asks} />}
       {!isReplaced && areas === null && (
         <>
           <PaneRegion slot={main} isMain />

@@ -96,18 +96,22 @@ function* playLine(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
   if (isAboutKnownEntries)
     return yield* playClauses(driver, [{ instructions: [instead], mood: 'question', isAttempt: false }]);
 
+  yield* answerByTrial(driver, line, isForecast === true);
+  return 'answered';
+}
+
+function* answerByTrial(driver: ScriptDriver, line: Line, isForecast: boolean): Work {
   const trial = driver.copy();
   const works = (yield* playClauses(trial, line)) === 'answered';
-  if (works && isForecast === true && !line.every(isClientRequest)) {
+  if (works && isForecast && !line.every(isClientRequest)) {
     driver.remarks.push({ key: 'needsLine' }, ...trial.remarks);
     driver.answers.push('depends');
   } else {
     driver.remarks.push({ key: works ? 'trialWorks' : 'trialFails' }, ...trial.remarks);
     driver.answers.push(works ? 'yes' : 'no');
-    if (works && isForecast === true) driver.remarks.push(...explainHeldRequests(driver));
+    if (works && isForecast) driver.remarks.push(...explainHeldRequests(driver));
   }
   driver.entries.mentionIfKnown(trial.entries.lastMentioned);
-  return 'answered';
 }
 
 /** An entry can be committed although no server knows it, or ever will. Returns false if one is known not to be. */

@@ -57,13 +57,17 @@ export function isInPrefix({ moment }: LogSurvey, prefix: LogPrefix, entry: Entr
 
 /** Where this says `unknown`, two endings that are played on the engine may still show that the entry is open. */
 export function judgeEntry(survey: LogSurvey, entry: EntryId): EntryVerdict {
-  const { moment, found, isComplete, isCertain, sharedIndex, followsRaft } = survey;
+  const { moment, followsRaft } = survey;
   const log = findLogWith(survey, entry);
   if (log === undefined) return mayArrive(survey, entry) ? 'unknown' : 'lost';
 
   const isOnlyAssumed = findTermAt(moment, log, entry.index) === undefined && entry.term < log.baseTerm;
-  if (!followsRaft || isOnlyAssumed) return 'unknown';
+  return followsRaft && !isOnlyAssumed ? judgeByFutureLeaders(survey, entry, log) : 'unknown';
+}
 
+/** `log` has the entry. */
+function judgeByFutureLeaders(survey: LogSurvey, entry: EntryId, log: Log): EntryVerdict {
+  const { moment, found, isComplete, isCertain, sharedIndex } = survey;
   const keeping = found.filter((leader) => isInPrefix(survey, leader.log, entry)).length;
   if (keeping > 0 && keeping < found.length) return isCertain ? 'open' : 'unknown';
   if (isComplete && found.length > 0) return keeping > 0 ? 'safe' : 'doomed';

@@ -67,9 +67,9 @@ export function qualifyClauses(matched: readonly MatchedClause[], line: Tokenize
       mood,
       isAttempt,
       mustFail,
+      isForecast: asksAboutFuture(clause, line.tokens),
     };
     if (instead !== undefined) qualified.instead = instead;
-    if (mood !== 'statement' && asksAboutFuture(clause, line.tokens)) qualified.isForecast = true;
     for (let count = 0; count < clause.repetitions; count++) clauses.push(qualified);
   }
   return clauses;
@@ -77,6 +77,7 @@ export function qualifyClauses(matched: readonly MatchedClause[], line: Tokenize
 
 /** The first word of a trial applies to all its clauses. */
 function asksAboutFuture({ captures, start }: MatchedClause, tokens: readonly Token[]): boolean {
+  if (captures.mood === 'statement') return false;
   const opening = captures.mood === 'trial' ? tokens.slice(0, 1) : tokens.slice(start, start + 3);
   return opening.some(({ word }) => word === 'will');
 }

@@ -106,6 +106,15 @@ function readNarration(raw: string, plain: string, line: number): NarrationLine 
   return { kind: keyword?.toLowerCase() === 'say' ? 'say' : 'note', line, text };
 }
 
+/** Returns null for a comment without text. */
+function readComment(raw: string, position: Omit<SourceLine, 'text'>): SourceLine | null {
+  const text = raw
+    .replace(/^.*?[#＃]+/, '')
+    .replace(/\s/g, ' ')
+    .trim();
+  return text === '' ? null : { ...position, text };
+}
+
 export function splitLines(text: string): SplitScript {
   const lines: SourceLine[] = [];
   const narration: NarrationLine[] = [];
@@ -127,13 +136,7 @@ export function splitLines(text: string): SplitScript {
       continue;
     }
 
-    if (firstComment === null && plain[start] === '#') {
-      const comment = raw
-        .replace(/^.*?[#＃]+/, '')
-        .replace(/\s/g, ' ')
-        .trim();
-      if (comment !== '') firstComment = { ...position, text: comment };
-    }
+    if (plain[start] === '#') firstComment ??= readComment(raw, position);
 
     const [content = ''] = stripVerdict(plain.slice(start)).split(COMMENT, 1);
     if (!/[\p{L}\p{N}]/u.test(content)) continue;

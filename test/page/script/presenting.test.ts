@@ -137,7 +137,9 @@ it('gives students the same run without the notes', () => {
 
 it('shows the answers of the lines after a violation', () => {
   present('S1 times out\nS3 times out\nS2 votes for S1\nS2 votes for S3 anyway\nwho is leader?');
-  expect(pressToEnd().at(-1)).toMatch(/^answer \| who is leader\? \| .*S3/);
+  const headlines = pressToEnd();
+  expect(headlines.at(-3)).toMatch(/^broken \| .*S2 votes for S3 anyway$/);
+  expect(headlines.at(-1)).toMatch(/^answer \| who is leader\? \| .*S3/);
 });
 
 it('keeps the text after an action, and returns to the question that was left', () => {

@@ -245,36 +245,38 @@ function judgeSettling({ moment, ask, disagreements, answers }: Inquiry): void {
   if (isQualified) return;
 
   const said = new Cluster({ ...moment, world: line.world }, 1);
-  const alternatives = listNamed(remarks, 'couldHaveWon');
-  const isElected = has(remarks, 'wins');
-  const leftOut = listNamed(remarks, 'skipsElections', 'keepsAskingPreVotes');
-
   for (const seed of SEEDS) {
     const free = new Cluster(moment, seed).startTimers();
     free.runFor(FREE_TIMEOUTS * free.timeoutUs);
-    const leaders = free.listLeaders();
-    const differences: string[] = [];
 
-    const isPossible = (id: number): boolean => said.listLeaders().includes(id) || alternatives.includes(id);
-    if (leaders.length !== said.listLeaders().length || !leaders.every(isPossible))
-      differences.push(`leaders ${leaders}`);
-
-    for (const id of free.ids) {
-      const expected = said.server(id);
-      const actual = free.server(id);
-      // Which term an election ends in depends on the seed, and so do the logs if another server can win.
-      if (has(remarks, 'skipsRequests')) continue;
-      if (!isElected && !leftOut.includes(id) && actual.currentTerm !== expected.currentTerm)
-        differences.push(`S${id} in term ${actual.currentTerm}`);
-      if (alternatives.length > 0) continue;
-      if (actual.log.lastIndex !== expected.log.lastIndex)
-        differences.push(`S${id} has ${actual.log.lastIndex} entries`);
-      if (actual.commitIndex !== expected.commitIndex) differences.push(`S${id} commits ${actual.commitIndex}`);
-    }
+    const differences = listDifferences(said, free, remarks);
     if (differences.length === 0) continue;
     disagreements.push({ kind, detail: differences.join(', ') });
     return;
   }
+}
+
+/** Lists where a free run has ended otherwise than `time passes`, although the verdict does not allow for that. */
+function listDifferences(said: Cluster, free: Cluster, remarks: readonly Remark[]): string[] {
+  const alternatives = listNamed(remarks, 'couldHaveWon');
+  const leaders = free.listLeaders();
+  const isPossible = (id: number): boolean => said.listLeaders().includes(id) || alternatives.includes(id);
+  if (leaders.length !== said.listLeaders().length || !leaders.every(isPossible)) return [`leaders ${leaders.join()}`];
+  if (has(remarks, 'skipsRequests')) return [];
+
+  const leftOut = listNamed(remarks, 'skipsElections', 'keepsAskingPreVotes');
+  const differences: string[] = [];
+  for (const id of free.ids) {
+    const expected = said.server(id);
+    const { currentTerm, log, commitIndex } = free.server(id);
+    // Which term an election ends in depends on the seed, and so do the logs if another server can win.
+    if (!has(remarks, 'wins') && !leftOut.includes(id) && currentTerm !== expected.currentTerm)
+      differences.push(`S${id} in term ${currentTerm}`);
+    if (alternatives.length > 0) continue;
+    if (log.lastIndex !== expected.log.lastIndex) differences.push(`S${id} has ${log.lastIndex} entries`);
+    if (commitIndex !== expected.commitIndex) differences.push(`S${id} commits ${commitIndex}`);
+  }
+  return differences;
 }
 
 /** Continues with faults that favour these servers, and then lets the cluster recover and commit. */

@@ -1,6 +1,6 @@
 import type { Work } from '../../../base/work.ts';
 import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
-import { findEntryCopies, findTermAt, isCommitted } from '../../logs/entry-copies.ts';
+import { findEntryCopies, findTermAt, isCommitted, type LogMoment } from '../../logs/entry-copies.ts';
 import {
   findMembershipAssumption,
   judgeCommitment,
@@ -65,33 +65,16 @@ function answerAtOnce<Kind extends QuickKind>(
 function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArguments['isCommitted']): Work {
   const moment = driver.moment();
   const start = yield* driver.trials.surveyStart(driver.engine.spec);
-  const leader = findCurrentLeader(driver.run)?.raft;
   const meant = entries.flatMap((reference) =>
     claim === null ? driver.entries.resolveAll(reference) : driver.entries.resolve(reference, null),
   );
 
   const answers: Answer[] = [];
   for (const entry of meant) {
-    // Under a broken rule, the committed entry with this index and term may have another command.
-    const isNamesake = moment.committed !== null && !driver.entries.isIn(moment.committed.log, entry);
-    const found = judgeCommitment(moment, start, entry);
-    let answer = found === 'yes' && isNamesake ? 'no' : found;
-    if (driver.hasCommitted(entry)) answer = 'yes';
-    const copies = {
-      ...findEntryCopies(moment, entry),
-      label: entry.command.kind === 'client' ? formatEntry(entry) : null,
-    };
-
-    const remarks: Remark[] = [{ key: 'commitment', entry: copies, answer }];
-    if (answer === 'no' && claim !== false) {
-      if (leader !== undefined) remarks.push(...explainUncommitted(driver, leader, entry));
-      const survey = yield* driver.survey();
-      if (judgeEntry(survey, entry) === 'safe')
-        remarks.push({ key: 'safeAnyway' }, ...explainMembershipAssumption(survey, entry));
-    }
-    if (answer === 'unknown' && start !== null) remarks.push(...explainMembershipAssumption(start, entry));
-    if (answer === 'yes' && hasCommittedRival(driver, entry))
-      remarks.push({ key: 'committedTwice', value: entry.index });
+    const answer = findCommitment(driver, moment, start, entry);
+    const label = entry.command.kind === 'client' ? formatEntry(entry) : null;
+    const remarks: Remark[] = [{ key: 'commitment', entry: { ...findEntryCopies(moment, entry), label }, answer }];
+    if (answer !== 'no' || claim !== false) remarks.push(...(yield* explainCommitment(driver, entry, answer)));
 
     if (claim === null || answer === 'unknown') driver.remarks.push(...remarks);
     else if (claim !== (answer === 'yes')) throw new Refusal(...remarks);
@@ -103,6 +86,35 @@ function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArgum
   if (!isAmbiguous) driver.answers.push(...answers);
   else if (answers.includes('yes')) driver.answers.push('yes');
   else driver.answers.push(answers.includes('unknown') ? 'unknown' : 'no');
+}
+
+type Commitment = ReturnType<typeof judgeCommitment>;
+
+function findCommitment(
+  driver: ScriptDriver,
+  moment: LogMoment,
+  start: LogSurvey | null,
+  entry: KnownEntry,
+): Commitment {
+  if (driver.hasCommitted(entry)) return 'yes';
+
+  // Under a broken rule, the committed entry with this index and term may have another command.
+  const isNamesake = moment.committed !== null && !driver.entries.isIn(moment.committed.log, entry);
+  const found = judgeCommitment(moment, start, entry);
+  return found === 'yes' && isNamesake ? 'no' : found;
+}
+
+function* explainCommitment(driver: ScriptDriver, entry: KnownEntry, answer: Commitment): Work<Remark[]> {
+  if (answer === 'yes') return hasCommittedRival(driver, entry) ? [{ key: 'committedTwice', value: entry.index }] : [];
+
+  const survey = yield* driver.survey();
+  if (answer === 'unknown') return explainMembershipAssumption(survey, entry);
+
+  const leader = findCurrentLeader(driver.run)?.raft;
+  const remarks = leader === undefined ? [] : explainUncommitted(driver, leader, entry);
+  if (judgeEntry(survey, entry) === 'safe')
+    remarks.push({ key: 'safeAnyway' }, ...explainMembershipAssumption(survey, entry));
+  return remarks;
 }
 
 function explainMembershipAssumption(survey: LogSurvey, entry: KnownEntry): Remark[] {
