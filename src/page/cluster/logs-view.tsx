@@ -86,6 +86,8 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     (state) => (state.scriptDraft !== null || isScriptPresented(state)) && getLayout(state).main.active === 'logs',
   );
   const isFollowing = useAppState((state) => state.followedServers.length > 0);
+  // A newcomer cannot yet tell the roles from the shapes in the debugger's small ring.
+  const isFirstRun = useAppState((state) => state.source.kind === 'first');
   const isPresented = useAppState(isScriptPresented);
   const story = useAppState((state) => (isNarrated(state) ? narrator.peek() : null));
 
@@ -94,7 +96,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     ...drawn,
     columns: {
       ...(!isDebugging && omitColumns(scenario.view?.omits)),
-      ...((isAlone || isAloneWithScript) && { role: true }),
+      ...((isAlone || isAloneWithScript || (isDebugging && isFirstRun)) && { role: true }),
       ...(isDebugging && { term: true }),
       progress,
       ...requestColumns(useAppStateShallow(listSceneColumns)),
