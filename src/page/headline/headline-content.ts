@@ -154,6 +154,9 @@ function describeOpening(state: AppStore, { localize, text, name }: TextContext)
       main: question ?? localize(title),
     };
 
+  // A script has no summary, so its title has to say what it is about.
+  if (state.scenario.script !== undefined && state.scenario.title !== undefined) return { kind: 'opening', main: title };
+
   const main = question ?? describeStep({ timeline: currentTimeline(state), step: 0 }, text, name);
   if (summary === '') return { kind: 'opening', main };
   // Only the summary's first sentence describes the setup. The rest would give away the answers.
