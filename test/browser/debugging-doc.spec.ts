@@ -59,7 +59,7 @@ test('the bug hunt in docs/guides/debugging.md works as documented', async ({ pa
   await cause.click();
   await page.locator('.answer').first().click();
   await cause.click();
-  await expect(page.locator('.handler-wrong[data-rule]')).toContainText('entryTerm 2 < currentTerm 4');
+  await expect(page.locator('.handler-wrong[data-rule]')).toContainText('currentTerm 4 ≠ entryTerm 2');
   await picture(page, '1-cause');
 
   await locateMark(page, fillTemplate(en.eventTitles.Crashed, { who: 'S1' }))

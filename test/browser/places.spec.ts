@@ -98,9 +98,10 @@ test('the menu of tools opens each of them', async ({ page }) => {
     [topbar.places.diagnose, '.diagnose-opening'],
     [rulesTexts.rules.start, '.rule-pane'],
     [en.actionBar.script, '.script-pane'],
+    [en.menus.typeLogs, '.log-answer'],
   ] as const) {
     await page.getByRole('button', { name: topbar.tools }).click();
-    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(5);
+    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(6);
     await page.getByRole('menuitem', { name: item }).click();
     await expect(page.locator(shows).first()).toBeVisible();
   }

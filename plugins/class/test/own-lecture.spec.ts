@@ -6,6 +6,7 @@ import { figures } from '../../../src/features/pictures/texts/en/figures.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { getPageScenario, getStateHash } from '../../../test/browser/raftlight.ts';
 import { startingWith } from '../../../test/message-patterns.ts';
+import { labels as classLabels } from '../src/texts/en/labels.ts';
 import { ClassServerProcess } from './class-harness.ts';
 import { en } from './texts.ts';
 
@@ -133,8 +134,11 @@ test('a script goes into the playlist, is presented and polled, survives a live 
   const server = await new ClassServerProcess().start();
   const others = browser.contexts();
   try {
-    const page = await openProfile(browser, `${server.page}#/run?script=${encodeURIComponent(SCRIPT)}&p=class`);
-    const code = (await page.locator('.class-invitation strong').innerText()).replace(/\D/g, '');
+    const page = await openProfile(browser, `${server.page}#/run?script=${encodeURIComponent(SCRIPT)}`);
+    await button(page, en.topbar.more).click();
+    await page.getByRole('menuitem', { name: classLabels.command }).click();
+    await button(page, en.theClass.open).click();
+    const code = (await page.locator('dialog .class-invitation strong').innerText()).replace(/\D/g, '');
     await page.keyboard.press('Escape');
     const phone = await openProfile(browser, server.phones + code, { width: 390, height: 844 });
 
@@ -147,7 +151,9 @@ test('a script goes into the playlist, is presented and polled, survives a live 
       await page.keyboard.press('ArrowRight');
       await expect(headline).toHaveText(text);
     };
-    await expect(headline).toHaveText('Who takes over?');
+    // The first press puts away the large join code.
+    await expect(page.locator('.class-large')).toBeVisible();
+    await expectAfterPress('Who takes over?');
     await expectAfterPress('S1 becomes leader');
     await expectAfterPress('S1 commits x=1 with S2, S3');
     await expectAfterPress('Three servers have x=1, and the leader fails.');
@@ -196,4 +202,26 @@ test('a script goes into the playlist, is presented and polled, survives a live 
     for (const context of browser.contexts()) if (!others.includes(context)) await context.close();
     await server.stop();
   }
+});
+
+test('the next example is added beside the saved one, and a correction replaces it', async ({ page }) => {
+  await page.goto(`./#/run?script=${encodeURIComponent('S1 becomes leader')}`);
+  await button(page, lectureLabels.addScript).click();
+  await expect(page.getByText(lectureTexts.author.saved(1))).toBeVisible();
+
+  const retype = async (text: string): Promise<void> => {
+    await page.getByRole('textbox', { name: en.actionBar.script, exact: true }).fill(text);
+    await expect.poll(async () => (await getPageScenario(page)).script?.text).toBe(text);
+  };
+  await retype('S2 becomes leader');
+  await button(page, lectureLabels.addAsNew).click();
+  await expect(page.getByText(lectureTexts.author.saved(2))).toBeVisible();
+  await retype('S3 becomes leader');
+  await button(page, lectureLabels.replaceScript).click();
+  await expect(button(page, lectureLabels.replaceScript)).toBeHidden();
+
+  await page.goto('./#/teach');
+  await expect(page.getByRole('button', { name: /^Edit S\d becomes leader$/ })).toHaveCount(2);
+  await expect(button(page, lectureLabels.editScene('S1 becomes leader'))).toBeVisible();
+  await expect(button(page, lectureLabels.editScene('S3 becomes leader'))).toBeVisible();
 });

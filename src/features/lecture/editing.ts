@@ -203,15 +203,22 @@ export function checkScene(): boolean {
  * Returns the list that saving changes, and the index of the scene that it replaces, or -1. A user without a playlist
  * who edits a scene of the active one gets a copy of that list.
  */
-export function findSaveTarget(state: AppState, own: Playlist): { readonly list: Playlist; readonly index: number } {
+export function findSaveTarget(
+  state: AppState,
+  own: Playlist,
+  mode: SaveMode = 'replace',
+): { readonly list: Playlist; readonly index: number } {
   const origin = toEditedOrigin(state);
   const editOf = getSourceSceneRef(origin);
   const find = (list: Playlist): number =>
     editOf === null ? -1 : list.findIndex((other) => formatSceneRef(other) === formatSceneRef(editOf));
   const active = getActivePlaylist(state);
   const list = own.length === 0 && find(active) >= 0 ? active : own;
-  return { list, index: find(list) };
+  return { list, index: mode === 'replace' ? find(list) : -1 };
 }
+
+/** Whether an edited scene takes the place of its original in the playlist, or is added beside it. */
+export type SaveMode = 'replace' | 'add';
 
 /** About half a minute to explain a stop, and two minutes to ask a question and discuss it. */
 function estimateMinutes(scenario: Scenario): number {
@@ -240,28 +247,28 @@ export function saveToPlaylist(): void {
 }
 
 /** The script stays in its editor. Without a title, it is named after its first line. */
-export function saveScriptToPlaylist(): void {
+export function saveScriptToPlaylist(mode: SaveMode): void {
   const state = appStore.getState();
   const text = state.scenario.script?.text ?? '';
-  if (isPlaylistFull(state)) {
+  if (isPlaylistFull(state, mode)) {
     state.setNotice({ kind: 'problem', text: getLectureTexts(state.language).author.full });
     return;
   }
 
   const [first] = getRunStops(withUnmodifiedScene(state));
-  save(getScenarioTitle(state) || (first?.question ?? first?.text)?.en);
+  save(getScenarioTitle(state) || (first?.question ?? first?.text)?.en, mode);
   showScriptDraft(state.scriptDraft ?? text);
 }
 
-function isPlaylistFull(state: AppState): boolean {
-  const { list, index } = findSaveTarget(state, persistedUserPlaylist.get());
+function isPlaylistFull(state: AppState, mode?: SaveMode): boolean {
+  const { list, index } = findSaveTarget(state, persistedUserPlaylist.get(), mode);
   return index < 0 && list.length >= MAX_PLAYLIST_LENGTH;
 }
 
-function save(fullTitle = ''): void {
+function save(fullTitle = '', mode?: SaveMode): void {
   const state = appStore.getState();
   const { author } = getLectureTexts(state.language);
-  const { list, index } = findSaveTarget(state, persistedUserPlaylist.get());
+  const { list, index } = findSaveTarget(state, persistedUserPlaylist.get(), mode);
   const title = fullTitle.slice(0, MAX_TITLE_LENGTH);
   const scenario = canonicalScenario(
     toScenarioWithActions({ ...state.scenario, ...(title && { title }) }, currentTimeline(state)),

@@ -101,12 +101,20 @@ function AddScriptButton() {
   const isEdited = useAppState(({ source }) => source.kind === 'custom' && source.editOf !== undefined);
   if (!isOffered || isSaved) return null;
 
-  const save = (): void =>
-    void loadWithRetry('rest', () => import('./editing.ts')).then(({ saveScriptToPlaylist }) => saveScriptToPlaylist());
+  const save = (mode: Editing.SaveMode): void =>
+    void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.saveScriptToPlaylist(mode));
+  // The text may be a correction of the saved scene or the author's next example, so the author says which.
   return (
-    <Button className="quiet" onClick={save}>
-      {isEdited ? labels.updateScript : labels.addScript}
-    </Button>
+    <div className="ways">
+      <Button className="quiet" onClick={() => save('add')}>
+        {isEdited ? labels.addAsNew : labels.addScript}
+      </Button>
+      {isEdited && (
+        <Button className="quiet" onClick={() => save('replace')}>
+          {labels.replaceScript}
+        </Button>
+      )}
+    </div>
   );
 }
 

@@ -40,8 +40,10 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
   const events = timeline.eventsOf(step);
   const received = findReceivedAt(timeline, step);
   const isRoutine = (line: HandlerLine): boolean => line.kind === 'check' && line.isRoutine;
-  const routineCount = lines.filter(isRoutine).length;
   const hasCheck = lines.some((line) => line.kind === 'check' && !line.isRoutine);
+  // Routine checks are folded only to make room for other lines.
+  const routineCount = lines.every(isRoutine) ? 0 : lines.filter(isRoutine).length;
+  const isFolded = routineCount > 0 && !showsRoutine;
   const faults = useMemo(
     () => (hidesAnswer ? [] : listFaults(timeline, step, lines, text, name)),
     [timeline, step, lines, text, name, hidesAnswer],
@@ -58,7 +60,7 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
         {lines.map(
           (line, nth) =>
             // biome-ignore lint/suspicious/noArrayIndexKey: a rule can be asked twice, so only the position identifies a line.
-            (showsRoutine || !isRoutine(line)) && <Line key={nth} timeline={timeline} step={step} line={line} />,
+            !(isFolded && isRoutine(line)) && <Line key={nth} timeline={timeline} step={step} line={line} />,
         )}
         {faults.map((fault) => (
           <li key={fault} className="handler-wrong">
@@ -68,7 +70,7 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
         ))}
       </ol>
       <div className="handler-end">
-        <p>{!hidesAnswer && describeSentMessages(events, text, name)}</p>
+        <p>{hidesAnswer ? text.workbench.checksHidden : describeSentMessages(events, text, name)}</p>
         {routineCount > 0 && (
           <Button aria-expanded={showsRoutine} onClick={() => setShowsRoutine(!showsRoutine)}>
             {text.workbench.routine(routineCount)}

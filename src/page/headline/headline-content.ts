@@ -155,7 +155,8 @@ function describeOpening(state: AppStore, { localize, text, name }: TextContext)
     };
 
   // A script has no summary, so its title has to say what it is about.
-  if (state.scenario.script !== undefined && state.scenario.title !== undefined) return { kind: 'opening', main: title };
+  if (state.scenario.script !== undefined && state.scenario.title !== undefined)
+    return { kind: 'opening', main: title };
 
   const main = question ?? describeStep({ timeline: currentTimeline(state), step: 0 }, text, name);
   if (summary === '') return { kind: 'opening', main };

@@ -1,6 +1,8 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import { compareCursors } from '../../run/timeline/stop-finder.ts';
+import { getMessages } from '../../texts/index.ts';
+import { getCurrentRun } from '../store/current-run.ts';
 import { enterViewMode, leaveViewMode } from '../store/page-actions.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { withLoadError } from '../store/resource-loading.ts';
@@ -136,13 +138,15 @@ export function isAtSceneEnd(state: AppState): boolean {
   return stops.length === getRunStops(state).length && stops.every((stop) => compareCursors(stop, state.cursor) <= 0);
 }
 
-/** Opens the next generated or playlist scene. If there is none, resumes playback. */
+/** Opens the next generated or playlist scene. If there is none, resumes playback, unless a script has ended. */
 async function openNextScene(): Promise<void> {
-  const { source } = appStore.getState();
-  if (findNextSceneGenerator(source) !== null) return openNextGeneratedScene();
-  const next = getAdjacentScene(appStore.getState(), 1);
-  if (next === null) appStore.getState().play();
-  else await openOnce(next);
+  const state = appStore.getState();
+  if (findNextSceneGenerator(state.source) !== null) return openNextGeneratedScene();
+  const next = getAdjacentScene(state, 1);
+  if (next !== null) return openOnce(next);
+
+  if (getCurrentRun(state).base !== 'script') state.play();
+  else state.setNotice({ kind: 'info', text: getMessages(state.language).scenePlayback.scriptEnded });
 }
 
 /** Jumps to where playback would pause: the question's answer or the next stop, whichever comes first. */

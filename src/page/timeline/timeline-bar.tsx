@@ -96,7 +96,7 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
   const { transport, actionBar } = useText();
   const linePosition = useAppState((state) => {
     const line = getReachedLine(state);
-    return line === null ? null : actionBar.lineOf(line, countScriptLines(state));
+    return line === null ? null : actionBar.lineOf(line, Math.max(line, countScriptLines(state)));
   });
   const { step: cursorStep, timeline } = useDisplayedStep('picture');
   const step = useAppState((state) => findVisibleStep(state, cursorStep, -1));

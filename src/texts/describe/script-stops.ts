@@ -72,7 +72,13 @@ function createLineStop(played: DescribedLine, said: string | null, texts: TextT
   if (status === 'answered') {
     // Only the line says what exactly is asked, so it stays above the author's words.
     const text = toText(said === null ? '' : played.text);
-    return { afterStep, line, text, question: headline, because: toText(verdict), ...createAnswerForm(played, texts) };
+    const form = createAnswerForm(played, texts);
+    // The safe entries are a prefix of the log, so the form takes a single index.
+    const question =
+      form.key?.kind === 'index'
+        ? toText(fillTemplate(texts.scriptTexts.stops.chooseLastSafe, { question: headline.en }))
+        : headline;
+    return { afterStep, line, text, question, because: toText(verdict), ...form };
   }
 
   const outcome = status === 'done' ? verdict : fillTemplate(texts.scriptTexts.stops.refused, { reason: verdict });

@@ -201,6 +201,7 @@ export const scriptTexts = {
     refused: 'Raft does not allow this. {reason}',
     attempt: 'Attempt',
     whoCanWin: 'Who can win an election?',
+    chooseLastSafe: '{question} Choose the last one.',
     yes: 'Yes',
     no: 'No',
     fates: { safe: 'It is safe', open: 'It could go either way', doomed: 'It is doomed', lost: 'It is lost already' },

@@ -116,6 +116,7 @@ export const workbench = {
   sends: (kind: string, receivers: string) => `Sends “${kind}” to ${receivers}.`,
   restartsTimer: 'Resets its election timer.',
   waitsForDisk: 'Waits for the disk before sending.',
+  checksHidden: 'The checks would give away the answer. Answer or skip the question to see them.',
   againstRaft: 'violates Raft',
   flip: 'Override decision',
   flipOnce: (outcome: string) => `This time: ${outcome}`,

@@ -186,6 +186,7 @@ export const scriptTexts = {
     refused: 'Raft 不允许这样。{reason}',
     attempt: '尝试',
     whoCanWin: '谁能赢得选举？',
+    chooseLastSafe: '{question} 请选择其中最后一个。',
     yes: '是',
     no: '否',
     fates: { safe: '它是安全的', open: '两种结局都有可能', doomed: '它注定丢失', lost: '它已经丢失' },

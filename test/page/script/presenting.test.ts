@@ -163,6 +163,15 @@ it('gives long logs the place of the cluster', () => {
   expect(getLayout(getState(), 'room')).toMatchObject({ main: { active: 'logs' }, beside: [] });
 });
 
+it('asks for the last safe entry, and stays at the last answer', () => {
+  present('S1 becomes leader\nwhich entries are safe?');
+  const [question, answer] = pressToEnd().slice(-2);
+  expect(question).toContain('which entries are safe? Choose the last one.');
+
+  expect(press(1)).toBe(answer);
+  expect(getState().notice?.text).toBe(en.scenePlayback.scriptEnded);
+});
+
 it('does not count the empty line at the end', () => {
   openText('S1 wins\nS1 crashes\n');
   expect(countScriptLines(getState())).toBe(2);

@@ -1,6 +1,7 @@
 export const labels = {
   addScript: 'Add to playlist',
-  updateScript: 'Save in playlist',
+  addAsNew: 'Add as a new scene',
+  replaceScript: 'Replace the saved scene',
   addRun: 'Add your own run',
   edit: 'Edit',
   editScene: (title: string) => `Edit ${title}`,
