@@ -1,5 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
+import { labels as learnLabels } from '../../src/features/learn/texts/en/labels.ts';
 import { messages as practiseTexts } from '../../src/features/practise/texts/en/index.ts';
 import { messages as rulesTexts } from '../../src/features/rules/texts/en/index.ts';
 import { labels as searchLabels } from '../../src/features/search/texts/en/labels.ts';
@@ -98,7 +99,7 @@ test('the menu of tools opens each of them', async ({ page }) => {
     [topbar.places.diagnose, '.diagnose-opening'],
     [rulesTexts.rules.start, '.rule-pane'],
     [en.actionBar.script, '.script-pane'],
-    [en.menus.typeLogs, '.log-answer'],
+    [learnLabels.typeLogs, '.log-answer'],
   ] as const) {
     await page.getByRole('button', { name: topbar.tools }).click();
     await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(6);

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
+import { playlistCards } from '../../../src/features/learn/texts/en/playlist-cards.ts';
 import { messages as lectureTexts } from '../../../src/features/lecture/texts/en/index.ts';
 import { labels as lectureLabels } from '../../../src/features/lecture/texts/en/labels.ts';
 import { figures } from '../../../src/features/pictures/texts/en/figures.ts';
@@ -51,7 +52,8 @@ async function prepareLecture(page: Page): Promise<{ readonly link: string; read
   await button(page, 'Move My crash').press('Home');
   await page.keyboard.press('ArrowDown');
   await button(page, 'Copy link: Your playlist').click();
-  await expect(page.getByText(`${en.playlists.copied} ${en.embed.onlyHere}`, { exact: true })).toBeVisible();
+  const confirmation = [en.playlists.copied, playlistCards.includesNotes, en.embed.onlyHere].join(' ');
+  await expect(page.getByText(confirmation, { exact: true })).toBeVisible();
   return { link: await page.evaluate(() => navigator.clipboard.readText()), hash };
 }
 
@@ -174,8 +176,11 @@ test('a script goes into the playlist, is presented and polled, survives a live 
     await expect(page.locator('.log-answer')).toContainText(en.scriptTexts.logs.votesFrom);
 
     await expectAfterPress('can S4 win?');
+    await expect(phone.getByText('can S4 win?')).toBeVisible();
     await phone.getByRole('button', { name: en.scriptTexts.stops.no }).last().click();
     await expect(page.locator('.class-head')).toContainText('1 answer');
+    await page.keyboard.press('ArrowRight');
+    await expect(page.locator('.class-bars strong')).toHaveText([/0$/, /1$/]);
     await expectAfterPress(/^S4 would not win now/);
     await expect(phone.getByRole('status')).toContainText(en.theClass.phone.right);
     await expectAfterPress('S4 tries to become leader');

@@ -22,6 +22,8 @@ import {
   type SceneRef,
 } from '../../run/scenario/playlist.ts';
 import { formatPlaylistFile } from '../../run/scenario/playlist-file.ts';
+import { hasNotes } from '../../run/script/writing/student-copy.ts';
+import { getMessages } from '../../texts/index.ts';
 import { LIBRARY_PART } from './library.tsx';
 import { getLearnTexts } from './texts/index.ts';
 import { useReorder } from './use-reorder.ts';
@@ -68,8 +70,13 @@ function editWithUndo(edit: (list: Playlist) => Playlist, text: string): void {
 
 async function copyPlaylistLink(list: Playlist): Promise<void> {
   const hash = await buildPlaylistHash(list);
-  const { copiedLong } = getLearnTexts(appStore.getState().language).playlistCards;
-  await copyLinkToClipboard(hash, isLinkTooLong(getPageBaseUrl().url + hash) ? copiedLong : undefined);
+  const { language } = appStore.getState();
+  const { copiedLong, includesNotes } = getLearnTexts(language).playlistCards;
+  const { playlists, betweenSentences } = getMessages(language);
+
+  const sentences = [isLinkTooLong(getPageBaseUrl().url + hash) ? copiedLong : playlists.copied];
+  if (list.some(({ own }) => own !== undefined && hasNotes(own.scenario))) sentences.push(includesNotes);
+  await copyLinkToClipboard(hash, sentences.join(betweenSentences));
 }
 
 function PresentButton({ name, list }: CardProps) {

@@ -18,6 +18,7 @@ import {
   type ToolPlugin,
   type ToolSlotProps,
   useAppState,
+  useLayout,
   useText,
   useToolTexts,
 } from '../../page/api/state.ts';
@@ -99,7 +100,9 @@ function AddScriptButton() {
   const isOffered = useAppState((state) => getCurrentRun(state).kind === 'script' && !isPresentationMode(state));
   const isSaved = useAppState(({ source }) => source.kind === 'own');
   const isEdited = useAppState(({ source }) => source.kind === 'custom' && source.editOf !== undefined);
-  if (!isOffered || isSaved) return null;
+  // A phone's editor has no line to spare.
+  const isPhone = ['phone', 'sideways'].includes(useLayout().screen);
+  if (!isOffered || isSaved || isPhone) return null;
 
   const save = (mode: Editing.SaveMode): void =>
     void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.saveScriptToPlaylist(mode));

@@ -3,7 +3,7 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent, type WireMessage } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { getMessageName } from '../../picture/figure/message-appearance.ts';
-import { isAgainstRaft, type StepDecision } from '../../run/timeline/decisions.ts';
+import { isAgainstRaft, isRoutineDecision, type StepDecision } from '../../run/timeline/decisions.ts';
 import { findReceivedAt } from '../../run/timeline/move.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -41,8 +41,9 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
   const received = findReceivedAt(timeline, step);
   const isRoutine = (line: HandlerLine): boolean => line.kind === 'check' && line.isRoutine;
   const hasCheck = lines.some((line) => line.kind === 'check' && !line.isRoutine);
-  // Routine checks are folded only to make room for other lines.
-  const routineCount = lines.every(isRoutine) ? 0 : lines.filter(isRoutine).length;
+  // Where nothing changed, the routine checks are the reason.
+  const hasChanges = lines.some(({ changes }) => changes.length > 0);
+  const routineCount = hasChanges ? lines.filter(isRoutine).length : 0;
   const isFolded = routineCount > 0 && !showsRoutine;
   const faults = useMemo(
     () => (hidesAnswer ? [] : listFaults(timeline, step, lines, text, name)),
@@ -159,6 +160,8 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
   const { workbench, common } = text;
   const { rule, outcome } = check.decision;
   const hasPassed = REJECTING_RULES.has(rule) ? !outcome : outcome;
+  // A cross beside a routine answer would read as a failure.
+  const failedMark = isRoutineDecision(check.decision) ? '·' : '✗';
   // In a lab, finding the check that went wrong is the student's task.
   const isWrong = timeline.spec.secret !== true && isAgainstRaft(check.decision);
   // A source is a section or a figure, or else the name of an implementation.
@@ -168,7 +171,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
   return (
     <li data-rule={rule} className={isWrong ? 'handler-wrong' : undefined}>
       <span role="img" aria-label={hasPassed ? common.yes : common.no}>
-        {hasPassed ? '✓' : '✗'}
+        {hasPassed ? '✓' : failedMark}
       </span>
       <div>
         <span>

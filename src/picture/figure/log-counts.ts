@@ -72,7 +72,7 @@ export function drawLock(x: number, y: number, ink: ColourToken = 'text'): Figur
 
 /** Returns the parts of a count's label: "3 of 5", both halves of a joint configuration, and "older term". */
 function listLabelParts({ tallies, hasOtherCopies, isOlderTerm }: StoredCount, { table }: Messages): string[] {
-  const halves = tallies.length > 1 ? [table.oldCount, table.newCount] : [table.count];
+  const halves = tallies.length > 1 ? [table.oldCount, table.newCount] : [];
   const parts = tallies.map(({ stored, voters }, nth) =>
     (halves[nth] ?? (hasOtherCopies ? table.voterCount : table.count))(stored, voters),
   );

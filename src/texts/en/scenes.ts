@@ -74,7 +74,7 @@ export const quiz = {
   moment: 'This moment in Raftlight',
   typeIndex: 'Type the index as a number, or 0 for none.',
   tapIndex: 'Choose an entry in the logs, or select its index here.',
-  tapServers: 'Choose servers in the picture, or here.',
+  tapServers: 'Choose the servers.',
   index: (index: number) => (index === 0 ? 'none' : `index ${index}`),
   noServer: 'nobody',
   score: (right: number, asked: number) =>

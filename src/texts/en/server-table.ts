@@ -33,7 +33,7 @@ export const table = {
   key: {
     solid: 'this server knows that the entry is committed',
     lock: 'committed: it can never be lost',
-    lockNotKnown: 'committed, but not every server knows it',
+    lockNotKnown: 'committed, even if a server does not know it',
     /** Used when the run is not correct Raft, so that a committed entry can be lost. */
     lockWithoutGuarantee: 'committed',
   },

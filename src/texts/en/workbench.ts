@@ -116,7 +116,7 @@ export const workbench = {
   sends: (kind: string, receivers: string) => `Sends “${kind}” to ${receivers}.`,
   restartsTimer: 'Resets its election timer.',
   waitsForDisk: 'Waits for the disk before sending.',
-  checksHidden: 'The checks would give away the answer. Answer or skip the question to see them.',
+  checksHidden: 'The details are hidden until you answer or skip the question.',
   againstRaft: 'violates Raft',
   flip: 'Override decision',
   flipOnce: (outcome: string) => `This time: ${outcome}`,

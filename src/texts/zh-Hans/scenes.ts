@@ -65,7 +65,7 @@ export const quiz: Messages['quiz'] = {
   moment: '在 Raftlight 中看这一时刻',
   typeIndex: '请输入索引的数字；没有则输入 0。',
   tapIndex: '在日志中选一个条目，或在这里选它的索引。',
-  tapServers: '在图中选服务器，或在这里选。',
+  tapServers: '请选择服务器。',
   index: (index) => (index === 0 ? '无' : `索引 ${index}`),
   noServer: '没有',
   score: (right, asked) => `${asked} 题中答对 ${right} 题`,

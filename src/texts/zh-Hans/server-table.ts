@@ -29,7 +29,7 @@ export const table: Messages['table'] = {
   key: {
     solid: '这台服务器知道该条目已提交',
     lock: '已提交：永远不会丢失',
-    lockNotKnown: '已提交，但并非每台服务器都知道',
+    lockNotKnown: '已提交，即使有服务器还不知道',
     lockWithoutGuarantee: '已提交',
   },
   menu: '列',

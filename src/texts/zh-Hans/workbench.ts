@@ -82,7 +82,7 @@ export const workbench: Messages['workbench'] = {
   sends: (kind, receivers) => `向 ${receivers} 发送“${kind}”。`,
   restartsTimer: '重置选举计时器。',
   waitsForDisk: '写入磁盘后才发送。',
-  checksHidden: '这些检查会透露答案。回答或跳过问题后即可查看。',
+  checksHidden: '回答或跳过问题后才会显示细节。',
   againstRaft: '违反 Raft',
   flip: '作相反的决定',
   flipOnce: (outcome) => `仅这一次：${outcome}`,

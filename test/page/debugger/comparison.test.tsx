@@ -53,7 +53,8 @@ describe('a change of settings', () => {
     expect(serverUpStates()).toEqual([false, true, true, true, false]);
     expect(app().cursor.atUs).toBe(700_000);
     expect(currentBranch(app()).name).toMatch(exactly(en.branches.variant.flag('PreVote', true)));
-    act(() => app().notice?.action?.run());
+    render(<HeadlineActions />);
+    await userEvent.click(await screen.findByRole('button', { name: en.branches.compare }));
     expect(getComparedBranches(app())?.map(({ id }) => id)).toEqual([1, 2]);
     act(() => app().switchBranch(1));
     expect(app().scenario.raft?.preVote).not.toBe(true);

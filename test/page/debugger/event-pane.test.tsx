@@ -55,6 +55,18 @@ it('walks through the handler: the fields, each check with its values and change
   expect(checks()[1]).toHaveTextContent(/✓Request is current.*term 1 ≥ currentTerm 1/);
 });
 
+it('unfolds the routine checks of a step that changes nothing', () => {
+  openDefaultRun();
+  // The reply to a heartbeat of a leader without entries.
+  timeline().extendTo({ atUs: 500_000 });
+  let step = timeline().steps;
+  while (findReceivedAt(timeline(), step)?.message.type !== 'AppendEntriesResponse') step--;
+  seekStep(step);
+  render(<Inspector />);
+  expect(checks()[0]).toHaveTextContent(`·${getOutcomeLabel('newerTermRule', 'no')}`);
+  expect(screen.queryByRole('button', { name: patternOf(workbench.routine(ANY)) })).toBeNull();
+});
+
 it('marks the fields of a reply that Figure 2 does not have', () => {
   openDefaultRun({ actions: [{ at: 300, do: 'submit', client: 'C1', command: 'set x 1' }] });
   seekToFirstEvent('MatchAdvanced');

@@ -1,6 +1,11 @@
 import type { Scenario, StopJson } from '../../scenario/types.ts';
 import { splitLines } from '../source-lines.ts';
 
+export function hasNotes({ beats = [], script }: Scenario): boolean {
+  const { narration } = splitLines(script?.text ?? '');
+  return beats.some(({ notes }) => notes !== undefined) || narration.some(({ kind }) => kind === 'note');
+}
+
 /** Returns a copy without the speaker's notes. A script keeps its line numbers, by which its run refers to it. */
 export function withoutNotes(scenario: Scenario): Scenario {
   const { beats, script } = scenario;
