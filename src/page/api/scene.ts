@@ -38,7 +38,7 @@ export {
   withUnmodifiedScene,
 } from '../scene/quiz.ts';
 export { searchItems, toSearchableScene } from '../scene/search.ts';
-export { loadScriptStops, withScriptRuntime } from '../script/open.ts';
+export { withScriptRuntime } from '../script/open.ts';
 export { findLatestViolation } from '../store/hooks.ts';
 export { leavePlaylist } from '../store/page-actions.ts';
 export { showScriptDraft } from '../store/script.ts';

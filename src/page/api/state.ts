@@ -5,7 +5,7 @@ export { performActions } from '../commands/action-command.ts';
 export { listServerAddresses } from '../commands/topology.ts';
 export { openPane, openQueryList, showRuleInSummary, showStoryAbout, toggleDebugger } from '../layout/panes.ts';
 export { getLayout, useLayout } from '../layout/use-layout.ts';
-export { scriptRuntime, startScriptFromLogs, startTypingLogs } from '../script/open.ts';
+export { startScriptFromLogs, startTypingLogs } from '../script/open.ts';
 export {
   type CommandContext,
   createCommand,
@@ -13,7 +13,7 @@ export {
   replayBlockedReason,
   type UiCommand,
 } from '../store/command.ts';
-export { findOriginalSceneBranch, getCurrentRun, hasStops, isOwnRun } from '../store/current-run.ts';
+export { getCurrentRun, hasStops, isOwnRun } from '../store/current-run.ts';
 export { getWorldAtCursor, useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 export { beginNavigation } from '../store/navigation.ts';
 export { closeDialog, openDialog } from '../store/open-dialog.ts';

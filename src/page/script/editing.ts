@@ -69,7 +69,7 @@ function withoutWhatIf(snapshot: UndoSnapshot): UndoSnapshot {
 }
 
 /** Whether the run is exactly what a text compiles to. */
-export function isRunOf(text: string, snapshot: UndoSnapshot): boolean {
+function isRunOf(text: string, snapshot: UndoSnapshot): boolean {
   const { kind } = getCurrentRun(snapshot);
   return kind === 'script' && getRunKey(snapshot.scenario) === getRunKey(getDraft(text).scenario);
 }
