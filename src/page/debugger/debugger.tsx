@@ -13,7 +13,7 @@ import { useText } from '../store/text.ts';
 import { maximiseArea } from '../store/view-actions.ts';
 
 /** The share of each split's first part, in percent. */
-const DEFAULT_SHARES = { story: 57, now: 48, script: 65, nowBesideScript: 70 };
+const DEFAULT_SHARES = { story: 57, now: 45, script: 65, nowBesideScript: 70 };
 type SplitName = keyof typeof DEFAULT_SHARES;
 const SPLIT_LABELS = { story: 'story', script: 'story', now: 'now', nowBesideScript: 'now' } as const;
 const MIN_SHARE = 15;
