@@ -62,7 +62,9 @@ test('every suggested line parses in its script', () => {
 
     const suggestion = problem.nearest ?? ('similar' in problem ? problem.similar : undefined);
     if (suggestion === undefined) continue;
-    const known = [...names, castServers('', names).D];
+    // A new server may be called A, which would make "a snapshot" ambiguous in a line that does not add it.
+    const added = castServers('', names).D;
+    const known = suggestion.split(/\W+/).includes(added) ? [...names, added] : names;
     expect(() => parseLine({ text: suggestion, line: 1, column: 1 }, known), `${line}: ${suggestion}`).not.toThrow();
     suggested++;
   }
