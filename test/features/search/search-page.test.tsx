@@ -5,6 +5,7 @@ import {
   clearSearch,
   openSearchPage,
   type SearchPageRequest,
+  stopSearch,
 } from '../../../src/features/search/state/search-store.ts';
 import { labels as searchLabels } from '../../../src/features/search/texts/en/labels.ts';
 import { currentBranch } from '../../../src/page/store/store.ts';
@@ -62,8 +63,11 @@ it('shows what goes wrong without a rule as a script, beside Raft, and opens it 
 }, 30_000);
 
 it('still has its result when Back returns from the run that it found', async () => {
-  const request = { aim: { kind: 'anyRule' }, breaking: 'voteTwice' } as const;
+  const request = { aim: { kind: 'rule', rule: 'electionSafety' }, breaking: 'voteTwice' } as const;
   await searchFor(request, en.findRun.titles.broken);
+  // The first run that is found will do.
+  await screen.findByRole('button', { name: en.findRun.show }, PATIENT);
+  act(stopSearch);
   const open = await screen.findByRole('button', { name: en.story.counterexample.openScript }, PATIENT);
   const result = screen.getByRole('status').textContent;
   const entry = getKeptToolFields();
