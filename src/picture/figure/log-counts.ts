@@ -1,4 +1,4 @@
-import { countVotersAmong, isQuorum, isVoter, type ServerId } from '../../raft/configuration.ts';
+import { countVotersAmong, isQuorum, type ServerId } from '../../raft/configuration.ts';
 import type { Log } from '../../raft/log.ts';
 import type { Messages } from '../../texts/index.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -18,8 +18,6 @@ export interface StoredCount {
   readonly term: number;
   /** One tally, or those of the old and the new voters while the configuration is joint. */
   readonly tallies: readonly { readonly stored: number; readonly voters: number }[];
-  /** True if a server that is no voter has a copy too, which does not count. */
-  readonly hasOtherCopies: boolean;
   readonly isLocked: boolean;
   /** True if a majority stores the entry, but it is of an older term and not committed (Figure 8 of the paper). */
   readonly isOlderTerm: boolean;
@@ -54,8 +52,7 @@ export function countStoredEntries(
     const holders: ServerId[] = rows.filter(({ disk }) => isStoredOn(disk)).map(({ address }) => address);
     const tallies = halves.map((voters) => ({ stored: countVotersAmong(voters, holders), voters: voters.length }));
     const isOlderTerm = !isLocked && term < newestTerm && isQuorum(configuration, holders);
-    const hasOtherCopies = holders.some((holder) => !isVoter(configuration, holder));
-    return { index, term, tallies, hasOtherCopies, isLocked, isOlderTerm };
+    return { index, term, tallies, isLocked, isOlderTerm };
   });
 }
 
@@ -71,11 +68,9 @@ export function drawLock(x: number, y: number, ink: ColourToken = 'text'): Figur
 }
 
 /** Returns the parts of a count's label: "3 of 5", both halves of a joint configuration, and "older term". */
-function listLabelParts({ tallies, hasOtherCopies, isOlderTerm }: StoredCount, { table }: Messages): string[] {
-  const halves = tallies.length > 1 ? [table.oldCount, table.newCount] : [];
-  const parts = tallies.map(({ stored, voters }, nth) =>
-    (halves[nth] ?? (hasOtherCopies ? table.voterCount : table.count))(stored, voters),
-  );
+function listLabelParts({ tallies, isOlderTerm }: StoredCount, { table }: Messages): string[] {
+  const halves = tallies.length > 1 ? [table.oldCount, table.newCount] : [table.count];
+  const parts = tallies.map(({ stored, voters }, nth) => (halves[nth] ?? table.count)(stored, voters));
   return isOlderTerm ? [...parts, table.olderTerm] : parts;
 }
 
@@ -86,8 +81,8 @@ function isLockEnough({ isLocked, tallies, isOlderTerm }: StoredCount): boolean 
 
 /** Shortens "2 of 5" to "2/5". A count that is wider than its column would seem to be about the neighbours too. */
 function shortenIfTooWide(count: StoredCount, lines: readonly string[], { columnWidth }: LogGrid): readonly string[] {
-  const { tallies, isLocked, isOlderTerm, hasOtherCopies } = count;
-  const isPlain = tallies.length === 1 && !isLocked && !isOlderTerm && !hasOtherCopies;
+  const { tallies, isLocked, isOlderTerm } = count;
+  const isPlain = tallies.length === 1 && !isLocked && !isOlderTerm;
   const fits = estimateTextWidth(lines.join(''), FontSize.caption) <= columnWidth - 2 * LABEL_GAP;
   return isPlain && !fits ? tallies.map(({ stored, voters }) => `${stored}/${voters}`) : lines;
 }

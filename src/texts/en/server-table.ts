@@ -25,7 +25,6 @@ export const table = {
   progressOf: (leader: string) => `kept by ${leader}`,
   /** Stands for the commitIndex of a crashed server. */
   forgotten: 'forgotten',
-  voterCount: (stored: number, voters: number) => `${stored} of ${voters} voters`,
   olderTerm: 'older term',
   /** The accessible name of a count. */
   stored: (index: number, term: number, count: string, isCommitted: boolean) =>

@@ -22,7 +22,6 @@ export const table: Messages['table'] = {
   progressShort: { nextIndex: '下一个', matchIndex: '匹配' },
   progressOf: (leader) => `由 ${leader} 记录`,
   forgotten: '已遗忘',
-  voterCount: (stored, voters) => `投票者 ${stored}/${voters}`,
   olderTerm: '较旧任期',
   stored: (index, term, count, isCommitted) =>
     `任期 ${term} 的条目 ${index} 已存储：${count}${isCommitted ? '，已提交' : ''}`,

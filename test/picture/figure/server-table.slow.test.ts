@@ -19,7 +19,6 @@ import { en } from '../../../src/texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 import { sampleSeeds, sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
-import { createFigureInputAt, loadTestScene } from './moments.ts';
 
 const WIDE = { width: 1600, height: 700 };
 
@@ -379,9 +378,4 @@ it.each([
 it('lists servers in a configuration by their own names', () => {
   const name = (id: number): string => ['Ann', 'Bob', 'Cy'][id - 1] ?? '';
   expect(formatConfigurationLabel({ voters: [1, 2], learners: [3], old: null }, name)).toBe('C Ann,Bob+Cy');
-});
-
-it('says that a count is of voters if other servers have copies too', async () => {
-  const subject = createFigureInputAt(await loadTestScene('joint-consensus'), 800);
-  expect(listTexts(FIGURE_BUILDERS.logs(subject).marks)).toContain(en.table.voterCount(3, 3));
 });
