@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { formatCommandLabel } from '../../../src/engine/cluster/command-text.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { drawStory } from '../../../src/picture/story/story-figure.ts';
@@ -28,14 +29,17 @@ function findLogProblems(story: Story, marks: readonly FigureMark[], steps: read
       const state = steps[own.findLast((step) => steps[step]?.host === attributes?.['data-log']) ?? 0]?.after?.state;
       if (state?.kind !== 'server') return [`item ${position} draws a server that takes no step in it`];
       const { log, commitIndex } = state.raft;
-      const drawn = findGroups(cells, 'data-index')
-        .filter((cell) => cell.attributes?.['data-look'] !== 'removed')
-        .map((cell) =>
-          [cell.attributes?.['data-index'], getFirstText(cell.marks), cell.attributes?.['data-look']].join(),
-        );
-      const real = drawn.map((_, nth) => {
-        const index = log.lastIndex - drawn.length + 1 + nth;
-        return [index, log.entryAt(index)?.term, index <= commitIndex ? 'committed' : 'uncommitted'].join();
+      const shown = findGroups(cells, 'data-index').filter((cell) => cell.attributes?.['data-look'] !== 'removed');
+      const drawn = shown.map((cell) =>
+        [cell.attributes?.['data-index'], getFirstText(cell.marks), cell.attributes?.['data-look']].join(),
+      );
+      const real = shown.map((cell, nth) => {
+        const index = log.lastIndex - shown.length + 1 + nth;
+        const entry = log.entryAt(index);
+        // A narrow cell of a configuration shows its servers in place of its term.
+        const members = entry?.command.kind === 'configuration' ? formatCommandLabel(entry.command).slice(2) : null;
+        const text = getFirstText(cell.marks) === members ? members : entry?.term;
+        return [index, text, index <= commitIndex ? 'committed' : 'uncommitted'].join();
       });
       return drawn.join() === real.join() ? [] : [`item ${position} draws ${drawn.join(' ')} for ${real.join(' ')}`];
     });
