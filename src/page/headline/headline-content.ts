@@ -137,7 +137,7 @@ function describeStop(
   { localize, text }: TextContext,
 ): HeadlineContent {
   const content: HeadlineContent = { kind: 'stop', main: localize(main) };
-  if (isAttempt === true) return { ...content, tag: text.scriptTexts.stops.attempt, below: outcome };
+  if (isAttempt === true) return { ...content, tag: text.scenePlayback.attempt, below: outcome };
   return outcome === '' ? content : { ...content, below: outcome };
 }
 

@@ -89,6 +89,7 @@ export const scenePlayback = {
   toRecord: 'Back to the recorded run',
   toScene: 'Back to the scene',
   toScript: 'Back to the script',
+  attempt: 'Attempt',
   scriptEnded: 'That was the last line of the script.',
   toOriginal: 'Back to the original',
   goOn: 'Continue',

@@ -199,7 +199,6 @@ export const scriptTexts = {
   /** A script as the stops of a scene. */
   stops: {
     refused: 'Raft does not allow this. {reason}',
-    attempt: 'Attempt',
     whoCanWin: 'Who can win an election?',
     chooseLastSafe: '{question} Choose the last one.',
     yes: 'Yes',

@@ -184,7 +184,6 @@ export const scriptTexts = {
   },
   stops: {
     refused: 'Raft 不允许这样。{reason}',
-    attempt: '尝试',
     whoCanWin: '谁能赢得选举？',
     chooseLastSafe: '{question} 请选择其中最后一个。',
     yes: '是',
