@@ -12,10 +12,10 @@ import { getTools } from '../store/tool.ts';
 const rowStepping = lazyModule(() => import('../scene/row-stepping.ts'));
 
 function stepByRow(direction: 1 | -1): void {
-  const step = ({ goToAdjacentRow, advanceDetour }: Awaited<ReturnType<typeof rowStepping.load>>): void => {
-    const isDetour = direction === 1 && getRunRules(appStore.getState()).arrows === 'detour';
-    if (!isDetour) goToAdjacentRow(direction);
-    else if (!advanceDetour()) returnToOriginal();
+  const step = ({ goToAdjacentRow, advanceWhatIf }: Awaited<ReturnType<typeof rowStepping.load>>): void => {
+    const isInWhatIf = direction === 1 && getRunRules(appStore.getState()).arrows === 'whatIfRows';
+    if (!isInWhatIf) goToAdjacentRow(direction);
+    else if (!advanceWhatIf()) returnToOriginal();
   };
 
   const loaded = rowStepping.peek();

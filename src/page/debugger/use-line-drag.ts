@@ -9,7 +9,7 @@ import { DRAG_THRESHOLD, type StoryDragging } from './use-story-drag.ts';
 
 /** Moves a line of a script with the pointer. The text changes on release. */
 export function useLineDrag(sheet: StorySheet): StoryDragging {
-  const { toLine } = useText().workbench;
+  const { moveToLine } = useText().workbench;
   const press = useRef<{ readonly line: number; readonly clientY: number } | null>(null);
   const [drop, setDrop] = useState<{ readonly y: number; readonly from: number; readonly to: number } | null>(null);
 
@@ -41,7 +41,7 @@ export function useLineDrag(sheet: StorySheet): StoryDragging {
   }, []);
 
   return {
-    pointer: drop && { y: drop.y, label: drop.to === drop.from ? null : toLine(drop.to), scrollHeight: 0 },
+    pointer: drop && { y: drop.y, label: drop.to === drop.from ? null : moveToLine(drop.to), scrollHeight: 0 },
     onPress,
     handlers: {
       onPointerMove,

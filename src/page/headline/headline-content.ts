@@ -28,7 +28,7 @@ import {
 import { findOriginalSceneBranch, getCurrentRun, getRunRules } from '../store/current-run.ts';
 import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { getFixedSpeed } from '../store/playback-speed.ts';
-import { getLineUnderWay, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
+import { getRunningLineStop, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
 import { getTools } from '../store/tool.ts';
@@ -128,8 +128,8 @@ function describeScene(state: AppStore, texts: TextContext): HeadlineContent | n
   if (stopJson !== null) return describeStop(stopJson, texts);
   if (!playing && cursor.step === 0 && cursor.atUs === 0) return describeOpening(state, texts);
 
-  const underWay = getLineUnderWay(state);
-  return underWay === null ? null : { kind: 'stop', main: localize(underWay.text) };
+  const runningLine = getRunningLineStop(state);
+  return runningLine === null ? null : { kind: 'stop', main: localize(runningLine.text) };
 }
 
 function describeStop(

@@ -14,10 +14,10 @@ export function goToAdjacentRow(direction: 1 | -1): void {
 }
 
 /** Enough for a few elections. A cluster without a majority would go on for ever. */
-const MAX_DETOUR_US = US_PER_SECOND;
+const MAX_WHAT_IF_US = US_PER_SECOND;
 
 /** Goes to a what-if's next row. Returns false if it has settled: no row follows soon after the user's latest change. */
-export function advanceDetour(): boolean {
+export function advanceWhatIf(): boolean {
   const { step } = appStore.playhead.settle();
   const state = appStore.getState();
   const timeline = currentTimeline(state);
@@ -26,7 +26,7 @@ export function advanceDetour(): boolean {
   if (next === null) return false;
 
   timeline.extendTo({ steps: next });
-  if (next > timeline.steps || timeline.index.atUs(next) > getLatestChangeUs(state) + MAX_DETOUR_US) return false;
+  if (next > timeline.steps || timeline.index.atUs(next) > getLatestChangeUs(state) + MAX_WHAT_IF_US) return false;
   state.openAt(next, 0);
   return true;
 }

@@ -198,7 +198,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
     write(urlRoute === null || formatRouteHash(urlRoute) !== formatRouteHash(route), formatRouteHash(route));
 }
 
-/** An edit or another run gets a new entry, so that "back" undoes it. Seeking, typing on and dragging on do not. */
+/** A new edit or run gets a history entry, so that Back undoes it. A seek, or more input to the same edit, does not. */
 function needsNewEntry(shown: AppState | null, now: AppState): boolean {
   if (shown === null) return true;
   if (shown.editId === now.editId) return false;

@@ -79,8 +79,8 @@ interface RunRules {
    * it. `whatIf`: it leaves the run as it is. `move`: it joins the run, unless the task forbids it.
    */
   readonly action: 'join' | 'line' | 'whatIf' | 'move';
-  /** What the arrow keys go through. A `detour` goes through its rows, and then back to the original. */
-  readonly arrows: 'rows' | 'lines' | 'stops' | 'detour';
+  /** What the arrow keys go through. With `whatIfRows`, → returns to the original after the last row. */
+  readonly arrows: 'rows' | 'lines' | 'stops' | 'whatIfRows';
   /** A task's goal comes from its tool, above the story. */
   readonly headline: 'story' | 'stop' | 'event';
 }
@@ -120,5 +120,5 @@ export function getRunRules(state: ShownRunState): RunRules {
   if (!isShownToOthers(state)) return isSceneDraft(state) ? { ...rules, action: 'join' } : rules;
 
   const interruptsLecture = original !== null && (base === 'scene' || base === 'script') && state.view.mode !== 'embed';
-  return interruptsLecture ? { ...rules, arrows: 'detour' } : rules;
+  return interruptsLecture ? { ...rules, arrows: 'whatIfRows' } : rules;
 }

@@ -74,8 +74,8 @@ export function getLastReachedStop(state: AppState): RunStop | null {
   return stopIndex === undefined ? null : (getRunStops(state)[stopIndex] ?? null);
 }
 
-/** Returns the line whose events are under way at the cursor, between two stops. Null at a stop. */
-export function getLineUnderWay(state: AppState): RunStop | null {
+/** Returns the stop of the script line that is running at the cursor, between two stops. Null at a stop. */
+export function getRunningLineStop(state: AppState): RunStop | null {
   const { cursor, playing } = state;
   const isOpening = cursor.step === 0 && cursor.atUs === 0 && !playing;
   if (isOpening || getStopAtCursor(state) !== null) return null;

@@ -1,6 +1,6 @@
 import { findScriptLine } from '../../run/timeline/source-map.ts';
 import { getCurrentRun, getRunRules, hasStops } from './current-run.ts';
-import { getLastReachedStop, getLineUnderWay } from './scene-stops.ts';
+import { getLastReachedStop, getRunningLineStop } from './scene-stops.ts';
 import { appStore, currentTimeline, isAudienceWindow, isEmbedded, isPresentationMode } from './store.ts';
 import type { AppState } from './types.ts';
 
@@ -27,7 +27,7 @@ export function getStepAfterLine(state: AppState, line: number): number {
 /** Returns the line at the cursor. Null unless the page shows a script's lines, and in its what-ifs. */
 export function getScriptLine(state: AppState): number | null {
   if (hasStops(state) && state.scenario.script !== undefined)
-    return (getLineUnderWay(state) ?? getLastReachedStop(state))?.line ?? (state.cursor.step === 0 ? 0 : null);
+    return (getRunningLineStop(state) ?? getLastReachedStop(state))?.line ?? (state.cursor.step === 0 ? 0 : null);
   return state.scriptDraft === null ? null : findLineAtCursor(state);
 }
 

@@ -35,11 +35,11 @@ interface PlayedLines {
   /** The error in the line after the last verdict. */
   readonly error: InstructionError | null;
   /** Returns a driver in which further lines follow these. Only if there is no error. */
-  readonly resume: () => ScriptDriver;
+  readonly forkDriver: () => ScriptDriver;
 }
 
 /** Returns the line that states these instructions, one after the other. */
-export function toLine(instructions: readonly Instruction[]): Line {
+export function createStatementLine(instructions: readonly Instruction[]): Line {
   return instructions.map((instruction) => ({ instructions: [instruction], mood: 'statement', isAttempt: false }));
 }
 
@@ -66,14 +66,14 @@ export function* playLines(start: DriverStart, lines: readonly Line[]): Work<Pla
   }
 
   const unfinished = driver.copy();
-  const resume = (): ScriptDriver => unfinished.copy();
+  const forkDriver = (): ScriptDriver => unfinished.copy();
   const last = verdicts.pop();
-  if (last === undefined) return { verdicts, actions: [], losses: [], world: start.world, error, resume };
+  if (last === undefined) return { verdicts, actions: [], losses: [], world: start.world, error, forkDriver };
 
   driver.finish();
   const world = driver.run.world();
   const actions = driver.actions.map((action, index) => ({ place: { afterStep: start.world.step + index }, action }));
-  return { verdicts: [...verdicts, { ...last, world }], actions, losses: driver.losses, world, error, resume };
+  return { verdicts: [...verdicts, { ...last, world }], actions, losses: driver.losses, world, error, forkDriver };
 }
 
 /** A question about several servers or entries asks whether it holds for all of them. */
@@ -148,7 +148,7 @@ function* playInstruction(
   }
 
   const { server, readsAsState = false } = instruction;
-  yield* answerForecast(driver, toLine([{ kind: 'elect', server, others: [], term: null, readsAsState }]));
+  yield* answerForecast(driver, createStatementLine([{ kind: 'elect', server, others: [], term: null, readsAsState }]));
   return null;
 }
 

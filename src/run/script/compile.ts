@@ -52,7 +52,7 @@ export interface CompiledScript extends ScriptServers {
   readonly initialWorld: World;
   readonly world: World;
   /** Returns a driver in which further lines follow the script. */
-  readonly resume: () => ScriptDriver;
+  readonly forkDriver: () => ScriptDriver;
   /** An ordinary scenario, with the text attached. */
   readonly scenario: Scenario;
   readonly startingState: DrawnClusterState;
@@ -157,7 +157,7 @@ function* playScript(
   const initialWorld = openClusterRun(spec).world();
 
   const clauses = instructions.map((instruction) => instruction.clauses);
-  const { verdicts, actions, losses, world, error, resume } = yield* playLines(
+  const { verdicts, actions, losses, world, error, forkDriver } = yield* playLines(
     { spec, world: initialWorld, names },
     clauses,
   );
@@ -192,7 +192,7 @@ function* playScript(
     hidesAnswers: setup.some(({ kind }) => kind === 'answers'),
     initialWorld,
     world,
-    resume,
+    forkDriver,
     startingState,
     reachability,
     names,

@@ -179,7 +179,7 @@ function* mergeLines(outline: Outline): Work<Outline> {
 function* openDriver(outline: Outline): Work<Opening['driver'] | null> {
   const script = yield* compileIfValid(formatOpening(outline).join('\n'));
   // The setup alone does not have the servers that join later.
-  return script?.names.length === outline.names.length ? script.resume() : null;
+  return script?.names.length === outline.names.length ? script.forkDriver() : null;
 }
 
 function* finish(shortest: Outline, invariant: InvariantName): Work<ScriptedCounterexample | null> {

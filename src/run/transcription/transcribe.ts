@@ -87,7 +87,7 @@ export function* openFromStart(scenario: Scenario, timeline: Timeline, lastStep:
 export function* openAfterScript(text: string): Work<Opening | null> {
   const script = yield* compileIfValid(text);
   if (script === null || script.lines.at(-1)?.status === 'refused') return null;
-  return { opening: text.trimEnd(), names: script.writtenNames, driver: script.resume() };
+  return { opening: text.trimEnd(), names: script.writtenNames, driver: script.forkDriver() };
 }
 
 export function* compileIfValid(text: string): Work<CompiledScript | null> {

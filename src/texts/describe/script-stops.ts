@@ -87,7 +87,7 @@ function createLineStop(played: DescribedLine, said: string | null, texts: TextT
 
 /** Logs alone are a question. */
 function createLogsStop({ compiled, scenario }: DescribedScript, texts: TextTemplates): RunStop {
-  const remarks = explainWhoCanWin(compiled.resume());
+  const remarks = explainWhoCanWin(compiled.forkDriver());
   const context = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
   const because = remarks.map((remark) => describeRemark(remark, context)).join(texts.betweenSentences);
 

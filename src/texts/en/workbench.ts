@@ -135,7 +135,7 @@ export const workbench = {
   actHere: (server: string) => `Act on ${server} here`,
   change: (event: string) => `Change: ${event}`,
   otherVersion: 'The script has another version.',
-  toLine: (line: number) => `to line ${line}`,
+  moveToLine: (line: number) => `to line ${line}`,
   removeLine: (line: number) => `Delete line ${line}`,
   isLastLine: 'it is the last line',
   fixedMarkHelp: 'Click for options.',

@@ -101,7 +101,7 @@ export const workbench: Messages['workbench'] = {
   actHere: (server) => `在这里操作 ${server}`,
   change: (event) => `更改：${event}`,
   otherVersion: '脚本还有另一个版本。',
-  toLine: (line) => `移到第 ${line} 行`,
+  moveToLine: (line) => `移到第 ${line} 行`,
   removeLine: (line) => `删除第 ${line} 行`,
   isLastLine: '这已是最后一行',
   fixedMarkHelp: '点击查看可做的操作。',

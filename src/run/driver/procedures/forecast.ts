@@ -310,7 +310,10 @@ function listDeliveryGoals(
   return others.length > 0 ? others.map(createGoal) : [createGoal(null)];
 }
 
-/** With a sender, only a message from it counts. What is so already counts only if the sender leads. */
+/**
+ * Returns the goal that some server's state satisfies `holds`. With a `sender`, a message from that server must cause the
+ * change. A state that satisfies `holds` from the start then reaches the goal only if the sender is a leader.
+ */
 function onState(
   start: ScriptDriver,
   holds: (state: Server, entries: KnownEntries) => boolean,

@@ -3,7 +3,7 @@ import { runToCompletion } from '../../../base/work.ts';
 import { openClusterRun } from '../../../engine/cluster/cluster.ts';
 import { formatAddress } from '../../../engine/cluster/names.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
-import { playLines, toLine } from '../../driver/play.ts';
+import { createStatementLine, playLines } from '../../driver/play.ts';
 import { listPlanInstructions } from '../../reachability/plan-instructions.ts';
 import type { DrawnClusterState, TermPlan } from '../../reachability/reachability.ts';
 import { addChecksums } from '../../timeline/source-map.ts';
@@ -16,7 +16,9 @@ export function buildRunFromTermPlans(
   drawn: DrawnClusterState,
 ): ClusterSpec {
   const plan = listPlanInstructions(terms, drawn);
-  const played = runToCompletion(playLines({ spec, world: openClusterRun(spec).world() }, plan.map(toLine)));
+  const played = runToCompletion(
+    playLines({ spec, world: openClusterRun(spec).world() }, plan.map(createStatementLine)),
+  );
   assert(played.error === null && played.verdicts.every(({ status }) => status === 'done'), 'Raft follows a plan');
 
   const { verdicts, actions, losses } = played;

@@ -58,7 +58,7 @@ export function rewriteRuleLines(text: string, before: ClusterRules, after: Clus
   return rewritten;
 }
 
-/** Continues letters with letters and numbers with numbers. Any other cluster gets names such as S4. */
+/** Names a new server after the last one: D follows C, and n4 follows n3. Otherwise it gets a default name such as S4. */
 function nameNewServer(last: string, position: number, taken: readonly string[]): string {
   const isFree = (name: string): boolean => !taken.some((other) => other.toLowerCase() === name.toLowerCase());
   const [, prefix, number] = /^(\D*)(\d+)$/.exec(last) ?? [];
