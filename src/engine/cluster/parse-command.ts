@@ -12,7 +12,7 @@ const WORD = /^[A-Za-z0-9_.-]{1,32}$/;
 
 export const COMMAND_FORMS = 'set x 3, get x, add x 1, delete x, cas x 3 4, run name';
 
-function parseValue(text: string | undefined): Value | null {
+export function parseValue(text: string | undefined): Value | null {
   if (text === undefined) return null;
   if (INTEGER.test(text)) return Number(text);
   return WORD.test(text) ? text : null;

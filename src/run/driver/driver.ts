@@ -8,6 +8,7 @@ import {
   type ClusterHost,
   ELECTION_TIMER,
   isDecideOrder,
+  isEditOrder,
   type TraceEvent,
   type World,
 } from '../../engine/cluster/types.ts';
@@ -27,6 +28,7 @@ import { CommitHistory, type CommitPoint } from '../timeline/commitments.ts';
 import { KnownEntries, type KnownEntry } from './entries.ts';
 import { InstructionError } from './instruction-error.ts';
 import type { CampaignStage } from './instructions.ts';
+import type { NetworkFault } from './message-fates.ts';
 import { type Answer, Refusal, type Remark } from './remarks.ts';
 import { RunDriver } from './run-driver.ts';
 import { TrialBudget } from './trial-budget.ts';
@@ -79,6 +81,10 @@ export class ScriptDriver extends RunDriver {
   /** The number of the last event before the current instruction of the script, and the trace events since. */
   since: number;
   events: TraceEvent[] = [];
+  /** The messages that the current instruction has lost, delayed or duplicated. */
+  intercepted: ClusterEnvelope[] = [];
+  /** What the current instruction does to the replies to the client. */
+  clientFault: NetworkFault | null = null;
   /** What the verdict of the current line says so far. */
   remarks: Remark[] = [];
   /** The answers to the yes-or-no questions of the current line so far. */
@@ -167,8 +173,8 @@ export class ScriptDriver extends RunDriver {
 
   /** An election timer runs from a pause until it is reset. It is then frozen at once, with a whole timeout left. */
   override perform(action: ClusterAction): void {
-    const leavesRaft = action.do === 'wipe' || (action.do === 'tell' && isDecideOrder(action.order));
-    if (leavesRaft) this.rememberUnknownCommit();
+    const overrulesRaft = action.do === 'tell' && (isDecideOrder(action.order) || isEditOrder(action.order));
+    if (overrulesRaft || action.do === 'wipe') this.rememberUnknownCommit();
     super.perform(action);
 
     const { run } = this;
@@ -191,7 +197,7 @@ export class ScriptDriver extends RunDriver {
       if (record.envelope !== null && BALLOT_EVENTS.includes(event.fact.type))
         this.recordBallot(record.envelope, event);
       if (event.fact.type === 'RoleChanged' && event.fact.to === 'leader') this.recordLeader(event);
-      if (event.fact.type === 'DiskWiped') this.hasLeftRaft = true;
+      if (event.fact.type === 'DiskWiped' || event.fact.type === 'EditedByHand') this.hasLeftRaft = true;
       this.events.push(event);
     }
   }
@@ -286,8 +292,13 @@ export class ScriptDriver extends RunDriver {
     return !cut && lossPpm < TOTAL_LOSS_PPM;
   }
 
+  canSend(server: ServerId, other: ServerId): boolean {
+    return this.isRunning(other) && this.isOpen(server, other);
+  }
+
+  /** Whether a request arrives, and its reply can get back. */
   reaches(server: ServerId, other: ServerId): boolean {
-    return this.isRunning(other) && this.isOpen(server, other) && this.isOpen(other, server);
+    return this.canSend(server, other) && this.isOpen(other, server);
   }
 
   /** Says which crash or cut keeps two servers from talking. Empty if there is none. */
@@ -336,9 +347,35 @@ export class ScriptDriver extends RunDriver {
 
   /** Delivers a message, even one that chance would have lost, and lets its receiver finish writing. */
   override deliver(envelope: ClusterEnvelope): void {
+    if (isClient(envelope.to) && !this.transmit(envelope, this.clientFault)) return;
+
     if (envelope.doomed) this.perform({ do: 'deliver', message: toMessageRef(envelope) });
     else super.deliver(envelope);
     this.completeWrites(envelope.to);
+  }
+
+  /** Lets the network lose, delay or duplicate a message. Returns whether the message is still to be delivered. */
+  transmit(envelope: ClusterEnvelope, fault: NetworkFault | null): boolean {
+    if (fault === null) return true;
+    this.intercepted.push(envelope);
+
+    if (fault === 'lost') {
+      this.perform({ do: 'drop', message: toMessageRef(envelope) });
+      this.losses.push(this.run.step);
+      return false;
+    }
+
+    const late = fault === 'duplicated' ? this.duplicate(envelope) : envelope;
+    if (!late.held) this.perform({ do: 'hold', message: toMessageRef(late) });
+    this.delayed.push(late);
+    return fault === 'duplicated';
+  }
+
+  private duplicate(envelope: ClusterEnvelope): ClusterEnvelope {
+    this.perform({ do: 'duplicate', message: toMessageRef(envelope) });
+    const fact = this.run.events[0]?.fact;
+    assert(fact?.type === 'MessageDuplicated', 'a message in flight can be duplicated');
+    return fact.envelope;
   }
 
   /** Delivers a request, and returns the reply if there is one that can get back. */

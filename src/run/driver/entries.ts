@@ -65,6 +65,14 @@ export class KnownEntries {
     }
   }
 
+  /** Records an entry that has been written into a log by hand. */
+  observeEdit(log: Log, index: number): void {
+    const entry = log.entryAt(index);
+    if (entry !== undefined && this.findAt(log, index) === null)
+      this.add({ ...entry, index, previousTerm: log.termAt(index - 1) ?? 0, isInitial: false });
+    this.lastMentioned = this.findAt(log, index);
+  }
+
   private add(entry: KnownEntry): void {
     const { index, command } = entry;
     const names = [index, `kind ${command.kind}`, formatCommandLabel(command).toLowerCase()];

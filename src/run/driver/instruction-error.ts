@@ -25,6 +25,7 @@ export interface InstructionProblem {
     | 'cannotForceEntries'
     | 'cannotForceCommit'
     | 'alreadyAnswered'
+    | 'noSuchEntry'
     | 'badGroups'
     | 'whichConnections';
   readonly found?: string | number;

@@ -1,8 +1,10 @@
 import type { TaggedUnion } from '../../base/variants.ts';
-import type { Operation } from '../../raft/command.ts';
+import type { ServerEdit } from '../../engine/cluster/edit.ts';
+import type { Command, Operation } from '../../raft/command.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { Role } from '../../raft/server.ts';
 import type { Query } from '../query/compile.ts';
+import type { MessageFate } from './message-fates.ts';
 
 /**
  * What the driver can be told to do, check or answer. The script parser produces these values, and programs build them
@@ -30,9 +32,6 @@ export type EntryReference = TaggedUnion<
   readonly source?: { readonly text: string; readonly column: number };
 };
 
-/** What happens to the last request to each follower, or to its reply. */
-export type MessageFate = 'delayed' | 'lost' | 'replyDelayed' | 'replyLost';
-
 /**
  * How far a `campaign` goes. Different stages in a row, as in "A times out, becomes candidate and asks for votes",
  * belong to one election.
@@ -54,8 +53,17 @@ interface Transfer extends WithOthers {
   readonly fate: MessageFate | null;
 }
 
+interface MayHaveFate {
+  readonly fate?: MessageFate | null;
+}
+
+/** The changes of `ServerEdit`, and an entry of which a part may be left as it is. */
+export type ScriptEdit =
+  | ServerEdit
+  | { readonly field: 'entry'; readonly index: number; readonly term: number | null; readonly command: Command | null };
+
 /** `server` is the voter. */
-interface Vote extends ByServer {
+interface Vote extends ByServer, MayHaveFate {
   /** The candidate. */
   readonly other: ServerId;
   /** Whether a candidate that is still a follower times out first. */
@@ -87,9 +95,11 @@ export interface ActionArguments {
    * `ifLeading` says what a server does that leads already. By default it has nothing to do. With `readsAsState`, the
    * words could also describe a state, as in "A is the leader".
    */
-  elect: WithOthers & InTerm & { readonly ifLeading?: 'stay' | 'refuse' | 'restart'; readonly readsAsState?: boolean };
-  campaign: ByServer & InTerm & { readonly stage: CampaignStage };
-  requestVotes: WithOthers;
+  elect: WithOthers &
+    InTerm &
+    MayHaveFate & { readonly ifLeading?: 'stay' | 'refuse' | 'restart'; readonly readsAsState?: boolean };
+  campaign: ByServer & InTerm & MayHaveFate & { readonly stage: CampaignStage };
+  requestVotes: WithOthers & MayHaveFate & { readonly isPreVote?: boolean };
   vote: Vote & InTerm;
   refuse: Vote;
   stepDown: ByServer;
@@ -101,10 +111,10 @@ export interface ActionArguments {
    * Commits the entries, or the whole log if there are none. `appends` says which entries are new: those that no log
    * has had, all of them, or a number of unnamed ones.
    */
-  commit: WithOthers & UpToEntries & { readonly appends: 'unknown' | 'all' | 'counted' };
+  commit: WithOthers & UpToEntries & MayHaveFate & { readonly appends: 'unknown' | 'all' | 'counted' };
   heartbeat: Transfer;
   /** Null matches any message. */
-  arrive: {
+  arrive: MayHaveFate & {
     readonly from: ServerId | null;
     readonly to: ServerId | null;
     readonly direction: 'request' | 'heartbeat' | 'reply' | null;
@@ -117,26 +127,34 @@ export interface ActionArguments {
   partition: { readonly groups: readonly (readonly ServerId[])[] };
   /** Cuts `servers` off from `others`, or from all the rest if that is empty. */
   isolate: { readonly servers: readonly ServerId[]; readonly others: readonly ServerId[] };
+  /** Cuts the connections from `servers` to `others`, and leaves the way back as it is. */
+  cutOneWay: { readonly servers: readonly ServerId[]; readonly others: readonly ServerId[] };
   heal: object;
   /** With `asMembers`, the instruction is an error for a server that has been removed. */
   restartOrHeal: { readonly servers: readonly ServerId[]; readonly mayRestart: boolean; readonly asMembers?: boolean };
   /** With `mustExist`, the key may be plain English, as in "reads the value", so some entry must have set it. */
-  read: ByServer & { readonly key: string; readonly mustExist?: boolean };
+  read: ByServer & MayHaveFate & { readonly key: string; readonly mustExist?: boolean };
   snapshot: ByServer;
   changeMembers: ByServer & {
     readonly other: ServerId;
     readonly change: 'addServer' | 'removeServer' | 'addLearner' | 'promote';
   };
+  /** `others` are all the new voters, which may include `server`. */
+  setMembers: WithOthers;
   settle: object;
   pause: ByServer;
   resume: ByServer;
   loseDisk: ByServer;
-  handOver: ByServer & { readonly other: ServerId };
+  handOver: ByServer & MayHaveFate & { readonly other: ServerId };
   voteAnyway: Vote;
   refuseAnyway: Vote;
   replicateAnyway: Transfer & AboutEntries;
   /** Is about exactly one entry. */
-  commitAnyway: WithOthers & AboutEntries;
+  commitAnyway: WithOthers & AboutEntries & MayHaveFate;
+  timeOutAnyway: ByServer & MayHaveFate;
+  /** `others` holds the sender, if the line names one. */
+  installAnyway: WithOthers;
+  set: ByServer & { readonly edit: ScriptEdit };
 }
 
 /** The same for checks and questions. */
@@ -187,7 +205,7 @@ export interface Clause {
 export type PlannedInstruction =
   | Instruction<'elect' | 'append' | 'commit' | 'crash' | 'restart' | 'heal' | 'restartOrHeal'>
   | Instruction<'settle' | 'pause' | 'resume' | 'loseDisk' | 'handOver' | 'changeMembers'>
-  | Instruction<'voteAnyway' | 'refuseAnyway' | 'commitAnyway'>
+  | Instruction<'voteAnyway' | 'refuseAnyway' | 'commitAnyway' | 'timeOutAnyway' | 'installAnyway' | 'set'>
   | Instruction<'replicate' | 'replicateAnyway' | 'sendSnapshot' | 'heartbeat' | 'arrive' | 'snapshot' | 'read'>
-  | Instruction<'requestVotes' | 'vote' | 'stepDown' | 'partition' | 'isolate'>
+  | Instruction<'requestVotes' | 'vote' | 'refuse' | 'stepDown' | 'partition' | 'isolate' | 'cutOneWay' | 'setMembers'>
   | (Instruction<'campaign'> & { readonly stage: 'timeout' | 'candidate' });

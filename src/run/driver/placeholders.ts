@@ -14,7 +14,7 @@ export function resolvePlaceholders(driver: ScriptDriver, instructions: readonly
   return [...bySubject.values()];
 }
 
-function findOnlyLeader(driver: ScriptDriver): ServerId {
+export function findOnlyLeader(driver: ScriptDriver): ServerId {
   const [leader, ...more] = driver.servers.filter((server) => driver.serverAt(server)?.role === 'leader');
   if (leader === undefined || more.length > 0) throw new InstructionError({ key: 'whichLeader' });
   return leader;

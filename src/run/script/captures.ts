@@ -1,7 +1,8 @@
 import { LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { Role } from '../../raft/server.ts';
-import { type Clause, type EntryReference, EVERYONE_ELSE, type MessageFate } from '../driver/instructions.ts';
+import { type Clause, type EntryReference, EVERYONE_ELSE } from '../driver/instructions.ts';
+import type { MessageFate } from '../driver/message-fates.ts';
 
 /** What the slots and markers of a spelling have captured. The table of lines turns it into instructions. */
 export interface Captures extends Pick<Clause, 'mood' | 'isAttempt'> {
@@ -72,6 +73,11 @@ export const MARKERS: Readonly<Record<string, Partial<Captures>>> = {
   lost: { fate: 'lost' },
   replyDelayed: { fate: 'replyDelayed' },
   replyLost: { fate: 'replyLost' },
+  duplicated: { fate: 'duplicated' },
+  replyDuplicated: { fate: 'replyDuplicated' },
+  clientDelayed: { fate: 'clientDelayed' },
+  clientLost: { fate: 'clientLost' },
+  clientDuplicated: { fate: 'clientDuplicated' },
   request: { direction: 'request' },
   heartbeat: { direction: 'heartbeat' },
   reply: { direction: 'reply' },

@@ -224,9 +224,12 @@ function describeServers(names: readonly string[], startingState: DrawnClusterSt
 /** Sessions would add entries that no line names, and without them a retry could run a command twice. */
 function adaptSwitches(switches: Switches, lines: readonly ParsedLine[]): Switches {
   const instructions = lines.flatMap(({ clauses }) => clauses).flatMap((clause) => clause.instructions);
-  const changesMembers = instructions.some(({ kind }) => kind === 'changeMembers');
-  const membership = changesMembers && switches.membership === 'off' ? 'single' : switches.membership;
-  const leadershipTransfer = switches.leadershipTransfer || instructions.some(({ kind }) => kind === 'handOver');
+  const kinds = new Set(instructions.map(({ kind }) => kind));
+
+  let { membership } = switches;
+  if (membership === 'off' && kinds.has('setMembers')) membership = 'joint';
+  if (membership === 'off' && kinds.has('changeMembers')) membership = 'single';
+  const leadershipTransfer = switches.leadershipTransfer || kinds.has('handOver');
   return {
     ...switches,
     membership,

@@ -23,6 +23,8 @@ const ADVICE: readonly (readonly [ProblemKey, ...string[]])[] = [
   ['howToPause', 'pause resume freeze frozen hang'],
   ['noTime', 'wait sleep second ms'],
   ['noTime', 'time', 'pass'],
+  ['noRetries', 'retry resend session'],
+  ['whichReply', 'commit set', 'reply response answer ack', 'lost dropped delayed'],
   ['noReach', "cannot can't longer", 'reach contact talk'],
   ['whichOrder', 'before after while until when'],
   ['noOnly', 'both'],

@@ -1,22 +1,33 @@
 import type { CampaignStage, InstructionArguments, InstructionKind } from '../driver/instructions.ts';
 import { ENTRIES, type Form, forEachSubject, type LineDefinition, TERM } from './line-definition.ts';
+import {
+  ARRIVAL_FATE,
+  CAMPAIGN_FATE,
+  CLIENT_FATE,
+  COMMIT_FATE,
+  ELECTION_FATE,
+  REQUEST_FATE,
+  TRANSFER_FATE,
+  VOTE_FATE,
+} from './modifiers.ts';
 import { QUESTION_LINES } from './question-lines.ts';
 
 const toElections: Form<'elect'>['toInstructions'] = forEachSubject(
-  (server, { others, except, term, mood, isRepeat }) => ({
+  (server, { others, except, term, mood, isRepeat, fate }) => ({
     kind: 'elect',
     server,
     others,
     except,
     term,
+    fate,
     ifLeading: mood === 'trial' && term === null ? 'restart' : isRepeat ? 'refuse' : 'stay',
   }),
 );
 
 function campaignForm(stage: CampaignStage, spelling: string): Form<'campaign'> {
   return {
-    spellings: [spelling],
-    toInstructions: forEachSubject((server, { term }) => ({ kind: 'campaign', server, term, stage })),
+    spellings: [`${spelling} ${CAMPAIGN_FATE}`],
+    toInstructions: forEachSubject((server, { term, fate }) => ({ kind: 'campaign', server, term, stage, fate })),
     // A candidate that asks again stays in its election.
     isRepeatable: stage !== 'requests',
   };
@@ -25,7 +36,7 @@ function campaignForm(stage: CampaignStage, spelling: string): Form<'campaign'> 
 function commitForm(appends: InstructionArguments['commit']['appends'], ...spellings: string[]): Form<'commit'> {
   return {
     spellings,
-    toInstructions: forEachSubject((server, { others, except, entries, isExclusive }) => ({
+    toInstructions: forEachSubject((server, { others, except, entries, isExclusive, fate }) => ({
       kind: 'commit',
       server,
       others,
@@ -33,6 +44,7 @@ function commitForm(appends: InstructionArguments['commit']['appends'], ...spell
       entries,
       isExclusive,
       appends,
+      fate,
     })),
   };
 }
@@ -60,14 +72,29 @@ function changeForm(
   };
 }
 
+function requestForm(isPreVote: boolean, ...spellings: string[]): Form<'requestVotes'> {
+  return {
+    spellings: spellings.map((spelling) => `${spelling} ${CAMPAIGN_FATE}`),
+    toInstructions: forEachSubject((server, { others, except, fate }) => ({
+      kind: 'requestVotes',
+      server,
+      others,
+      except,
+      fate,
+      isPreVote,
+    })),
+  };
+}
+
 function forcedVoteForm<Kind extends 'voteAnyway' | 'refuseAnyway'>(kind: Kind, spelling: string) {
   return {
-    spellings: [spelling],
-    toInstructions: forEachSubject((server, { others: [other = server], mood }) => ({
+    spellings: [`${spelling} ${VOTE_FATE}`],
+    toInstructions: forEachSubject((server, { others: [other = server], mood, fate }) => ({
       kind,
       server,
       other,
       startsElection: mood === 'trial',
+      fate,
     })),
   };
 }
@@ -78,10 +105,6 @@ const OTHERS = `({others}|${EVERYONE} <everyone> [(but|~except [for]) {exception
 const VOTERS = `[[,] (with|by|with [a] (vote|support|help) (from|of)) [itself (and|,)] ${OTHERS} [and itself]]`;
 const WINS =
   '((become|(be|get) (elected|(re-elected|reelected) <again>) [as]|elected) [a] [new] leader|(be|get) (elected|(re-elected|reelected) <again>)|win [[an] election]|take over [as leader]|(regain|win) leadership)';
-const REPLY = '[its|their] (reply|response|ack|acknowledgement|acknowledgment|answer)';
-const REQUEST = '(message|request|rpc|appendentries|heartbeat)';
-const LOST = '[be|get] (lost|dropped)';
-const FATE = `[[,] [but|and|with] ([${REQUEST}|it] ([be|get] delayed <delayed>|${LOST} <lost>)|${REPLY} ([be|get] delayed <replyDelayed>|${LOST} <replyLost>))]`;
 const LOCALLY = '[locally|(to|in) [its] [own|local] log]';
 const WHOLE_LOG = '([its] [whole|entire] log|[all] [its] entries|everything)';
 const CLIENT = '([a] client|c1)';
@@ -100,7 +123,7 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     forms: [
       {
         spellings: [
-          `{subject} ${WINS} (${TERM} ${VOTERS}|${VOTERS} ${TERM})`,
+          `{subject} ${WINS} (${TERM} ${VOTERS}|${VOTERS} ${TERM}) ${ELECTION_FATE}`,
           `{others} elect {server} [[as] leader] ${TERM}`,
           `elect {server} ${TERM} ${VOTERS}`,
         ],
@@ -131,39 +154,35 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     ],
   },
   requestVotes: {
-    examples: ['A requests votes from B'],
-    meaning: 'A starts an election if it is a follower. Its request reaches B, and the reply comes back.',
+    examples: ['A requests votes from B', 'A requests votes from B, lost', 'A requests pre-votes from B'],
+    meaning:
+      'A starts an election if it is a follower. Its request reaches B, and the reply comes back. With `preVote`, a request for votes first collects the pre-votes.',
     forms: [
-      {
-        spellings: [
-          `{subject} ((request|ask for) [a] vote from|send [a] (requestvote|vote request) to) ${OTHERS}`,
-          `{subject} ask ${OTHERS} for [a|its|their] vote`,
-        ],
-        toInstructions: forEachSubject((server, { others, except }) => ({
-          kind: 'requestVotes',
-          server,
-          others,
-          except,
-        })),
-      },
+      requestForm(
+        false,
+        `{subject} ((request|ask for) [a] vote from|send [a] (requestvote|vote request) to) ${OTHERS}`,
+        `{subject} ask ${OTHERS} for [a|its|their] vote`,
+      ),
+      requestForm(true, `{subject} (request|ask for) [a] (pre-vote|prevote) from ${OTHERS}`),
     ],
   },
   vote: {
-    examples: ['B votes for A'],
+    examples: ['B votes for A', 'B votes for A, reply delayed'],
     meaning: "A's vote request reaches B, and B's vote comes back.",
     forms: [
       {
         spellings: [
-          `{subjects} (vote [yes] for|(grant|give) [a|its|their] vote to) ({other}|itself|themselves) ${TERM}`,
-          '{subjects} (grant|give) {other} (a|its|their) vote',
+          `{subjects} (vote [yes] for|(grant|give) [a|its|their] vote to) ({other}|itself|themselves) ${TERM} ${VOTE_FATE}`,
+          `{subjects} (grant|give) {other} (a|its|their) vote ${VOTE_FATE}`,
           '{actor} (get|receive) [a] vote (from|of) {servers}',
         ],
-        toInstructions: forEachSubject((server, { others: [other = server], term, mood }) => ({
+        toInstructions: forEachSubject((server, { others: [other = server], term, mood, fate }) => ({
           kind: 'vote',
           server,
           other,
           term,
           startsElection: mood === 'trial',
+          fate,
         })),
       },
     ],
@@ -174,13 +193,14 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     forms: [
       {
         spellings: [
-          '{subjects} ((refuse|reject|deny) [[its|their] vote (to|for)|vote request from]|refuse to vote for|vote against) {other}',
+          `{subjects} ((refuse|reject|deny) [[its|their] vote (to|for)|vote request from]|refuse to vote for|vote against) {other} ${VOTE_FATE}`,
         ],
-        toInstructions: forEachSubject((server, { others: [other = server], mood }) => ({
+        toInstructions: forEachSubject((server, { others: [other = server], mood, fate }) => ({
           kind: 'refuse',
           server,
           other,
           startsElection: mood === 'trial',
+          fate,
         })),
       },
     ],
@@ -239,15 +259,20 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     ],
   },
   replicate: {
-    examples: ['A replicates x=1 to B, C', 'A replicates to B', 'A replicates to B, reply lost'],
+    examples: [
+      'A replicates x=1 to B, C',
+      'A replicates to B',
+      'A replicates to B, reply lost',
+      'A replicates to B, duplicated',
+    ],
     meaning: 'A brings their logs up to the given entry (by default its last one), and receives their replies.',
     forms: [
       {
         spellings: [
-          `{subject} (replicate|copy) [[up to] ${ENTRIES}|${WHOLE_LOG}] [(to|on|onto) ${OTHERS}] ${FATE}`,
-          `{subject} (send|get|push) (${ENTRIES}|${WHOLE_LOG}|[an] appendentries [with {entries}]) to ${OTHERS} ${FATE}`,
-          `{actors} (receive|get) {entries} from {server} ${FATE}`,
-          `{entries} (be (replicated|copied) (to|on)|reach) ${OTHERS} <byLeader> ${FATE}`,
+          `{subject} (replicate|copy) [[up to] ${ENTRIES}|${WHOLE_LOG}] [(to|on|onto) ${OTHERS}] ${TRANSFER_FATE}`,
+          `{subject} (send|get|push) (${ENTRIES}|${WHOLE_LOG}|[an] appendentries [with {entries}]) to ${OTHERS} ${TRANSFER_FATE}`,
+          `{actors} (receive|get) {entries} from {server} ${TRANSFER_FATE}`,
+          `{entries} (be (replicated|copied) (to|on)|reach) ${OTHERS} <byLeader> ${TRANSFER_FATE}`,
           '{actors} catch up ((with|from) {server}|<byLeader>)',
         ],
         toInstructions: forEachSubject((server, { others, except, entries, isExclusive, fate }) => ({
@@ -268,7 +293,7 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     forms: [
       {
         spellings: [
-          `{subject} send (${SNAPSHOT} to ${OTHERS}|{others} ${SNAPSHOT}) ${FATE}`,
+          `{subject} send (${SNAPSHOT} to ${OTHERS}|{others} ${SNAPSHOT}) ${TRANSFER_FATE}`,
           '{actors} (install|receive|get) [a] snapshot (from {server}|<byLeader>)',
         ],
         toInstructions: forEachSubject((server, { others, except, fate }) => ({
@@ -282,17 +307,23 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     ],
   },
   commit: {
-    examples: ['A commits x=1', 'A commits x=1 with B', 'A commits 3 entries', 'a client sets x=1'],
+    examples: [
+      'A commits x=1',
+      'A commits x=1 with B',
+      'A commits 3 entries',
+      'a client sets x=1',
+      "A commits x=1, client's reply lost",
+    ],
     meaning:
       'A appends the entry if it is new, then replicates and commits it. An entry that is already committed is sent only to the servers named.',
     forms: [
-      commitForm('unknown', `{subjects} commit [[up to] ${ENTRIES}|${WHOLE_LOG}] [with ${OTHERS}]`),
+      commitForm('unknown', `{subjects} commit [[up to] ${ENTRIES}|${WHOLE_LOG}] [with ${OTHERS}] ${COMMIT_FATE}`),
       {
         ...commitForm('unknown', '(can|could|will) {entries} [still] (be|get) committed <byLeader> <trial>'),
         toQuestion: ({ entries }) => ({ kind: 'canBeLost', entries, asksIfLost: false }),
       },
-      commitForm('counted', `{subjects} commit {newEntries} [with ${OTHERS}]`),
-      commitForm('all', `${CLIENT} (set|put) {entries} ((at|on|via) {server}|<byLeader>)`),
+      commitForm('counted', `{subjects} commit {newEntries} [with ${OTHERS}] ${COMMIT_FATE}`),
+      commitForm('all', `${CLIENT} (set|put) {entries} ((at|on|via) {server}|<byLeader>) ${CLIENT_FATE}`),
     ],
   },
   heartbeat: {
@@ -301,8 +332,8 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     forms: [
       {
         spellings: [
-          `{subject} (send|broadcast) [a] heartbeat [to ${OTHERS}] ${FATE}`,
-          `{subject} (heartbeat [[to] ${OTHERS}]|send {others} [a] heartbeat) ${FATE}`,
+          `{subject} (send|broadcast) [a] heartbeat [to ${OTHERS}] ${TRANSFER_FATE}`,
+          `{subject} (heartbeat [[to] ${OTHERS}]|send {others} [a] heartbeat) ${TRANSFER_FATE}`,
           '{actors} (receive|get) [a] heartbeat from {server}',
         ],
         toInstructions: forEachSubject((server, { others, except, fate }) => ({
@@ -319,15 +350,15 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
   arrive: {
     examples: ['the delayed message arrives', 'the delayed reply from B arrives'],
     meaning:
-      'The oldest such message arrives, even across a later partition. In the plural, all of them do. No reply is delivered.',
+      'The oldest such message arrives, even across a later partition. In the plural, all of them do. Its reply is dropped, unless you add `, reply delayed`.',
     forms: [
       {
         spellings: [
-          `${DELAYED} ((arrive|be delivered) [(at|to) {server}]|reach {server})`,
-          `({subject} (receive|get)|deliver) ${DELAYED}`,
+          `${DELAYED} ((arrive|be delivered) [(at|to) {server}]|reach {server}) ${ARRIVAL_FATE}`,
+          `({subject} (receive|get)|deliver) ${DELAYED} ${ARRIVAL_FATE}`,
         ],
-        toInstructions: ({ subjects: [to = null], others: [from = null], direction, isPlural }) => [
-          { kind: 'arrive', from, to, direction, isPlural },
+        toInstructions: ({ subjects: [to = null], others: [from = null], direction, isPlural, fate }) => [
+          { kind: 'arrive', from, to, direction, isPlural, fate },
         ],
       },
     ],
@@ -410,6 +441,16 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
       },
     ],
   },
+  cutOneWay: {
+    examples: ['A cannot reach B'],
+    meaning: "Cuts one direction: A's messages to B are lost, but B's still reach A.",
+    forms: [
+      {
+        spellings: ["{subjects} (~cannot|~can't|can not|can no longer) reach {others}"],
+        toInstructions: ({ subjects, others }) => [{ kind: 'cutOneWay', servers: subjects, others }],
+      },
+    ],
+  },
   heal: {
     examples: ['heal', 'the partition heals'],
     meaning: 'Restores every connection.',
@@ -451,15 +492,16 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     forms: [
       {
         spellings: [
-          '{subject} (read|(serve|answer|receive) [a] read (of|for)) {key}',
-          `${CLIENT} read {key} ((from|at|on|via) {server}|<byLeader>)`,
+          `{subject} (read|(serve|answer|receive) [a] read (of|for)) {key} ${CLIENT_FATE}`,
+          `${CLIENT} read {key} ((from|at|on|via) {server}|<byLeader>) ${CLIENT_FATE}`,
           'read {key} (from|at|on|via) {server}',
         ],
-        toInstructions: forEachSubject((server, { key, isKeyReserved }) => ({
+        toInstructions: forEachSubject((server, { key, isKeyReserved, fate }) => ({
           kind: 'read',
           server,
           key,
           mustExist: isKeyReserved,
+          fate,
         })),
         isRepeatable: true,
       },
@@ -493,14 +535,30 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
       changeForm('promote', '{subject} ~promote {other}'),
     ],
   },
-  handOver: {
-    examples: ['A hands over to B'],
+  setMembers: {
+    examples: ['A changes the members to A B D'],
     meaning:
-      'A brings B up to date and tells it to start an election, which B must win. This turns `leadershipTransfer` on.',
+      'A appends a configuration with these voters, after any catch-up. If `membership` is off, it becomes `joint`, even beside an `adds`.',
     forms: [
       {
-        spellings: ['{subject} ~hand over to {other}'],
-        toInstructions: forEachSubject((server, { others: [other = server] }) => ({ kind: 'handOver', server, other })),
+        spellings: ['{subject} ~change (~members|~membership|~voters|configuration) to {others}'],
+        toInstructions: forEachSubject((server, { others }) => ({ kind: 'setMembers', server, others })),
+      },
+    ],
+  },
+  handOver: {
+    examples: ['A hands over to B', 'A hands over to B, delayed'],
+    meaning:
+      'A brings B up to date and tells it to start an election, which B must win. A modifier is about that message, TimeoutNow. This turns `leadershipTransfer` on.',
+    forms: [
+      {
+        spellings: [`{subject} ~hand over to {other} ${REQUEST_FATE}`],
+        toInstructions: forEachSubject((server, { others: [other = server], fate }) => ({
+          kind: 'handOver',
+          server,
+          other,
+          fate,
+        })),
       },
     ],
   },
@@ -526,7 +584,7 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     forms: [
       {
         spellings: [
-          `{subject} replicate [${ENTRIES}] to ${OTHERS} ~anyway [, reply (lost <replyLost>|delayed <replyDelayed>)]`,
+          `{subject} replicate [${ENTRIES}] to ${OTHERS} ~anyway [, reply (lost <replyLost>|delayed <replyDelayed>|~duplicated <replyDuplicated>)]`,
         ],
         toInstructions: forEachSubject((server, { others, except, entries, fate }) => ({
           kind: 'replicateAnyway',
@@ -545,17 +603,45 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     meaning: 'A replicates the entry as usual, and commits it even without a majority, or if it is from an older term.',
     forms: [
       {
-        spellings: [`{subject} commit {entry} [with ${OTHERS}] ~anyway`],
-        toInstructions: forEachSubject((server, { others, except, entries }) => ({
+        spellings: [`{subject} commit {entry} [with ${OTHERS}] ~anyway ${CLIENT_FATE}`],
+        toInstructions: forEachSubject((server, { others, except, entries, fate }) => ({
           kind: 'commitAnyway',
           server,
           others,
           except,
           entries,
+          fate,
         })),
         adverbs: ['first', 'later'],
       },
     ],
+  },
+  timeOutAnyway: {
+    examples: ['D times out anyway'],
+    meaning: 'D starts an election although it is no voter, or has lost its disk and not caught up.',
+    forms: [
+      {
+        spellings: [`{subjects} (time out|timeout) ~anyway ${CAMPAIGN_FATE}`],
+        toInstructions: forEachSubject((server, { fate }) => ({ kind: 'timeOutAnyway', server, fate })),
+      },
+    ],
+  },
+  installAnyway: {
+    examples: ['B installs the snapshot anyway'],
+    meaning:
+      "B installs a snapshot although it has committed more, or is in a newer term. That is the oldest delayed snapshot for B, or else the leader's.",
+    forms: [
+      {
+        spellings: ['{subjects} install [a] snapshot [from {other}] ~anyway'],
+        toInstructions: forEachSubject((server, { others }) => ({ kind: 'installAnyway', server, others })),
+      },
+    ],
+  },
+  set: {
+    examples: ['set B.votedFor = none', 'set A.matchIndex[B] = 3', 'set B.log[2] = none'],
+    meaning: '[Overwrites a value](#set) of a running server. The run is marked *Not Raft*.',
+    // The line is code rather than English, and `assignment.ts` reads it.
+    forms: [],
   },
   ...QUESTION_LINES,
 };

@@ -3,6 +3,7 @@ import type { Line } from '../driver/play.ts';
 import { parseCondition } from '../query/compile.ts';
 import { MAX_PROBLEMS } from '../scenario/problem.ts';
 import { LIMITS } from '../scenario/schema.ts';
+import { isAssignment, parseAssignment } from './assignment.ts';
 import { readClauses } from './clauses.ts';
 import { explainUnreadLine } from './correction.ts';
 import { ScriptError, type ScriptProblem } from './problems.ts';
@@ -38,6 +39,11 @@ export function readEachLine<Source extends SourceLine, Value>(
 
 /** Parses a line that is played, as opposed to one of the setup. Throws a `ScriptError` unless it has one reading. */
 export function parseLine(source: SourceLine, names: readonly string[]): ParsedLine {
+  if (isAssignment(source.text)) {
+    const instructions = [parseAssignment(source, names)];
+    return { ...source, clauses: [{ instructions, mood: 'statement', isAttempt: false }] };
+  }
+
   const line = tokenize(source);
   const { readings, ...progress } = readClauses(line.tokens, names);
   const [reading] = readings;

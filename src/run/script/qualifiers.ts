@@ -90,7 +90,7 @@ function mayInterrupt(fault: MatchedClause, transfer: MatchedClause): boolean {
   if (followsEveryone && fault.captures.subjects.some((server) => !subjects.includes(server))) return true;
 
   if (!TRANSFERS.includes(transfer.kind)) return false;
-  if (fault.kind === 'isolate' || fault.kind === 'partition') return true;
+  if (fault.kind === 'isolate' || fault.kind === 'cutOneWay' || fault.kind === 'partition') return true;
   if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'loseDisk') return false;
 
   const isToAll = others.length === 0 || others.includes(EVERYONE_ELSE);

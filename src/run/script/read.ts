@@ -4,6 +4,7 @@ import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import type { Switches } from '../../raft/switches.ts';
 import type { DrawnClusterState } from '../reachability/reachability.ts';
 import type { Scenario } from '../scenario/types.ts';
+import { isAssignment } from './assignment.ts';
 import { castServers } from './example-cast.ts';
 import { type ParsedLine, parseLine, readEachLine } from './parse.ts';
 import { ScriptError, type ScriptProblem } from './problems.ts';
@@ -107,6 +108,8 @@ function parseSetupOrHeader(
   allLines: readonly SourceLine[],
   isBeforeInstructions: boolean,
 ): SetupLine | null {
+  if (isAssignment(source.text)) return null;
+
   const next = allLines.find(({ line }) => line > source.line);
   if (isBeforeInstructions) rejectServersAsColumns(source, next);
   rejectOwnTerm(source);

@@ -34,10 +34,10 @@ function parseOptions(symbols: string[]): Spelling[] {
   return options;
 }
 
-export function listReservedWords(spelling: Spelling): string[] {
+export function listWords(spelling: Spelling, isReserved: boolean): string[] {
   return spelling.flatMap((part) => {
-    if (part.type === 'choice') return part.options.flatMap(listReservedWords);
-    if (part.type === 'word' && part.isReserved) return [part.name];
+    if (part.type === 'choice') return part.options.flatMap((option) => listWords(option, isReserved));
+    if (part.type === 'word' && part.isReserved === isReserved) return [part.name];
     return [];
   });
 }

@@ -2,7 +2,7 @@ import type { ServerId } from '../../raft/configuration.ts';
 import type { InstructionKind } from '../driver/instructions.ts';
 import type { Form } from './line-definition.ts';
 import { LINES } from './lines.ts';
-import { listReservedWords, parseSpelling } from './spelling.ts';
+import { listWords, parseSpelling } from './spelling.ts';
 import { isAdverbOrIgnored, listStems } from './tokens.ts';
 
 export const SPELLINGS = (Object.keys(LINES) as InstructionKind[]).flatMap((kind) => {
@@ -13,13 +13,20 @@ export const SPELLINGS = (Object.keys(LINES) as InstructionKind[]).flatMap((kind
 const OTHER_KEYWORDS =
   'then try attempt entry index command value change config no-op noop no none nothing anything something twice thrice them more many several majority quorum';
 const KEYWORDS = new Set([
-  ...SPELLINGS.flatMap(({ spelling }) => listReservedWords(spelling)),
+  ...SPELLINGS.flatMap(({ spelling }) => listWords(spelling, true)),
   ...OTHER_KEYWORDS.split(' '),
 ]);
 
 /** Whether a word in lower case means something in a line, so that it cannot name a server or an entry. */
 export function isKeyword(word: string): boolean {
   return word.length > 1 && (isAdverbOrIgnored(word) || listStems(word).some((stem) => KEYWORDS.has(stem)));
+}
+
+const UNRESERVED_WORDS = new Set(SPELLINGS.flatMap(({ spelling }) => listWords(spelling, false)));
+
+/** Whether a word in lower case means something in a line unless it is a server's name. */
+export function isUnreservedWord(word: string): boolean {
+  return listStems(word).some((stem) => UNRESERVED_WORDS.has(stem));
 }
 
 /** Finds a server by its name in any letter case. S3 is always server 3. */

@@ -5,7 +5,7 @@ import { hash64 } from '../../base/hash.ts';
 import { weakMemoize } from '../../base/memoize.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { AttachedScript, ClusterAction, ClusterEnvelope, ClusterSpec, World } from '../../engine/cluster/types.ts';
-import { ELECTION_TIMER, isDecideOrder } from '../../engine/cluster/types.ts';
+import { ELECTION_TIMER, isDecideOrder, isEditOrder } from '../../engine/cluster/types.ts';
 import type { MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName } from '../../engine/simulation/world.ts';
 
@@ -55,10 +55,12 @@ export function isScaffoldingStep(spec: ClusterSpec, step: number): boolean {
   return SCAFFOLDING.includes(action.do) && spec.script?.losses.includes(step) === false;
 }
 
-/** Whether an `anyway` has overruled Raft by this step. */
+/** Whether an `anyway` or a `set` has overruled Raft by this step. */
 export function hasOverruledRaft(spec: ClusterSpec, step: number): boolean {
   const scripted = spec.actions.slice(0, Math.min(step, findLastScriptedStep(spec)));
-  return scripted.some(({ action }) => action.do === 'tell' && isDecideOrder(action.order));
+  return scripted.some(
+    ({ action }) => action.do === 'tell' && (isDecideOrder(action.order) || isEditOrder(action.order)),
+  );
 }
 
 /** The actions by which a script delivers the messages, and fires the timers, that its lines need. */

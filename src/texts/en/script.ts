@@ -46,6 +46,14 @@ export const scriptTexts = {
     hasNamesake: 'Another entry has the same index and term, and servers cannot tell the two apart.',
     nobodyRuns: 'No member of the cluster is running.',
     nothingDelayed: 'There is no such delayed message.',
+    noSuchRequest: 'This step does not send the request that the line is about.',
+    noSuchReply: 'This step does not send the reply that the line is about.',
+    noClientReply: 'No server replies to the client in this step.',
+    replyIsCut: '{others} cannot reach {server}, so {count:its reply is|their replies are} lost.',
+    grantsPreVote: '{server} grants {others} its pre-vote.',
+    pastPreVote: '{server} is no longer collecting pre-votes. Write “{server} times out” first.',
+    setByHand: 'This is not Raft: the value was set by hand.',
+    notInstalled: '{server} cannot install the snapshot: it lacks earlier chunks, or it leads this term itself.',
     isRunning: '{server} has not crashed.',
     noClient: 'This cluster has no client.',
     value: 'The answer is {value}.',
@@ -221,12 +229,19 @@ export const scriptTexts = {
     incomplete: 'This line is incomplete.',
     ambiguous: 'This line can be read in two ways. Write each step on its own line.',
     noTime:
-      'Scripts have no durations. Write “time passes” to let the cluster settle, or what happens next, such as “{A} times out”.',
+      'Scripts have no durations. Write “time passes” to let the cluster settle, or what happens next, such as “{A} times out”. Exact times belong in a scenario: see “Scenario format” in the manual.',
     noNegation:
       'Write only what happens, in order. Nothing else will happen. To show a refusal and continue, write “{A} tries to …”.',
     noState:
       'Write the step that causes this, such as “{A} replicates to {B}”, or check the state, as in “expect {B}.lastLogIndex == 2” or “{B} has x=1”.',
-    noReach: 'To cut the connection in both directions, write “{A} is cut off from {B}”.',
+    noRetries:
+      'A client in a script sends each command once. Retries and sessions belong in a scenario: see “Scenario format” in the manual.',
+    whichReply:
+      'A commit needs the followers’ replies. Write “{A} commits x=1, client’s reply lost”, or for a follower, “{A} appends x=1” and “{A} replicates to {B}, reply lost”.',
+    unknownField: '“{found}” cannot be set. These can: {expected}.',
+    badAssignment: 'This value cannot be set like that. Write a line such as “{expected}”.',
+    noSuchEntry: 'This log has no entry {found} yet. Set a whole entry, as in “set {A}.log[1] = x=1 of term 2”.',
+    noReach: 'To cut one direction, write “{A} cannot reach {B}”. To cut both, write “{A} is cut off from {B}”.',
     howToLoseDisk: 'Write “{A} loses its disk”, and then “{A} restarts”.',
     howToPause: 'To freeze a server, write “{A} pauses”, and later “{A} resumes”.',
     howToHandOver: 'For a leadership transfer, write “{A} hands over to {B}”.',
@@ -265,7 +280,7 @@ export const scriptTexts = {
       '“{found}” is not a command. A key and a value can each have up to 32 Latin letters and digits, as in x=1.',
     howToAddLearner: 'Write “{A} adds {D} as a learner”, and later “{A} promotes {D}”.',
     howToForce:
-      '“anyway” fits four lines: “{A} votes for {B} anyway”, “{A} refuses {B} anyway”, “{A} replicates to {B} anyway” and “{A} commits x=1 anyway”. To force an election, start it with “{A} times out”, and force each vote.',
+      '“anyway” fits these lines: “{A} votes for {B} anyway”, “{A} refuses {B} anyway”, “{A} replicates to {B} anyway”, “{A} commits x=1 anyway”, “{A} times out anyway” and “{A} installs the snapshot anyway”. To force an election, start it with “{A} times out”, and force each vote.',
     cannotForcePreVote: 'This election is still in its pre-vote, and the answer to a pre-vote cannot be forced.',
     cannotForceOldTerm:
       'A vote in an older term cannot be forced, because a server stores only its vote in the current term. Write “{found} times out” until it has reached the voter’s term.',
@@ -327,7 +342,8 @@ export const scriptTexts = {
     twoLeaders:
       '{found} and {expected} have the same term, so one leader wrote both, in this order. A log that has the second entry must have the first one too.',
     unreachable: 'Raft can never reach this starting state with these servers.',
-    noSessions: 'Sessions and client retries are off in scripts, because they add entries of their own.',
+    noSessions:
+      'Sessions and client retries are off in scripts. They belong in a scenario: see “Scenario format” in the manual.',
   },
   nearest: 'Did you mean “{nearest}”?',
   similar: 'Such a line looks like this: “{similar}”.',

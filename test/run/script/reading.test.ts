@@ -6,7 +6,7 @@ import { compileScript } from '../../../src/run/script/compile.ts';
 import { castServers } from '../../../src/run/script/example-cast.ts';
 import { parseLine } from '../../../src/run/script/parse.ts';
 import { parseSetupLine } from '../../../src/run/script/setup/lines.ts';
-import { listReservedWords } from '../../../src/run/script/spelling.ts';
+import { listWords } from '../../../src/run/script/spelling.ts';
 import { isKeyword, SPELLINGS } from '../../../src/run/script/vocabulary.ts';
 import { scriptTexts as english } from '../../../src/texts/en/script.ts';
 import { fillTemplateUnchecked } from '../../../src/texts/text.ts';
@@ -91,7 +91,7 @@ test.each(CLUSTERS)('the lines in the advice parse in a cluster with %s', (...na
 });
 
 test('no further word is reserved, because a released script may use it as a name', () => {
-  const words = new Set(SPELLINGS.flatMap(({ spelling }) => listReservedWords(spelling)).filter(isKeyword));
+  const words = new Set(SPELLINGS.flatMap(({ spelling }) => listWords(spelling, true)).filter(isKeyword));
   const released = readFileSync(new URL('reserved-words.txt', import.meta.url), 'utf8')
     .trim()
     .split(' ');

@@ -1,11 +1,14 @@
 import type { ScriptDriver } from '../driver.ts';
 import type { ActionArguments, Instruction, InstructionKind } from '../instructions.ts';
+import { findFault, getFate } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import * as anyway from './anyway.ts';
 import * as commands from './commands.ts';
+import * as edits from './edits.ts';
 import * as elections from './elections.ts';
 import * as faults from './faults.ts';
 import * as handover from './handover.ts';
+import { requireFate } from './modifiers.ts';
 import * as replication from './replication.ts';
 import * as settling from './settle.ts';
 
@@ -20,7 +23,7 @@ interface Procedure<Arguments> {
 
 const PROCEDURES: { readonly [Kind in ActionKind]: Procedure<ActionArguments[Kind]> } = {
   elect: { play: elections.elect, postcondition: elections.isElected },
-  campaign: { play: elections.becomeCandidate, postcondition: elections.isCandidate },
+  campaign: { play: elections.becomeCandidate, postcondition: elections.hasCampaigned },
   requestVotes: { play: elections.requestVotes, postcondition: elections.areVotesRequested },
   vote: { play: elections.vote, postcondition: elections.isVoteGiven },
   refuse: { play: elections.refuseVote, postcondition: elections.isVoteRefused },
@@ -38,6 +41,7 @@ const PROCEDURES: { readonly [Kind in ActionKind]: Procedure<ActionArguments[Kin
   restart: { play: faults.restart, postcondition: (driver, { server }) => driver.isRunning(server) },
   partition: { play: faults.partition, postcondition: faults.isPartitioned },
   isolate: { play: faults.isolate, postcondition: faults.isIsolated },
+  cutOneWay: { play: faults.cutOneWay, postcondition: faults.isCutOneWay },
   heal: { play: faults.heal, postcondition: (driver) => faults.listCutLinks(driver).length === 0 },
   restartOrHeal: {
     play: faults.restartOrHeal,
@@ -46,6 +50,7 @@ const PROCEDURES: { readonly [Kind in ActionKind]: Procedure<ActionArguments[Kin
   read: { play: commands.read, postcondition: commands.isAnswered },
   snapshot: { play: commands.takeSnapshot, postcondition: commands.hasSnapshot },
   changeMembers: { play: commands.changeMembers, postcondition: commands.areMembersChanged },
+  setMembers: { play: commands.setMembers, postcondition: commands.areMembersSet },
   settle: { play: settling.settle, postcondition: settling.isSettled },
   pause: { play: faults.pause, postcondition: (driver, { server }) => driver.run.host(server).paused },
   resume: { play: faults.resume, postcondition: (driver, { server }) => driver.isRunning(server) },
@@ -55,6 +60,12 @@ const PROCEDURES: { readonly [Kind in ActionKind]: Procedure<ActionArguments[Kin
   refuseAnyway: { play: anyway.refuseAnyway, postcondition: elections.isVoteRefused },
   replicateAnyway: { play: anyway.replicateAnyway, postcondition: replication.isReplicated },
   commitAnyway: { play: anyway.commitAnyway, postcondition: commands.hasCommitted },
+  timeOutAnyway: { play: anyway.timeOutAnyway, postcondition: anyway.hasTimedOut },
+  installAnyway: {
+    play: anyway.installAnyway,
+    postcondition: (driver, { server }) => replication.hasInstalled(driver, server),
+  },
+  set: { play: edits.setValue, postcondition: edits.isValueSet },
 };
 
 export function changesRun(kind: InstructionKind): kind is ActionKind {
@@ -73,17 +84,21 @@ export function playAction<Kind extends ActionKind>(
   const { play, postcondition } = PROCEDURES[instruction.kind];
   driver.since = driver.run.step;
   driver.events = [];
+  driver.intercepted = [];
+  driver.clientFault = findFault(getFate(instruction), 'clientReply');
 
   let refusal: readonly Remark[] | null = null;
   try {
     play(driver, instruction);
     if (!postcondition(driver, instruction)) throw new Refusal();
+    requireFate(driver, instruction as Instruction);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     refusal = error.remarks.length > 0 ? error.remarks : [{ key: 'notDone' }];
   }
 
   driver.answerClients();
+  driver.clientFault = null;
   driver.dropLeftovers();
   return refusal;
 }

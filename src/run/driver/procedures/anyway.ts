@@ -1,5 +1,5 @@
 import { at } from '../../../base/assert.ts';
-import type { ClusterEnvelope, TraceEvent } from '../../../engine/cluster/types.ts';
+import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent } from '../../../engine/cluster/types.ts';
 import { toMessageRef } from '../../../engine/simulation/world.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 import type { RuleId } from '../../../raft/rules.ts';
@@ -7,10 +7,29 @@ import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { InstructionArguments } from '../instructions.ts';
+import { findOnlyLeader } from '../placeholders.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { appendOperation, commitEntry, isNew, toOperation } from './commands.ts';
-import { explainRefusal, hasVoted, passPreVote, refuseVote, startElectionIfFollower, vote } from './elections.ts';
-import { listDefaultRecipients, replicate, requestAcknowledgement, requireEntry } from './replication.ts';
+import {
+  becomeCandidate,
+  explainMissingVote,
+  explainRefusal,
+  hasCampaigned,
+  hasVoted,
+  leaveOffice,
+  passPreVote,
+  refuseVote,
+  startElectionIfFollower,
+  vote,
+} from './elections.ts';
+import {
+  hasInstalled,
+  listDefaultRecipients,
+  replicate,
+  requestAcknowledgement,
+  requireEntry,
+  sendSnapshot,
+} from './replication.ts';
 
 /**
  * The lines in which a server does what Raft forbids. An order to overrule a rule is given directly before the event
@@ -222,4 +241,61 @@ export function commitAnyway(
   const last = driver.entries.findAt(log, commitIndex);
   if (refusal !== null && last !== null && last.index > entry.index)
     driver.remarks.push({ key: 'commitsLater', server, value: formatEntry(last) });
+}
+
+/** The rules that can keep a server from starting an election, from the fewest to all. */
+const CAMPAIGN_RULES: readonly (readonly RuleId[])[] = [
+  [],
+  ['emptiedServerRule'],
+  ['removedServerElectionRule'],
+  ['emptiedServerRule', 'removedServerElectionRule'],
+];
+
+export function timeOutAnyway(driver: ScriptDriver, instruction: InstructionArguments['timeOutAnyway']): void {
+  const { server } = instruction;
+  driver.requireRunning(server);
+  leaveOffice(driver, server, []);
+
+  const startsElectionWithout = (rules: readonly RuleId[]): boolean => {
+    const trial = driver.fork();
+    for (const rule of rules) orderAnswer(trial, server, rule, true);
+    trial.fireTimer(server, ELECTION_TIMER);
+    return trial.events.some(({ fact }) => fact.type === 'RoleChanged');
+  };
+  const overruled = CAMPAIGN_RULES.find(startsElectionWithout) ?? [];
+  const reasons: Remark[] = [{ key: 'noElection', server }, ...explainMissingVote(driver, server, server)];
+
+  for (const rule of overruled) orderAnswer(driver, server, rule, true);
+  becomeCandidate(driver, { ...instruction, term: null, stage: 'timeout' });
+  reportOverride(driver, overruled.length > 0 ? reasons : []);
+}
+
+export function hasTimedOut(driver: ScriptDriver, instruction: InstructionArguments['timeOutAnyway']): boolean {
+  return hasCampaigned(driver, { ...instruction, term: null, stage: 'timeout' });
+}
+
+function getAnswersToSnapshot({ message }: ClusterEnvelope): Answers {
+  return message.type === 'InstallSnapshotRequest' ? { staleRequestRule: false, oldSnapshotRule: true } : {};
+}
+
+/** The snapshot is the oldest one that is delayed on its way to the server, or else the leader's. */
+export function installAnyway(
+  driver: ScriptDriver,
+  { server, others: [sender] }: InstructionArguments['installAnyway'],
+): void {
+  driver.requireRunning(server);
+  const late = driver.delayed.find(
+    ({ from, to, message }) => message.type === 'InstallSnapshotRequest' && to === server && from === (sender ?? from),
+  );
+
+  const overruled = playWithAnswers(driver, getAnswersToSnapshot, () => {
+    if (late === undefined) {
+      sendSnapshot(driver, { server: sender ?? findOnlyLeader(driver), others: [server], fate: null });
+      return;
+    }
+    driver.delayed.splice(driver.delayed.indexOf(late), 1);
+    driver.deliverRequest(late);
+  });
+  if (!hasInstalled(driver, server)) throw new Refusal({ key: 'notInstalled', server });
+  reportOverride(driver, overruled);
 }

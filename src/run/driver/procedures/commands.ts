@@ -1,6 +1,6 @@
-import type { ClientMember, FinishedOperation } from '../../../engine/cluster/types.ts';
-import type { Operation, Order } from '../../../raft/command.ts';
-import { type ConfigurationChange, membersOf, type ServerId } from '../../../raft/configuration.ts';
+import type { ClientMember, ClusterOrder, FinishedOperation } from '../../../engine/cluster/types.ts';
+import type { Operation } from '../../../raft/command.ts';
+import { type ConfigurationChange, membersOf, newVoters, type ServerId, union } from '../../../raft/configuration.ts';
 import type { Leader } from '../../../raft/server.ts';
 import { clientResponseConditions } from '../../preconditions/client-answer.ts';
 import type { WhyNotCondition } from '../../preconditions/condition.ts';
@@ -11,6 +11,7 @@ import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry, NO_OP_NAME } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { EntryReference, InstructionArguments } from '../instructions.ts';
+import type { MessageFate } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from '../run-driver.ts';
 import { adviseCommittingChange, adviseHeartbeat } from './advice.ts';
@@ -125,14 +126,15 @@ export function commitEntry(
   server: ServerId,
   others: readonly ServerId[],
   entry: KnownEntry,
+  fate: MessageFate | null = null,
 ): void {
   const { log, currentTerm } = driver.requireLeader(server);
   // An inherited entry is committed along with the leader's first own one.
   const needsOwnEntry = entry.term < currentTerm && log.lastTerm === currentTerm;
   const upTo = needsOwnEntry ? log.firstIndexOfTermAt(log.lastIndex) : entry.index;
 
-  if (others.length > 0) transferOrRefuse(driver, { server, others, fate: null }, upTo, []);
-  else runTransfer(driver, { leader: server, upTo, fate: null }, listDefaultRecipients(driver, server));
+  if (others.length > 0) transferOrRefuse(driver, { server, others, fate }, upTo, []);
+  else runTransfer(driver, { leader: server, upTo, fate }, listDefaultRecipients(driver, server));
   if (driver.state(server).commitIndex >= entry.index) return;
 
   const leader = driver.requireLeader(server);
@@ -180,7 +182,7 @@ function rejectAmbiguousCount({ log, commitIndex }: Leader): void {
 }
 
 export function commit(driver: ScriptDriver, instruction: InstructionArguments['commit']): void {
-  const { server, others, entries, appends } = instruction;
+  const { server, others, entries, appends, fate } = instruction;
   driver.requireRunning(server);
   if (appends === 'counted') rejectAmbiguousCount(driver.requireLeader(server));
   const index = Math.max(1, driver.state(server).log.lastIndex);
@@ -192,14 +194,15 @@ export function commit(driver: ScriptDriver, instruction: InstructionArguments['
       if (instruction.isExclusive === true)
         requireNothingEarlier(driver, server, driver.state(server).log.lastIndex, instruction);
       const appended = appendOperation(driver, server, operation, true);
-      commitEntry(driver, server, others, appended);
+      commitEntry(driver, server, others, appended, fate);
       if (appends === 'all') driver.remarks.push({ key: 'committed', value: formatEntry(appended) });
       continue;
     }
 
     const entry = requireEntry(driver, server, reference);
     if (instruction.isExclusive === true) requireNothingEarlier(driver, server, entry.index - 1, instruction);
-    if (driver.state(server).commitIndex < entry.index || others.length > 0) commitEntry(driver, server, others, entry);
+    if (driver.state(server).commitIndex < entry.index || others.length > 0)
+      commitEntry(driver, server, others, entry, fate);
     else driver.remarks.push(...explainAlreadyCommitted(driver, server, entry));
   }
 }
@@ -229,8 +232,17 @@ export function findAnswer(driver: ScriptDriver): FinishedOperation | null {
     : null;
 }
 
+/** Returns the result of the client's latest request, even if the line has kept the reply from arriving. */
+function findResult(driver: ScriptDriver): FinishedOperation['result'] {
+  const { requestCount } = getClient(driver);
+  for (const { message } of driver.intercepted)
+    if (message.type === 'ClientResponse' && message.request === requestCount && message.status === 'ok')
+      return message.result;
+  return findAnswer(driver)?.result ?? null;
+}
+
 export function isAnswered(driver: ScriptDriver): boolean {
-  return findAnswer(driver)?.outcome === 'ok';
+  return findResult(driver)?.ok === true;
 }
 
 function explainUnanswered(driver: ScriptDriver): Remark[] {
@@ -253,8 +265,9 @@ function readWithoutEntry(driver: ScriptDriver, server: ServerId, operation: Ope
   driver.submitCommand(server, operation);
   passOn();
 
+  const isWaiting = (): boolean => findAnswer(driver) === null && findResult(driver) === null;
   const leader = driver.state(server).leaderId ?? server;
-  for (let round = 0; round < MAX_READ_ROUNDS && findAnswer(driver) === null; round++) {
+  for (let round = 0; round < MAX_READ_ROUNDS && isWaiting(); round++) {
     if (!driver.reaches(server, leader) || driver.state(leader).role !== 'leader') return;
     runTransfer(driver, { leader, upTo: null, fate: null }, listDefaultRecipients(driver, leader));
     passOn();
@@ -300,14 +313,19 @@ export function read(driver: ScriptDriver, instruction: InstructionArguments['re
   else readWithoutEntry(driver, server, operation);
   driver.answerClients();
 
-  const result = findAnswer(driver)?.result;
+  const result = findResult(driver);
   if (result?.ok !== true) throw new Refusal(...explainUnanswered(driver));
   driver.remarks.push(
     result.value === null ? { key: 'noValue', value: key } : { key: 'value', value: `${key}=${result.value}` },
   );
 }
 
-export function giveOrder(driver: ScriptDriver, server: ServerId, order: Order, advice: readonly Remark[]): void {
+export function giveOrder(
+  driver: ScriptDriver,
+  server: ServerId,
+  order: ClusterOrder,
+  advice: readonly Remark[],
+): void {
   driver.requireRunning(server);
   driver.perform({ do: 'tell', address: server, order });
   driver.completeWrites(server);
@@ -329,18 +347,27 @@ export function changeMembers(
   driver: ScriptDriver,
   { server, other, change: kind }: InstructionArguments['changeMembers'],
 ): void {
-  const { log, configuration } = driver.requireLeader(server);
-  const { lastIndex } = log;
+  const { configuration } = driver.requireLeader(server);
   if (kind === 'promote' && !configuration.learners.includes(other))
     throw new Refusal({ key: 'notLearner', server: other });
   if (kind === 'addLearner' && membersOf(configuration).includes(other))
     throw new Refusal({ key: 'alreadyMember', server: other });
 
-  const change: ConfigurationChange = { kind, server: other };
+  orderChange(driver, server, { kind, server: other }, [other]);
+}
+
+/** `newcomers` catch up first, if the settings ask for that. */
+function orderChange(
+  driver: ScriptDriver,
+  server: ServerId,
+  change: ConfigurationChange,
+  newcomers: readonly ServerId[],
+): void {
+  const { lastIndex } = driver.state(server).log;
   giveOrder(driver, server, { type: 'ChangeConfiguration', change }, adviseCommittingChange(driver, server));
 
   if (driver.events.some(({ fact }) => fact.type === 'CatchUpStarted'))
-    transferOrRefuse(driver, { server, others: [other], fate: null }, lastIndex, []);
+    transferOrRefuse(driver, { server, others: newcomers, fate: null }, lastIndex, []);
   driver.entries.lastMentioned = driver.entries.findAt(driver.state(server).log, lastIndex + 1);
 }
 
@@ -352,4 +379,15 @@ export function areMembersChanged(
   if (change === 'addLearner') return learners.includes(other);
   if (change === 'removeServer') return !voters.includes(other) && !learners.includes(other);
   return voters.includes(other);
+}
+
+export function setMembers(driver: ScriptDriver, { server, others }: InstructionArguments['setMembers']): void {
+  const { configuration } = driver.requireLeader(server);
+  const voters = union([], others);
+  orderChange(driver, server, { kind: 'setVoters', voters }, newVoters(configuration, { ...configuration, voters }));
+}
+
+export function areMembersSet(driver: ScriptDriver, { server, others }: InstructionArguments['setMembers']): boolean {
+  const { voters } = driver.state(server).configuration;
+  return voters.length === others.length && others.every((other) => voters.includes(other));
 }

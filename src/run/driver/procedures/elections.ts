@@ -12,11 +12,12 @@ import { peersOf } from '../../../raft/server.ts';
 import { type Ballot, isRefusalForLeader, type ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { CampaignStage, InstructionArguments } from '../instructions.ts';
+import { findFault, type MessageFate, withholds } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { adviseCommittingChange } from './advice.ts';
 import { explainRole } from './checks.ts';
 import { restart } from './faults.ts';
-import { runTransfer } from './replication.ts';
+import { explainCutReplies, runTransfer } from './replication.ts';
 
 type Election = InstructionArguments['elect'];
 
@@ -42,7 +43,7 @@ function listReachablePeers(driver: ScriptDriver, server: ServerId): ServerId[] 
 }
 
 /** A leader has no election timer, so it must first hear of a newer term, if possible from one of `preferred`. */
-function leaveOffice(driver: ScriptDriver, server: ServerId, preferred: readonly ServerId[]): void {
+export function leaveOffice(driver: ScriptDriver, server: ServerId, preferred: readonly ServerId[]): void {
   if (!leads(driver, server)) return;
 
   const { currentTerm, log } = driver.state(server);
@@ -96,7 +97,7 @@ function waitForQuorum(driver: ScriptDriver, server: ServerId): boolean {
 }
 
 /** Says why a server has no vote in a candidate's election, if that is so. */
-function explainMissingVote(driver: ScriptDriver, server: ServerId, candidate: ServerId): Remark[] {
+export function explainMissingVote(driver: ScriptDriver, server: ServerId, candidate: ServerId): Remark[] {
   if (driver.state(candidate).configuration.learners.includes(server)) return [{ key: 'isLearner', server }];
   if (driver.state(server).mayVote === 'onceCaughtUp') return [{ key: 'mustCatchUp', server }];
   return [];
@@ -138,6 +139,7 @@ function poll(
   server: ServerId,
   voters: readonly ServerId[],
   order: ReplyOrder = 'refusalsFirst',
+  fate: MessageFate | null = null,
 ): void {
   const open = voters.filter((voter) => !hasAnswered(driver, voter, server));
   const listRequests = (): ClusterEnvelope[] => {
@@ -151,16 +153,20 @@ function poll(
   const canAskAgain = isCampaigning(driver, server) && driver.isRunning(server);
   if (canAskAgain && listRequests().length < open.length) driver.fireTimer(server, HEARTBEAT_TIMER);
 
-  const replies = listRequests().flatMap((request) => driver.deliverRequest(request) ?? []);
+  const requests = listRequests().filter((request) => driver.transmit(request, findFault(fate, 'request')));
+  const replies = requests.flatMap((request) => driver.deliverRequest(request) ?? []);
   const grants = replies.filter(({ message }) => 'voteGranted' in message && message.voteGranted);
   const refusals = replies.filter((reply) => !grants.includes(reply));
   const nextTerm = driver.state(server).currentTerm + 1;
   const isFromNextTerm = ({ message }: ClusterEnvelope): boolean => 'term' in message && message.term === nextTerm;
   const late = order === 'grantsFirst' ? refusals.filter(isFromNextTerm) : [];
 
-  for (const reply of refusals) if (!late.includes(reply)) driver.deliver(reply);
+  const returnReply = (reply: ClusterEnvelope): void => {
+    if (driver.transmit(reply, findFault(fate, 'reply'))) driver.deliver(reply);
+  };
+  for (const reply of refusals) if (!late.includes(reply)) returnReply(reply);
   if (order === 'allOrNone' && grants.length < open.length) return;
-  for (const reply of [...grants, ...late]) driver.deliver(reply);
+  for (const reply of [...grants, ...late]) returnReply(reply);
 }
 
 /** Lists the refusals that a candidate has got since a step, or in its current term. */
@@ -234,12 +240,12 @@ function advanceToTerm(
 
 /** Runs elections until the server wins, or another one would not help. */
 function campaign(driver: ScriptDriver, election: Election): void {
-  const { server, others, term } = election;
+  const { server, others, term, fate } = election;
   const voters = others.length > 0 ? others : listReachablePeers(driver, server);
   const tryToWin = (): boolean => {
     advanceToTerm(driver, election, true, 'refusalsFirst');
     if (driver.state(server).role === 'candidate')
-      poll(driver, server, voters, others.length > 0 ? 'allOrNone' : 'refusalsFirst');
+      poll(driver, server, voters, others.length > 0 ? 'allOrNone' : 'refusalsFirst', fate);
     return leads(driver, server);
   };
 
@@ -264,7 +270,7 @@ export function finishElection(driver: ScriptDriver, server: ServerId): void {
   if (!leads(driver, server)) throw new Refusal(...explainDefeat(driver, { server, others: [], term: null }));
 }
 
-export function elect(driver: ScriptDriver, { server, others, term, ifLeading = 'stay' }: Election): void {
+export function elect(driver: ScriptDriver, { server, others, term, ifLeading = 'stay', fate = null }: Election): void {
   driver.requireRunning(server);
   if (ifLeading === 'refuse') leaveOffice(driver, server, others);
   if (ifLeading === 'restart' && leads(driver, server)) {
@@ -286,9 +292,9 @@ export function elect(driver: ScriptDriver, { server, others, term, ifLeading = 
     const voters = others.filter((other) => other !== server);
     if (others.length > 0 && voters.length === 0) throw new InstructionError({ key: 'itself' });
     leaveOffice(driver, server, voters);
-    campaign(driver, { server, others: voters, term });
+    campaign(driver, { server, others: voters, term, fate });
   }
-  for (const voter of others) obtainVote(driver, voter, server);
+  for (const voter of others) obtainVote(driver, voter, server, fate);
 }
 
 export function isElected(driver: ScriptDriver, { server, others, term }: Election): boolean {
@@ -313,7 +319,7 @@ function continuesElection(driver: ScriptDriver, server: ServerId, stage: Campai
 }
 
 export function becomeCandidate(driver: ScriptDriver, instruction: InstructionArguments['campaign']): void {
-  const { server, term, stage } = instruction;
+  const { server, term, stage, fate = null } = instruction;
   const election: Election = { server, others: [], term };
   if (stage === 'preVote' && !driver.engine.spec.raft.preVote) throw new InstructionError({ key: 'noPreVote' });
   driver.requireRunning(server);
@@ -331,10 +337,18 @@ export function becomeCandidate(driver: ScriptDriver, instruction: InstructionAr
   const state = driver.state(server);
   driver.campaigns.set(server, { stage, state });
   if (state.role === 'pre-candidate') driver.remarks.push({ key: 'preCandidate', server });
-  if (state.role === 'candidate' && stage === 'requests') driver.remarks.push({ key: 'requestsWait', server });
+  if (fate !== null) {
+    const voters = peersOf(state).filter((other) => driver.canSend(server, other));
+    poll(driver, server, voters, 'grantsFirst', fate);
+  } else if (state.role === 'candidate' && stage === 'requests') driver.remarks.push({ key: 'requestsWait', server });
 }
 
-export function isCandidate(driver: ScriptDriver, { server, term, stage }: InstructionArguments['campaign']): boolean {
+/** With a modifier, the replies may have come back and ended the election. */
+export function hasCampaigned(driver: ScriptDriver, instruction: InstructionArguments['campaign']): boolean {
+  return isCandidate(driver, instruction) || driver.intercepted.length > 0;
+}
+
+function isCandidate(driver: ScriptDriver, { server, term, stage }: InstructionArguments['campaign']): boolean {
   const { role } = driver.state(server);
   // The only voter of a cluster wins at once.
   return role === 'pre-candidate' ? stopsAtTimeout(stage) : role !== 'follower' && isInTerm(driver, server, term);
@@ -361,11 +375,13 @@ export function passPreVote(driver: ScriptDriver, candidate: ServerId): void {
   if (driver.state(candidate).role === 'pre-candidate') throw new Refusal(...explainDefeat(driver, election));
 }
 
-function obtainVote(driver: ScriptDriver, voter: ServerId, candidate: ServerId): void {
-  if (hasVoted(driver, voter, candidate)) return;
+function obtainVote(driver: ScriptDriver, voter: ServerId, candidate: ServerId, fate: MessageFate | null): void {
+  // A candidate asks again for a vote that has not reached it.
+  const isAwaited = driver.state(candidate).role === 'candidate' && !hasAnswered(driver, voter, candidate);
+  if (hasVoted(driver, voter, candidate) && !isAwaited) return;
 
   passPreVote(driver, candidate);
-  poll(driver, candidate, [voter]);
+  poll(driver, candidate, [voter], 'refusalsFirst', fate);
   if (hasVoted(driver, voter, candidate)) return;
   const refusals = toRemarks(driver, listRefusals(driver, candidate, [voter], driver.since));
   throw new Refusal(...(refusals.length > 0 ? refusals : explainMissingRequest(driver, voter, candidate)));
@@ -383,35 +399,48 @@ function isInSameElection(driver: ScriptDriver, voter: ServerId, candidate: Serv
   return driver.reaches(candidate, voter) && driver.state(voter).currentTerm === driver.state(candidate).currentTerm;
 }
 
-export function requestVotes(driver: ScriptDriver, { server, others }: InstructionArguments['requestVotes']): void {
+export function requestVotes(driver: ScriptDriver, instruction: InstructionArguments['requestVotes']): void {
+  const { server, others, fate, isPreVote = false } = instruction;
   if (others.includes(server)) throw new InstructionError({ key: 'itself' });
+  if (isPreVote && !driver.engine.spec.raft.preVote) throw new InstructionError({ key: 'noPreVote' });
   driver.requireRunning(server);
   startElectionIfFollower(driver, server);
-  passPreVote(driver, server);
 
-  const { currentTerm } = driver.state(server);
-  poll(driver, server, others);
+  if (!isPreVote) passPreVote(driver, server);
+  else if (driver.state(server).role !== 'pre-candidate') throw new Refusal({ key: 'pastPreVote', server });
+
+  const term = driver.state(server).currentTerm + Number(isPreVote);
+  poll(driver, server, others, isPreVote ? 'grantsFirst' : 'refusalsFirst', fate);
   for (const voter of others) {
+    if (withholds(fate, 'request')) {
+      const unreachable = driver.canSend(server, voter) ? [] : driver.explainUnreachable(server, voter);
+      if (unreachable.length > 0) throw new Refusal(...unreachable);
+      continue;
+    }
+
     const ballot = driver.findBallot(voter, server);
     const isOutdated = ballot !== null && ballot.event.step <= driver.since && !isInSameElection(driver, voter, server);
-    if (ballot === null || ballot.isPreVote || ballot.term !== currentTerm || isOutdated)
+    if (ballot === null || ballot.isPreVote !== isPreVote || ballot.term !== term || isOutdated)
       throw new Refusal(...explainMissingRequest(driver, voter, server));
-    driver.remarks.push(
-      ballot.isGranted ? { key: 'votesFor', server: voter, others: [server] } : explainRefusal(driver, ballot.event),
-    );
+
+    const grant: Remark = { key: isPreVote ? 'grantsPreVote' : 'votesFor', server: voter, others: [server] };
+    driver.remarks.push(ballot.isGranted ? grant : explainRefusal(driver, ballot.event));
   }
+  driver.remarks.push(...explainCutReplies(driver, server));
 }
 
 export function areVotesRequested(
   driver: ScriptDriver,
-  { server, others }: InstructionArguments['requestVotes'],
+  { server, others, fate, isPreVote = false }: InstructionArguments['requestVotes'],
 ): boolean {
-  return others.every((voter) => driver.findBallot(voter, server)?.isPreVote === false);
+  return (
+    withholds(fate, 'request') || others.every((voter) => driver.findBallot(voter, server)?.isPreVote === isPreVote)
+  );
 }
 
 export function vote(
   driver: ScriptDriver,
-  { server, other: candidate, term, startsElection }: InstructionArguments['vote'],
+  { server, other: candidate, term, startsElection, fate = null }: InstructionArguments['vote'],
 ): void {
   driver.requireRunning(server);
   if (startsElection) startElectionIfFollower(driver, candidate);
@@ -421,9 +450,10 @@ export function vote(
   if (hasMovedOn && hasVoted(driver, server, candidate))
     throw new Refusal({ key: 'notAsked', server, others: [candidate] });
 
-  obtainVote(driver, server, candidate);
+  obtainVote(driver, server, candidate, fate);
   if (!isInTerm(driver, candidate, term))
     throw new Refusal({ key: 'otherTerm', server: candidate, value: driver.state(candidate).currentTerm });
+  driver.remarks.push(...explainCutReplies(driver, candidate));
 }
 
 export function isVoteGiven(
@@ -435,15 +465,15 @@ export function isVoteGiven(
 
 export function refuseVote(
   driver: ScriptDriver,
-  { server, other: candidate, startsElection }: InstructionArguments['refuse'],
+  { server, other: candidate, startsElection, fate }: InstructionArguments['refuse'],
 ): void {
   driver.requireRunning(server);
   if (startsElection) startElectionIfFollower(driver, candidate);
-  poll(driver, candidate, [server]);
+  poll(driver, candidate, [server], 'refusalsFirst', fate);
 
   const refusals = listRefusals(driver, candidate, [server], driver.since);
   if (refusals.length > 0) {
-    driver.remarks.push(...toRemarks(driver, refusals));
+    driver.remarks.push(...toRemarks(driver, refusals), ...explainCutReplies(driver, candidate));
     return;
   }
 

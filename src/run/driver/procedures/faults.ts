@@ -143,3 +143,17 @@ export function isolate(driver: ScriptDriver, instruction: InstructionArguments[
 export function isIsolated(driver: ScriptDriver, instruction: InstructionArguments['isolate']): boolean {
   return listLinksToCut(driver, instruction).length === 0;
 }
+
+function listOneWayLinks({ servers, others }: InstructionArguments['cutOneWay']): Link[] {
+  return servers.flatMap((from) => others.map((to): Link => [from, to]));
+}
+
+export function cutOneWay(driver: ScriptDriver, instruction: InstructionArguments['cutOneWay']): void {
+  const links = listOneWayLinks(instruction);
+  if (links.some(([from, to]) => from === to)) throw new InstructionError({ key: 'itself' });
+  for (const [from, to] of links) if (driver.isOpen(from, to)) driver.perform({ do: 'cut', from, to });
+}
+
+export function isCutOneWay(driver: ScriptDriver, instruction: InstructionArguments['cutOneWay']): boolean {
+  return listOneWayLinks(instruction).every((link) => !driver.isOpen(...link));
+}

@@ -9,6 +9,7 @@ import { BALLOT_EVENTS, type ScriptDriver } from '../driver.ts';
 import type { KnownEntries, KnownEntry } from '../entries.ts';
 import { type FreeRun, type FreeRunObserver, hasFiredElectionTimer, runFreely } from '../free-run.ts';
 import type { Clause, Instruction } from '../instructions.ts';
+import { getFate } from '../message-fates.ts';
 import { resolvePlaceholders } from '../placeholders.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import { playAction } from './actions.ts';
@@ -163,13 +164,14 @@ function listGoalGroups(start: ScriptDriver, line: readonly Clause[]): GoalGroup
 }
 
 function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
+  if (getFate(written) !== null) return null;
+
   // "Will x=1 be committed?" and "will B catch up?" do not care who leads by then.
   const isByAnyLeader = 'server' in written && written.server === LEADER_PLACEHOLDER;
   if (written.kind === 'commit' && isByAnyLeader && !written.entries.some((entry) => isNew(start, written, entry)))
     return listCommitGoals(start, written);
 
   const [instruction = written] = resolvePlaceholders(start, [written]);
-  if ('fate' in instruction && instruction.fate !== null) return null;
 
   switch (instruction.kind) {
     case 'elect':
@@ -190,7 +192,7 @@ function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
       startElectionIfFollower(start, instruction.other);
       return [createRefusalGoal(instruction.server, instruction.other)];
     case 'requestVotes':
-      return listDeliveryGoals(instruction, 'RequestVoteRequest');
+      return listDeliveryGoals(instruction, instruction.isPreVote === true ? 'PreVoteRequest' : 'RequestVoteRequest');
     case 'heartbeat':
       return listDeliveryGoals(instruction, 'AppendEntriesRequest');
     case 'sendSnapshot':

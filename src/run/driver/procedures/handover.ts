@@ -2,13 +2,17 @@ import type { ClusterEnvelope } from '../../../engine/cluster/types.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { InstructionArguments } from '../instructions.ts';
+import { findFault, withholds } from '../message-fates.ts';
 import { Refusal } from '../remarks.ts';
 import { giveOrder } from './commands.ts';
 import { finishElection } from './elections.ts';
 import { transferOrRefuse } from './replication.ts';
 
 /** A leadership transfer: the leader brings its successor up to date, and tells it to start an election. */
-export function handOver(driver: ScriptDriver, { server, other: successor }: InstructionArguments['handOver']): void {
+export function handOver(
+  driver: ScriptDriver,
+  { server, other: successor, fate }: InstructionArguments['handOver'],
+): void {
   if (successor === server) throw new InstructionError({ key: 'itself' });
   const { log, configuration } = driver.requireLeader(server);
   if (!configuration.voters.includes(successor)) throw new Refusal({ key: 'notVoter', server: successor });
@@ -22,6 +26,7 @@ export function handOver(driver: ScriptDriver, { server, other: successor }: Ins
 
   const timeoutNow = findTimeoutNow();
   if (timeoutNow === undefined) throw new Refusal({ key: 'notCopied', server, others: [successor] });
+  if (!driver.transmit(timeoutNow, findFault(fate, 'request'))) return;
   driver.deliver(timeoutNow);
 
   const event = driver.events.find(({ fact }) => fact.type === 'TimeoutNowIgnored');
@@ -30,6 +35,7 @@ export function handOver(driver: ScriptDriver, { server, other: successor }: Ins
   driver.remarks.push({ key: 'isLeader', server: successor, value: driver.state(successor).currentTerm });
 }
 
-export function isHandedOver(driver: ScriptDriver, { server, other }: InstructionArguments['handOver']): boolean {
+export function isHandedOver(driver: ScriptDriver, { server, other, fate }: InstructionArguments['handOver']): boolean {
+  if (withholds(fate, 'request')) return driver.intercepted.some(({ to }) => to === other);
   return driver.state(other).role === 'leader' && driver.state(server).role !== 'leader';
 }

@@ -6,8 +6,10 @@ import { followersOf, type Leader } from '../../../raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, formatMissingEntry, type KnownEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { EntryReference, InstructionArguments, MessageFate } from '../instructions.ts';
+import type { EntryReference, InstructionArguments } from '../instructions.ts';
+import { findFault, type MessageFate, withholds } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
+import { listCutRepliers } from './modifiers.ts';
 
 /** What a leader sends to its followers. */
 interface Transfer {
@@ -52,7 +54,7 @@ function listRequests(
   { leader, upTo, fate }: Transfer,
   followers: readonly ServerId[],
 ): ClusterEnvelope[] {
-  const messages = fate === 'delayed' || fate === 'lost' ? driver.listMessages() : driver.listDeliverable();
+  const messages = withholds(fate, 'request') ? driver.listMessages() : driver.listDeliverable();
   const requests = messages.filter(({ from, to, sentStep, message }) => {
     const isRequest =
       message.type === 'AppendEntriesRequest' || (message.type === 'InstallSnapshotRequest' && upTo !== null);
@@ -69,22 +71,26 @@ interface Round {
 }
 
 function playRound(driver: ScriptDriver, { upTo, fate }: Transfer, requests: readonly ClusterEnvelope[]): Round {
-  const intercepted: ServerId[] = [];
+  const unanswered: ServerId[] = [];
   const replies: ClusterEnvelope[] = [];
   for (const request of requests) shorten(driver, request, upTo ?? 0);
 
   for (const request of requests) {
-    if (fate === 'lost' || (fate === 'delayed' && isLastRequest(driver, request, upTo))) {
-      intercept(driver, request, fate);
-      intercepted.push(request.to);
+    const { from, to } = request;
+    const isLast = isLastRequest(driver, request, upTo);
+    if (!driver.transmit(request, isLast || fate === 'lost' ? findFault(fate, 'request') : null)) {
+      unanswered.push(to);
       continue;
     }
+
     const reply = driver.deliverRequest(request);
+    const isAccepted = upTo === null || driver.state(to).currentTerm <= driver.state(from).currentTerm;
     if (reply !== null) replies.push(reply);
+    else if (isLast && isAccepted && !driver.isOpen(to, from)) unanswered.push(to);
   }
 
   const { completed, refused } = returnReplies(driver, { upTo, fate }, replies);
-  return { completed: [...intercepted, ...completed], refused };
+  return { completed: [...unanswered, ...completed], refused };
 }
 
 function returnReplies(
@@ -98,9 +104,8 @@ function returnReplies(
   for (const reply of replies) {
     const isLast = upTo === null || acknowledges(reply, upTo);
     const isRefusal = !isLast && driver.state(reply.from).currentTerm > driver.state(reply.to).currentTerm;
-    const isWithheld = (isLast || isRefusal) && (fate === 'replyDelayed' || fate === 'replyLost');
-    if (isWithheld) intercept(driver, reply, fate);
-    else driver.deliver(reply);
+    const isWithheld = !driver.transmit(reply, isLast || isRefusal ? findFault(fate, 'reply') : null);
+    if (!isWithheld) driver.deliver(reply);
 
     if (isLast && fate !== 'delayed') completed.push(reply.from);
     if (isRefusal && isWithheld) refused.push(reply.from);
@@ -148,17 +153,6 @@ function acknowledges({ message }: ClusterEnvelope, index: number): boolean {
   return message.type === 'InstallSnapshotResponse' && message.matchIndex >= index;
 }
 
-function intercept(driver: ScriptDriver, envelope: ClusterEnvelope, fate: MessageFate): void {
-  const message = toMessageRef(envelope);
-  if (fate === 'lost' || fate === 'replyLost') {
-    driver.perform({ do: 'drop', message });
-    driver.losses.push(driver.run.step);
-    return;
-  }
-  if (!envelope.held) driver.perform({ do: 'hold', message });
-  driver.delayed.push(envelope);
-}
-
 /** Lists the followers that a leader can write to without being deposed. */
 export function listDefaultRecipients(driver: ScriptDriver, server: ServerId): ServerId[] {
   const leader = driver.requireLeader(server);
@@ -202,6 +196,12 @@ export function transferOrRefuse(
   if (failed.length > 0) throw new Refusal(...explainFailure(driver, server, failed, upTo));
   if (others.length === 0 && recipients.length < followers.length)
     driver.remarks.push({ key: 'reachesOnly', server, others: recipients });
+  driver.remarks.push(...explainCutReplies(driver, server));
+}
+
+export function explainCutReplies(driver: ScriptDriver, server: ServerId): Remark[] {
+  const others = listCutRepliers(driver);
+  return others.length > 0 ? [{ key: 'replyIsCut', server, others }] : [];
 }
 
 function explainFailure(
@@ -277,7 +277,7 @@ function hasEntryOf(driver: ScriptDriver, follower: ServerId, leader: ServerId, 
 export function isReplicated(driver: ScriptDriver, instruction: InstructionArguments['replicate']): boolean {
   const { fate } = instruction;
   const entry = driver.entries.lastMentioned;
-  if (entry === null || fate === 'delayed' || fate === 'lost') return true;
+  if (entry === null || withholds(fate, 'request')) return true;
 
   const recipients = driver.servers.filter((other) => instruction.others.includes(other) || hasReceived(driver, other));
   return recipients.every((other) => driver.entries.isIn(driver.state(other).log, entry));
@@ -293,22 +293,19 @@ export function sendSnapshot(driver: ScriptDriver, instruction: InstructionArgum
   if (snapshot === null) throw new Refusal({ key: 'noSnapshot', server });
 
   // The requests that find out that the snapshot is needed must arrive, so a lost one is delayed first.
-  const isWithheld = instruction.fate === 'delayed' || instruction.fate === 'lost';
+  const isWithheld = withholds(instruction.fate, 'request');
   const delayedBefore = driver.delayed.length;
   transferOrRefuse(driver, isWithheld ? { ...instruction, fate: 'delayed' } : instruction, snapshot.lastIndex, []);
 
-  const withheld = driver.delayed
-    .slice(delayedBefore)
-    .filter(({ message }) => message.type === 'InstallSnapshotRequest');
-  const others = instruction.others.filter(
-    (other) => !hasInstalled(driver, other) && !withheld.some(({ to }) => to === other),
-  );
+  const snapshots = driver.intercepted.filter(({ message }) => message.type === 'InstallSnapshotRequest');
+  const isOnItsWay = (other: ServerId): boolean => isWithheld && snapshots.some(({ to }) => to === other);
+  const others = instruction.others.filter((other) => !hasInstalled(driver, other) && !isOnItsWay(other));
   if (others.length > 0) throw new Refusal({ key: 'snapshotNotNeeded', others });
   if (instruction.fate === 'lost')
-    for (const envelope of driver.delayed.splice(delayedBefore)) intercept(driver, envelope, 'lost');
+    for (const envelope of driver.delayed.splice(delayedBefore)) driver.transmit(envelope, 'lost');
 }
 
-function hasInstalled({ events }: ScriptDriver, receiver: ServerId): boolean {
+export function hasInstalled({ events }: ScriptDriver, receiver: ServerId): boolean {
   return events.some(({ server, fact }) => server === receiver && fact.type === 'SnapshotInstalled');
 }
 
@@ -316,20 +313,20 @@ export function isSnapshotInstalled(
   driver: ScriptDriver,
   { server, others, fate }: InstructionArguments['sendSnapshot'],
 ): boolean {
-  if (fate === 'delayed' || fate === 'lost') return !others.some((other) => hasInstalled(driver, other));
+  if (withholds(fate, 'request')) return !others.some((other) => hasInstalled(driver, other));
   return others.every((other) => driver.state(other).snapshot?.lastIndex === driver.state(server).snapshot?.lastIndex);
 }
 
 export function sendHeartbeat(driver: ScriptDriver, instruction: InstructionArguments['heartbeat']): void {
   const { server } = instruction;
-  const reachable = followersOf(driver.requireLeader(server)).filter((other) => driver.reaches(server, other));
+  const reachable = followersOf(driver.requireLeader(server)).filter((other) => driver.canSend(server, other));
   transferOrRefuse(driver, instruction, null, reachable);
   driver.remarks.push(...explainStaleTerm(driver, server));
 }
 
 export function isHeartbeatSent(driver: ScriptDriver, instruction: InstructionArguments['heartbeat']): boolean {
   const { fate } = instruction;
-  const shallArrive = fate !== 'delayed' && fate !== 'lost';
+  const shallArrive = !withholds(fate, 'request');
   return instruction.others.every((other) => hasReceived(driver, other) === shallArrive);
 }
 
@@ -340,7 +337,15 @@ export function deliverDelayed(driver: ScriptDriver, wanted: InstructionArgument
   for (const envelope of wanted.isPlural ? matching : matching.slice(0, 1)) {
     driver.requireRunning(envelope.to);
     driver.delayed.splice(driver.delayed.indexOf(envelope), 1);
-    driver.deliver(envelope);
+    driver.transmit(envelope, findFault(wanted.fate, 'request'));
+
+    const replyFault = findFault(wanted.fate, 'reply');
+    if (replyFault === null) {
+      driver.deliver(envelope);
+      continue;
+    }
+    const reply = driver.deliverRequest(envelope);
+    if (reply !== null && driver.transmit(reply, replyFault)) driver.deliver(reply);
   }
 }
 
@@ -361,6 +366,6 @@ function listDelayed({ delayed, run }: ScriptDriver, wanted: InstructionArgument
   return empty.length > 0 ? empty : matching;
 }
 
-export function hasArrived(driver: ScriptDriver): boolean {
-  return driver.servers.some((server) => hasReceived(driver, server));
+export function hasArrived({ events }: ScriptDriver): boolean {
+  return events.some(({ fact }) => fact.type === 'MessageReceived');
 }

@@ -24,6 +24,12 @@ export function isInNewerTerm(driver: ScriptDriver, server: ServerId, leader: Le
   return driver.state(server).currentTerm > leader.currentTerm;
 }
 
+/** Lists the followers that accept a leader's heartbeats, but whose replies cannot get back. */
+export function listListeners(driver: ScriptDriver, leader: Leader): ServerId[] {
+  const isOneWay = (other: ServerId): boolean => driver.canSend(leader.id, other) && !driver.isOpen(other, leader.id);
+  return followersOf(leader).filter((other) => isOneWay(other) && !isInNewerTerm(driver, other, leader));
+}
+
 function reachesNewerTerm(driver: ScriptDriver, leader: Leader): boolean {
   return listReachableFollowers(driver, leader).some((other) => isInNewerTerm(driver, other, leader));
 }
@@ -34,7 +40,11 @@ function hasQuorum(driver: ScriptDriver, leader: Leader): boolean {
 
 /** Lists the leaders and the servers that get their heartbeats. All others will time out. */
 function listLedServers(driver: ScriptDriver): ServerId[] {
-  return listLeaders(driver).flatMap((leader) => [leader.id, ...listReachableFollowers(driver, leader)]);
+  return listLeaders(driver).flatMap((leader) => [
+    leader.id,
+    ...listReachableFollowers(driver, leader),
+    ...listListeners(driver, leader),
+  ]);
 }
 
 /** Lists the groups of running servers that are connected, directly or through each other. */
@@ -66,7 +76,7 @@ function replicateLog(driver: ScriptDriver, server: ServerId, waits: boolean): v
   const leader = driver.state(server);
   if (leader.role !== 'leader') return;
 
-  let followers = listReachableFollowers(driver, leader);
+  let followers = [...listReachableFollowers(driver, leader), ...listListeners(driver, leader)];
   // A stale leader learns of the newer term before it changes any log.
   const newer = followers.filter((other) => isInNewerTerm(driver, other, leader));
   if (newer.length > 0) followers = newer;

@@ -9,7 +9,7 @@ import type { ScriptDriver } from '../driver.ts';
 import { type FreeRun, type FreeRunObserver, runFreely } from '../free-run.ts';
 import type { Remark } from '../remarks.ts';
 import { explainLostEntries } from './replication.ts';
-import { isInNewerTerm, listLeaders, listReachableFollowers } from './settle.ts';
+import { isInNewerTerm, listLeaders, listListeners, listReachableFollowers } from './settle.ts';
 
 /**
  * The verdict of `time passes`: the state that its fixed rules have reached, and what they have left out. That is found
@@ -54,7 +54,11 @@ function listFollowers(driver: ScriptDriver, leader: Leader): ServerId[] {
 
 /** Lists the leaders and the servers that accept their heartbeats. */
 function listLedServers(driver: ScriptDriver): ServerId[] {
-  return listLeaders(driver).flatMap((leader) => [leader.id, ...listFollowers(driver, leader)]);
+  return listLeaders(driver).flatMap((leader) => [
+    leader.id,
+    ...listFollowers(driver, leader),
+    ...listListeners(driver, leader),
+  ]);
 }
 
 function observeElections(driver: ScriptDriver): Work<FreeRun<ElectionObserver>[]> {
@@ -104,8 +108,9 @@ function isNewLeader(driver: ScriptDriver, server: ServerId): boolean {
 function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
   const { id: server, log, commitIndex, currentTerm, configuration } = leader;
   const followers = listFollowers(driver, leader);
-  const upToDate = followers.filter((other) => hasAllEntries(driver, other, log));
-  const behind = listReachableFollowers(driver, leader).filter((other) => !upToDate.includes(other));
+  const listeners = listListeners(driver, leader);
+  const upToDate = [...followers, ...listeners].filter((other) => hasAllEntries(driver, other, log));
+  const behind = [...listReachableFollowers(driver, leader), ...listeners].filter((other) => !upToDate.includes(other));
 
   const remarks: Remark[] = [];
   if (!isNewLeader(driver, server)) remarks.push({ key: 'staysLeader', server, value: currentTerm });
@@ -114,6 +119,7 @@ function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
     remarks.push({ key: 'stayBehind', server, others: behind }, ...explainLostEntries(driver, leader, behind));
 
   if (commitIndex > 0) remarks.push({ key: 'committedUpTo', server, value: commitIndex });
+  if (listeners.length > 0) remarks.push({ key: 'replyIsCut', server, others: listeners });
   if (!isQuorum(configuration, [server, ...followers])) remarks.push({ key: 'lacksQuorum', server });
   else if (commitIndex < log.lastIndex && log.lastTerm < currentTerm) remarks.push({ key: 'needsOwnEntry', server });
   return remarks;

@@ -1,11 +1,13 @@
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
+import { formatCommand, formatCommandLabel } from '../../../engine/cluster/command-text.ts';
+import type { Command } from '../../../raft/command.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 import type {
   EntryReference,
   InstructionArguments,
-  MessageFate,
   PlannedInstruction,
+  ScriptEdit,
 } from '../../driver/instructions.ts';
+import { getFate, type MessageFate } from '../../driver/message-fates.ts';
 
 /** Writes instructions as the text that the parser reads as the same instructions. */
 
@@ -20,7 +22,12 @@ const FATES: Record<MessageFate, string> = {
   delayed: 'delayed',
   lost: 'lost',
   replyDelayed: 'reply delayed',
+  duplicated: 'duplicated',
   replyLost: 'reply lost',
+  replyDuplicated: 'reply duplicated',
+  clientDelayed: "client's reply delayed",
+  clientLost: "client's reply lost",
+  clientDuplicated: "client's reply duplicated",
 };
 
 /** Instructions of one server in a row share their subject: "A crashes and restarts". */
@@ -29,8 +36,8 @@ export function formatLine(instructions: readonly PlannedInstruction[], name: (s
   let subject: ServerId | null = null;
 
   for (const instruction of instructions) {
-    const server = 'server' in instruction ? instruction.server : null;
-    const predicate = formatPredicate(instruction, name);
+    const server = 'server' in instruction && instruction.kind !== 'set' ? instruction.server : null;
+    const predicate = formatPredicate(instruction, name) + formatFate(getFate(instruction));
     clauses.push(server === null || server === subject ? predicate : `${name(server)} ${predicate}`);
     subject = server;
   }
@@ -49,19 +56,21 @@ function formatPredicate(instruction: PlannedInstruction, name: (server: ServerI
     case 'campaign':
       return instruction.stage === 'timeout' ? 'times out' : `becomes candidate${formatTerm(instruction.term)}`;
     case 'requestVotes':
-      return `requests votes${phrase('from', instruction.others)}`;
+      return `requests ${instruction.isPreVote === true ? 'pre-votes' : 'votes'}${phrase('from', instruction.others)}`;
     case 'vote':
       return `votes for ${name(instruction.other)}`;
+    case 'refuse':
+      return `refuses ${name(instruction.other)}`;
     case 'stepDown':
       return 'steps down';
     case 'append':
       return `appends${formatEntries(instruction.entries)}`;
     case 'replicate':
-      return `replicates${formatEntries(instruction.entries)}${phrase('to', instruction.others)}${formatFate(instruction.fate)}`;
+      return `replicates${formatEntries(instruction.entries)}${phrase('to', instruction.others)}`;
     case 'sendSnapshot':
-      return `sends its snapshot${phrase('to', instruction.others)}${formatFate(instruction.fate)}`;
+      return `sends its snapshot${phrase('to', instruction.others)}`;
     case 'heartbeat':
-      return `sends a heartbeat${phrase('to', instruction.others)}${formatFate(instruction.fate)}`;
+      return `sends a heartbeat${phrase('to', instruction.others)}`;
     case 'arrive': {
       const noun = instruction.direction === 'reply' ? 'reply' : 'message';
       return `the delayed ${noun}${phrase('from', toList(instruction.from))} arrives${phrase('at', toList(instruction.to))}`;
@@ -74,6 +83,10 @@ function formatPredicate(instruction: PlannedInstruction, name: (server: ServerI
       return `partition ${instruction.groups.map((group) => list(group, ' ')).join(' | ')}`;
     case 'isolate':
       return `${list(instruction.servers)} ${formatIsolation(instruction)}${phrase('from', instruction.others)}`;
+    case 'cutOneWay':
+      return `${list(instruction.servers)} cannot reach ${list(instruction.others)}`;
+    case 'setMembers':
+      return `changes the members to ${list(instruction.others, ' ')}`;
     case 'commit':
       return `commits${formatEntries(instruction.entries)}${phrase('with', instruction.others)}`;
     case 'heal':
@@ -104,7 +117,43 @@ function formatPredicate(instruction: PlannedInstruction, name: (server: ServerI
       return `${formatPredicate({ ...instruction, kind: 'replicate' }, name)} anyway`;
     case 'commitAnyway':
       return `${formatPredicate({ ...instruction, kind: 'commit', appends: 'unknown' }, name)} anyway`;
+    case 'timeOutAnyway':
+      return 'times out anyway';
+    case 'installAnyway':
+      return `installs the snapshot${phrase('from', instruction.others)} anyway`;
+    case 'set':
+      return `set ${name(instruction.server)}.${formatEdit(instruction.edit, name)}`;
   }
+}
+
+function formatEdit(edit: ScriptEdit, name: (server: ServerId) => string): string {
+  switch (edit.field) {
+    case 'votedFor':
+    case 'leaderId':
+      return `${edit.field} = ${edit.value === null ? 'none' : name(edit.value)}`;
+    case 'votes':
+      return `votes = ${edit.value.map((voter) => name(voter)).join(', ') || 'none'}`;
+    case 'nextIndex':
+    case 'matchIndex':
+      return `${edit.field}[${name(edit.of)}] = ${edit.value}`;
+    case 'contents':
+      return `machine["${edit.key}"] = ${edit.value === null ? 'none' : JSON.stringify(edit.value)}`;
+    case 'log':
+      if (edit.value === null) return `log[${edit.index}] = none`;
+      return formatEdit({ field: 'entry', index: edit.index, ...edit.value }, name);
+    case 'entry': {
+      if (edit.command === null) return `log[${edit.index}].term = ${edit.term}`;
+      const term = edit.term === null ? '' : ` of term ${edit.term}`;
+      return `log[${edit.index}] = ${formatEntryCommand(edit.command)}${term}`;
+    }
+    default:
+      return `${edit.field} = ${edit.value}`;
+  }
+}
+
+function formatEntryCommand(command: Command): string {
+  const isWrite = command.kind === 'client' && command.operation.kind === 'set';
+  return isWrite || command.kind === 'noop' ? formatCommandLabel(command) : `"${formatCommand(command)}"`;
 }
 
 function toList(server: ServerId | null): ServerId[] {
