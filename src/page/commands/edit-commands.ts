@@ -56,15 +56,15 @@ export function moveScriptLine(line: number, to: number | null): void {
   withScriptRuntime(({ rearrangeLine }) => rearrangeLine(line, to));
 }
 
-/** Delete loses a message between servers, and otherwise removes the line. */
+/** Delete loses a message from a server, and otherwise removes the line. */
 function listScriptCommands(step: number, line: number, context: CommandContext): UiCommand[] {
   const { store, text, item, why } = context;
   const timeline = currentTimeline(store);
   const envelope = findReceivedAt(timeline, step);
-  const isBetweenServers = envelope !== undefined && !isClient(envelope.from) && !isClient(envelope.to);
-  const messages = isBetweenServers ? listArrivalCommands(step, context, 'hold') : [];
+  const isFromServer = envelope !== undefined && !isClient(envelope.from);
+  const messages = isFromServer ? listArrivalCommands(step, context, 'hold') : [];
   const remove = createCommand('removeLine', text.workbench.removeLine(line), () => moveScriptLine(line, null), {
-    keys: isBetweenServers ? [] : ['Delete'],
+    keys: isFromServer ? [] : ['Delete'],
   });
 
   const lines = timeline.spec.script?.lines.map((played) => played.line) ?? [];
@@ -109,8 +109,18 @@ function listArrivalCommands(step: number, context: CommandContext, delayId: 'de
     });
 }
 
-/** Opens a what-if in which a decision of a step goes the other way, and goes to it. */
-export function flipDecision(step: number, check: StepDecision, isLasting: boolean, { text, name }: Texts): void {
+/** Lets a decision of a step go the other way: by an `anyway` in a script that is being edited, or else in a what-if. */
+export function flipDecision(step: number, check: StepDecision, isLasting: boolean, texts: Texts): void {
+  if (isLasting || findMovableLine(appStore.getState(), step) === null) {
+    openFlippedBranch(step, check, isLasting, texts);
+    return;
+  }
+  withScriptRuntime(({ writeOverrideAsLine }) => {
+    if (!writeOverrideAsLine(step, check)) openFlippedBranch(step, check, false, texts);
+  });
+}
+
+function openFlippedBranch(step: number, check: StepDecision, isLasting: boolean, { text, name }: Texts): void {
   const store = appStore.getState();
   const flipped = insertActions(currentTimeline(store), step - 1, [toFlippingAction(check, isLasting)]);
   const { rule, outcome } = check.decision;

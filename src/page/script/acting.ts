@@ -1,15 +1,19 @@
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { isSameMessage } from '../../engine/simulation/choice.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
+import type { NetworkFault } from '../../run/driver/message-fates.ts';
 import { type Scenario, serverCount } from '../../run/scenario/types.ts';
 import { type LineEdit, moveLine, removeLine } from '../../run/script/writing/edit-lines.ts';
-import { writeActions } from '../../run/script/writing/from-run.ts';
+import { NETWORK_FAULTS, writeActions } from '../../run/script/writing/from-run.ts';
 import { writeMessageFate } from '../../run/script/writing/message-fate.ts';
+import { writeOverride } from '../../run/script/writing/override.ts';
 import { resizeCluster, rewriteRuleLines } from '../../run/script/writing/rule-lines.ts';
+import type { StepDecision } from '../../run/timeline/decisions.ts';
+import { findReceivedAt } from '../../run/timeline/move.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
-import { findEditableLine } from '../store/script.ts';
+import { findEditableLine, findMovableLine } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
-import { appStore } from '../store/store.ts';
+import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { editLines, editScript, getScriptText } from './editing.ts';
 import { findInsertion, getMoment, insertLines } from './inserting.ts';
@@ -17,11 +21,7 @@ import { finishPendingEdit } from './typing.ts';
 
 /** Turns what the user does to the run of a script into edits of its text. */
 
-const FATES: Partial<Record<ClusterAction['do'], 'lost' | 'delayed'>> = {
-  drop: 'lost',
-  hold: 'delayed',
-  delay: 'delayed',
-};
+const FAULTS: Partial<Record<ClusterAction['do'], NetworkFault>> = NETWORK_FAULTS;
 
 /** Returns false if the run is no script, or no line can say the same. */
 export function writeActionsAsLines(actions: readonly ClusterAction[]): boolean {
@@ -47,12 +47,24 @@ export function writeActionsAsLines(actions: readonly ClusterAction[]): boolean 
 function writeFate(state: AppState, [action, ...others]: readonly ClusterAction[]): LineEdit | null {
   if (action === undefined || others.length > 0 || !('message' in action)) return null;
 
-  const fate = FATES[action.do];
+  const fault = FAULTS[action.do];
   const envelope = messagesInFlight(getWorldAtCursor(state)).find((other) => isSameMessage(other, action.message));
   const script = getDraft(getScriptText(state)).script?.compiled;
-  return fate === undefined || envelope === undefined || script === undefined
+  return fault === undefined || envelope === undefined || script === undefined
     ? null
-    : writeMessageFate(script, envelope, fate);
+    : writeMessageFate(script, envelope, fault);
+}
+
+/** Returns false if no line forces this decision. */
+export function writeOverrideAsLine(step: number, check: StepDecision): boolean {
+  finishPendingEdit();
+  const state = appStore.getState();
+  const script = getDraft(getScriptText(state)).script?.compiled;
+  if (script === undefined || findMovableLine(state, step) === null) return false;
+
+  const edit = writeOverride(script, step, findReceivedAt(currentTimeline(state), step) ?? null, check);
+  if (edit !== null) editLines(edit);
+  return edit !== null;
 }
 
 /** Writes the rules and the number of servers into the script, and keeps the cursor on the same step. */

@@ -1,7 +1,7 @@
 /** What a script needs in the page apart from the editor's pane, as one chunk. */
 
 export { prepareDraft } from '../store/script-drafts.ts';
-export { rearrangeLine, writeActionsAsLines, writeSettingsAsLines } from './acting.ts';
+export { rearrangeLine, writeActionsAsLines, writeOverrideAsLine, writeSettingsAsLines } from './acting.ts';
 export { openEditorWithLogs, returnToScript } from './editing.ts';
 export { addQuestionLine, listLineCommands } from './inserting.ts';
 export { showsLogAnswer } from './log-answer-state.ts';

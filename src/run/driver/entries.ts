@@ -51,9 +51,17 @@ export class KnownEntries {
 
   /** Records what a leader has appended in a step. */
   observe({ before, after, envelope }: ClusterStep): void {
-    const oldLog = getRaftState(before)?.log;
+    const previous = getRaftState(before);
     const server = getRaftState(after);
-    if (oldLog === undefined || server?.role !== 'leader') return;
+    if (previous === null || server === null) return;
+
+    // Under a broken rule, a leader can overwrite its last entry, or step down in the step that appends one.
+    const oldLog = previous.log;
+    const isOwnAppend = server.role === 'leader' && server.log.lastIndex > oldLog.lastIndex;
+    if (!isOwnAppend) {
+      if (previous.role === 'leader' && server.log !== oldLog) this.addIfNew(server.log, server.log.lastIndex);
+      return;
+    }
 
     // A single server can commit a command and compact it in the step that appends it.
     const request = envelope?.message;
@@ -65,12 +73,11 @@ export class KnownEntries {
     }
   }
 
-  /** Records an entry that has been written into a log by hand. */
-  observeEdit(log: Log, index: number): void {
+  /** Records an entry that has got into a log in an unusual way, for example by hand. */
+  addIfNew(log: Log, index: number): void {
     const entry = log.entryAt(index);
     if (entry !== undefined && this.findAt(log, index) === null)
       this.add({ ...entry, index, previousTerm: log.termAt(index - 1) ?? 0, isInitial: false });
-    this.lastMentioned = this.findAt(log, index);
   }
 
   private add(entry: KnownEntry): void {

@@ -1,4 +1,5 @@
 import { assert, beforeEach, expect, it } from 'vitest';
+import type { ServerEdit } from '../../../src/engine/cluster/edit.ts';
 import { messagesInFlight, toMessageRef } from '../../../src/engine/simulation/world.ts';
 import { performActions } from '../../../src/page/commands/action-command.ts';
 import { listEditCommands } from '../../../src/page/commands/edit-commands.ts';
@@ -65,6 +66,9 @@ it('writes the cut of one connection as just that', () => {
   goToLine(3);
   performActions({ do: 'cut', from: 1, to: 2 }, { do: 'cut', from: 2, to: 1 });
   expect(getText()).toContain('A wins\nA is cut off from B\n');
+
+  performActions({ do: 'cut', from: 3, to: 1 });
+  expect(getText()).toContain('A is cut off from B\nC cannot reach A\n');
 });
 
 it.each([
@@ -77,10 +81,60 @@ it.each([
   ['A commits x=1 with B', 'hold', 'AppendEntriesResponse 2 1', 'A appends x=1 / A replicates x=1 to B, reply delayed'],
   ['A appends y\nA commits y with C', 'hold', 'AppendEntriesRequest 1 3', 'A appends y / A replicates y to C, delayed'],
   ['A sends a heartbeat to B # ping', 'drop', 'AppendEntriesRequest 1 2', 'A sends a heartbeat to B, lost # ping'],
-  ['B wins', 'drop', 'RequestVoteRequest 2 1', 'B becomes leader with C'],
-  ['B wins with C', 'drop', 'RequestVoteResponse 3 2', 'B becomes candidate'],
-  ['B times out\nC votes for B', 'drop', 'RequestVoteRequest 2 3', 'B times out / # C votes for B'],
-  ['A crashes and B wins', 'drop', 'RequestVoteRequest 2 3', 'A crashes / B becomes candidate'],
+  [
+    'B wins',
+    'drop',
+    'RequestVoteRequest 2 1',
+    'B becomes candidate / B requests votes from A, lost / B becomes leader with C',
+  ],
+  ['B wins with C', 'drop', 'RequestVoteResponse 3 2', 'B becomes candidate / C votes for B, reply lost'],
+  ['B times out\nC votes for B', 'drop', 'RequestVoteRequest 2 3', 'B times out / B requests votes from C, lost'],
+  [
+    'B times out\nC votes for B',
+    'duplicate',
+    'RequestVoteResponse 3 2',
+    'B times out / C votes for B, reply duplicated',
+  ],
+  [
+    'A crashes and B wins',
+    'hold',
+    'RequestVoteRequest 2 3',
+    'A crashes / B becomes candidate / B requests votes from C, delayed',
+  ],
+  [
+    'A appends y\nA replicates to B',
+    'duplicate',
+    'AppendEntriesRequest 1 2',
+    'A appends y / A replicates to B, duplicated',
+  ],
+  ['a client sets x=1.', 'drop', 'ClientResponse 1 101', "a client sets x=1, client's reply lost"],
+  ['A reads x', 'duplicate', 'ClientResponse 1 101', "A reads x, client's reply duplicated"],
+  ['A hands over to B', 'hold', 'TimeoutNowRequest 1 2', 'A hands over to B, delayed'],
+  ['B wins with C', 'decide.voteRule.false', 'RequestVoteRequest 2 3', 'B becomes candidate / C refuses B anyway'],
+  [
+    'A commits x=1 with B\nC wins with B',
+    'decide.voteRule.false',
+    'RequestVoteRequest 3 2',
+    'A commits x=1 with B / C becomes candidate / B votes for C anyway',
+  ],
+  [
+    'A appends y\nB wins with C\nA replicates to C',
+    'decide.staleRequestRule.false',
+    'AppendEntriesRequest 1 3',
+    'A appends y / B wins with C / A replicates to C anyway',
+  ],
+  [
+    'A appends y\nA restarts\nA wins\nA replicates to B',
+    'decide.commitRule.false',
+    'AppendEntriesResponse 2 1',
+    'A appends y / A restarts / A wins / A commits y with B anyway',
+  ],
+  [
+    'A commits x=1 with C\nA snapshots\nA sends its snapshot to B, duplicated\nthe late message arrives',
+    'decide.oldSnapshotRule.false',
+    'InstallSnapshotRequest 1 2',
+    'A commits x=1 with C / A snapshots / A sends its snapshot to B, duplicated / B installs the snapshot from A anyway',
+  ],
 ])('rewrites "%s" for %s of %s', (lines, id, message, expected) => {
   openText(`servers: A B C\nA wins\n${lines}`);
   runStoryCommand(findArrival(message), id);
@@ -88,6 +142,39 @@ it.each([
   expect(listSteps()).toBe(`A wins / ${expected}`);
   const { script, problems } = getDraft(getText());
   expect([problems, script?.lines.at(-1)?.status]).toEqual([[], 'done']);
+});
+
+it('gives a lost pre-vote a line of its own', () => {
+  openText('with: preVote\nS1 wins');
+  runStoryCommand(findArrival('PreVoteResponse 2 1'), 'drop');
+  expect(listSteps()).toBe('S1 times out / S1 requests pre-votes from S2, reply lost / S1 becomes leader with S3');
+});
+
+it('writes the loss of a vote request that no line answers', () => {
+  openText('servers: A B C\nA times out');
+  performActions({ do: 'drop', message: { from: 1, to: 3, ordinal: 1, copy: 0 } });
+  expect(listSteps()).toBe('A times out / A requests votes from C, lost');
+});
+
+it.each<[ServerEdit, string]>([
+  [{ field: 'votedFor', value: 3 }, 'votedFor = C'],
+  [{ field: 'role', value: 'follower' }, 'role = follower'],
+  [{ field: 'votes', value: [1, 3] }, 'votes = A, C'],
+  [{ field: 'nextIndex', of: 2, value: 1 }, 'nextIndex[B] = 1'],
+  [{ field: 'log', index: 2, value: { term: 5, command: { kind: 'noop' } } }, 'log[2] = no-op of term 5'],
+  [{ field: 'contents', key: 'x', value: 'none' }, 'machine["x"] = "none"'],
+])('writes the edit %j as a line that makes the same edit', (edit, expected) => {
+  openText('servers: A B C\nA wins\nA commits x=1');
+  const action = { do: 'tell', address: 1, order: { type: 'Edit', edit } } as const;
+  performActions(action);
+
+  expect(listSteps()).toBe(`A wins / A commits x=1 / set A.${expected}`);
+  expect(currentTimeline(getState()).spec.actions.map((placed) => placed.action)).toContainEqual(action);
+});
+
+it('starts a what-if for a decision that no line forces', () => {
+  runStoryCommand(findArrival('AppendEntriesRequest 1 2'), 'decide.logMatchingCheck.false');
+  expect([getText(), currentBranch(getState()).parent]).toEqual([STALE, 1]);
 });
 
 it('keeps the later lines when a message is dropped', () => {

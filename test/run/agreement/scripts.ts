@@ -56,6 +56,24 @@ function drawLogs(dice: RandomStream, serverCount: number): string[] {
   });
 }
 
+const REQUEST_FATES = [', delayed', ', lost', ', duplicated'];
+const REPLY_FATES = [', reply delayed', ', reply lost', ', reply duplicated'];
+const CLIENT_FATES = [", client's reply lost", ", client's reply delayed", ", client's reply duplicated"];
+
+/** Many of these are impossible at their moment, and so are left out. */
+function drawAssignment(dice: RandomStream, other: string): string {
+  const number = dice.between(0, 3);
+  return dice.pick([
+    `votedFor = ${dice.pick(['none', other])}`,
+    `leaderId = ${dice.pick(['none', other])}`,
+    `${dice.pick(['currentTerm', 'commitIndex', 'lastApplied'])} = ${number}`,
+    `${dice.pick(['matchIndex', 'nextIndex'])}[${other}] = ${number}`,
+    `role = ${dice.pick(['follower', 'candidate', 'leader'])}`,
+    `votes = ${other}`,
+    `log[${dice.between(1, 2)}] = ${dice.pick(['none', 'z=1', `z=2 of term ${number + 1}`])}`,
+  ]);
+}
+
 /** Leaders mostly do the work of a leader, so that scripts get somewhere. */
 function drawStep(dice: RandomStream, world: World, value: number, changesMembers: boolean): string {
   const servers = listRaftStates(world);
@@ -65,18 +83,23 @@ function drawStep(dice: RandomStream, world: World, value: number, changesMember
   const server = `S${id}`;
   const other = `S${dice.pick(servers.filter((each) => each.id !== id)).id}`;
 
+  const fate = dice.pick(['', '', '', ...REQUEST_FATES, ...REPLY_FATES]);
+
   if (acts) {
-    const fate = dice.pick(['', '', ', delayed', ', reply delayed', ', reply lost']);
+    const voters = servers.filter((each) => each.id === id || dice.chance(60)).map((each) => `S${each.id}`);
+    const newcomer = `S${world.hosts.length > 6 ? 6 : servers.length + 1}`;
     const verb = dice.weighted([
       [5, `append x=${value}`],
-      [2, `commit x=${value}`],
+      [2, `commit x=${value}${dice.pick(['', '', ...CLIENT_FATES])}`],
       [2, `commit x=${value} with ${other}`],
       [5, `replicate to ${other}${fate}`],
-      [2, 'send a heartbeat'],
+      [2, `send a heartbeat${dice.pick(['', fate])}`],
+      [1, `send its snapshot to ${other}${fate}`],
       [1, 'take a snapshot'],
-      [1, `hand over to ${other}`],
+      [1, `hand over to ${other}${dice.pick(['', ...REQUEST_FATES])}`],
       [changesMembers ? 4 : 0, `remove ${dice.pick([other, other, server])}`],
-      [changesMembers ? 2 : 0, `add ${dice.pick([other, `S${world.hosts.length > 6 ? 6 : servers.length + 1}`])}`],
+      [changesMembers ? 2 : 0, `add ${dice.pick([other, newcomer])}`],
+      [changesMembers ? 3 : 0, `change the members to ${voters.join(' ')} ${dice.pick(['', newcomer])}`],
       [2, 'crash'],
     ]);
     return `${server} tries to ${verb}`;
@@ -87,12 +110,17 @@ function drawStep(dice: RandomStream, world: World, value: number, changesMember
     [4, `${server} tries to win with ${other}`],
     [4, `${server} tries to time out`],
     [1, `${server} tries to become candidate`],
-    [3, `${server} tries to vote for ${other}`],
+    [3, `${server} tries to vote for ${other}${dice.pick(['', '', ...REPLY_FATES])}`],
+    [3, `${server} tries to request ${dice.pick(['votes', 'pre-votes'])} from ${other}${fate}`],
+    [1, `${server} tries to time out anyway`],
+    [1, `${server} tries to install the snapshot anyway`],
+    [2, `set ${server}.${drawAssignment(dice, other)}`],
+    [3, `${server} cannot reach ${other}`],
     [2, `${server} tries to crash`],
     [3, `${server} tries to restart`],
     [1, `${server} tries to pause`],
     [2, `${server} tries to resume`],
-    [1, `${server} tries to receive the delayed message`],
+    [2, `${server} tries to receive the delayed message${dice.pick(['', ', reply delayed'])}`],
     [dice.chance(30) ? 1 : 0, `${server} loses its disk`],
     [2, `${server} is isolated`],
     [2, `${server} is cut off from ${other}`],

@@ -56,7 +56,7 @@ export function appendOperation(
   operation: Operation,
   mayRegister: boolean,
 ): KnownEntry {
-  const { lastIndex } = driver.requireLeader(server).log;
+  const { log: oldLog } = driver.requireLeader(server);
   const { requestCount } = getClient(driver);
   driver.submitCommand(server, operation);
 
@@ -68,7 +68,7 @@ export function appendOperation(
 
   const { log } = driver.state(server);
   const entry = driver.entries.findAt(log, log.lastIndex);
-  if (log.lastIndex === lastIndex || entry?.command.kind !== 'client') throw new Refusal(...explainUnanswered(driver));
+  if (log === oldLog || entry?.command.kind !== 'client') throw new Refusal(...explainUnanswered(driver));
   driver.entries.lastMentioned = entry;
   return entry;
 }
@@ -330,7 +330,9 @@ export function giveOrder(
   driver.perform({ do: 'tell', address: server, order });
   driver.completeWrites(server);
 
-  const event = driver.events.find((other) => isActionRefusal(other) || other.fact.type === 'OrderRefused');
+  // With UNKNOWN, the change is in the log, which is all that its line says.
+  const answers = driver.events.filter(({ fact }) => fact.type !== 'ChangeAnswered' || fact.status !== 'UNKNOWN');
+  const event = answers.find((other) => isActionRefusal(other) || other.fact.type === 'OrderRefused');
   if (event !== undefined) throw new Refusal({ key: 'event', event }, ...advice);
 }
 

@@ -20,7 +20,11 @@ export function setValue(driver: ScriptDriver, { server, edit: written }: Instru
   const edit = completeEdit(driver.state(server), written);
   giveOrder(driver, server, { type: 'Edit', edit }, []);
 
-  if (edit.field === 'log' && edit.value !== null) driver.entries.observeEdit(driver.state(server).log, edit.index);
+  if (edit.field === 'log' && edit.value !== null) {
+    const { log } = driver.state(server);
+    driver.entries.addIfNew(log, edit.index);
+    driver.entries.lastMentioned = driver.entries.findAt(log, edit.index);
+  }
   driver.remarks.push({ key: 'setByHand' });
 }
 

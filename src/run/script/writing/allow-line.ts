@@ -44,6 +44,8 @@ function formatForcedInstruction(instruction: Instruction, names: readonly strin
   const format = (forced: PlannedInstruction): string => formatLine([forced], name);
 
   if (instruction.kind === 'vote' && instruction.term === null) return format({ ...instruction, kind: 'voteAnyway' });
+  if (instruction.kind === 'campaign' && instruction.term === null)
+    return format({ kind: 'timeOutAnyway', server: instruction.server });
   if (instruction.kind === 'refuse') return format({ ...instruction, kind: 'refuseAnyway' });
   if (instruction.kind !== 'commit' && instruction.kind !== 'replicate') return null;
 

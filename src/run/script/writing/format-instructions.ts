@@ -164,7 +164,7 @@ function formatTerm(term: number | null): string {
   return term === null ? '' : ` in term ${term}`;
 }
 
-function formatFate(fate: MessageFate | null): string {
+export function formatFate(fate: MessageFate | null): string {
   return fate === null ? '' : `, ${FATES[fate]}`;
 }
 

@@ -7,8 +7,10 @@ import { messagesInFlight } from '../../../engine/simulation/world.ts';
 import type { Operation } from '../../../raft/command.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 import type { PlannedInstruction } from '../../driver/instructions.ts';
+import { type NetworkFault, toFate } from '../../driver/message-fates.ts';
 import { findTermAt } from '../../logs/entry-copies.ts';
 import { formatLine } from './format-instructions.ts';
+import { toVoteInstruction } from './message-fate.ts';
 import type { ScriptMoment } from './next-lines.ts';
 
 /** Writes the logs of a run as starting logs, by default those of all servers. Null if all are empty. */
@@ -29,6 +31,8 @@ export function writeStartingLogs(world: World, names?: readonly string[]): stri
   return `${lines.join('\n')}\n`;
 }
 
+export const NETWORK_FAULTS = { drop: 'lost', hold: 'delayed', delay: 'delayed', duplicate: 'duplicated' } as const;
+
 /** Writes the actions of a button as lines that follow a script. Null if no line says the same. */
 export function writeActions(actions: readonly ClusterAction[], { writtenNames, world }: ScriptMoment): string | null {
   const linkInstruction = toLinkInstruction(actions, world);
@@ -40,7 +44,7 @@ export function writeActions(actions: readonly ClusterAction[], { writtenNames, 
   return instructions.map((instruction) => formatLine([instruction], name)).join('\n');
 }
 
-/** Lines cut connections in both directions, and restore those of one server or all. */
+/** Lines cut the connections of one server, and restore those of one server or all. */
 function toLinkInstruction(actions: readonly ClusterAction[], world: World): PlannedInstruction | null {
   const isCutting = actions[0]?.do === 'cut';
   const links = actions.flatMap((action) =>
@@ -64,7 +68,10 @@ function toLinkInstruction(actions: readonly ClusterAction[], world: World): Pla
 
   const isCutOff = (other: ServerId): boolean => endsCut(server, other) && endsCut(other, server);
   const others = [...new Set(changed.map(({ from, to }) => (from === server ? to : from)))];
-  if (!others.every(isCutOff)) return null;
+  if (!others.every(isCutOff)) {
+    if (changed.every(({ from }) => from === server)) return { kind: 'cutOneWay', servers: [server], others };
+    return changed.every(({ to }) => to === server) ? { kind: 'cutOneWay', servers: others, others: [server] } : null;
+  }
 
   const isIsolated = servers.every((other) => other === server || isCutOff(other));
   return { kind: 'isolate', servers: [server], others: isIsolated ? [] : others };
@@ -89,6 +96,10 @@ function toInstruction(action: ClusterAction, world: World): PlannedInstruction 
     case 'release':
     case 'deliver':
       return toArrivalInstruction(action.message, world);
+    case 'drop':
+    case 'hold':
+    case 'duplicate':
+      return toVoteRequestInstruction(action.message, NETWORK_FAULTS[action.do], world);
     case 'tell':
       return toOrderInstruction(action, listServerHosts(world).length);
     default:
@@ -96,10 +107,25 @@ function toInstruction(action: ClusterAction, world: World): PlannedInstruction 
   }
 }
 
+/** A vote request that no line has answered is still in flight, so a new line can say what becomes of it. */
+function toVoteRequestInstruction(ref: MessageRef, fault: NetworkFault, world: World): PlannedInstruction | null {
+  const envelope = messagesInFlight(world).find((other) => isSameMessage(other, ref));
+  const type = envelope?.message.type;
+  if (envelope === undefined || envelope.held || (type !== 'RequestVoteRequest' && type !== 'PreVoteRequest'))
+    return null;
+
+  const role = listRaftStates(world)[ref.from - 1]?.role;
+  const isOpen = type === 'PreVoteRequest' ? role === 'pre-candidate' : role === 'candidate' || role === 'leader';
+  return isOpen ? toVoteInstruction(envelope, toFate('request', fault)) : null;
+}
+
 /** A line can only name the oldest of the delayed messages between two servers. */
 function toArrivalInstruction(ref: MessageRef, world: World): PlannedInstruction | null {
-  const { from, to } = ref;
-  const delayed = messagesInFlight(world).filter((other) => other.held && other.from === from && other.to === to);
+  const { from } = ref;
+  const to = isClient(ref.to) ? null : ref.to;
+  const delayed = messagesInFlight(world).filter(
+    (other) => other.held && other.from === from && other.to === (to ?? other.to),
+  );
   const [oldest] = delayed.toSorted((a, b) => a.sentStep - b.sentStep);
   if (oldest === undefined || !isSameMessage(oldest, ref)) return null;
 
@@ -119,12 +145,17 @@ function toOrderInstruction(
 ): PlannedInstruction | null {
   if ('operation' in order) return toCommandInstruction(order.server ?? LEADER_PLACEHOLDER, order.operation);
   if (!('type' in order)) return null;
+  if (order.type === 'Edit') return { kind: 'set', server: address, edit: order.edit };
   if (order.type === 'TakeSnapshot') return { kind: 'snapshot', server: address };
   if (order.type === 'TransferLeadership') return { kind: 'handOver', server: address, other: order.to };
   if (order.type !== 'ChangeConfiguration') return null;
 
   const { change } = order;
-  if (change.kind === 'setVoters' || change.kind === 'demote' || change.server > serverCount) return null;
+  if (change.kind === 'setVoters')
+    return Math.max(...change.voters) > serverCount
+      ? null
+      : { kind: 'setMembers', server: address, others: change.voters };
+  if (change.kind === 'demote' || change.server > serverCount) return null;
   return { kind: 'changeMembers', server: address, other: change.server, change: change.kind };
 }
 
