@@ -3,43 +3,37 @@ import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Operation } from '../../raft/command.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
-import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
+import type { CommandContext, UiCommand } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { currentTimeline } from '../store/store.ts';
-import { clearCommandDraft } from '../store/view-actions.ts';
-import type { ActionMenuName } from '../store/view-types.ts';
 import { createActionCommand, findActionRefusal } from './action-command.ts';
-import {
-  createSendCommand,
-  listLeaders,
-  parseTypedOperation,
-  pickLeader,
-  suggestOperation,
-} from './client-commands.ts';
-import { listProcessCommands, listServerCommands } from './server-commands.ts';
-import { listServerAddresses } from './topology.ts';
+import { createSendCommand, listLeaders, pickLeader } from './client-commands.ts';
 
-/** The commands of the action bar's buttons and menus. */
+/** The commands of the action bar's buttons. Those of its menus load later, from bar-menu-commands.ts. */
 
-const BURST_SIZE = 5;
-
-function listServers({ world }: CommandContext): ClusterHost[] {
+export function listServers({ world }: CommandContext): ClusterHost[] {
   return world.hosts.filter(({ address }) => !isClient(address));
 }
 
-function findSelectedServer(context: CommandContext): ClusterHost | undefined {
+export function findSelectedServer(context: CommandContext): ClusterHost | undefined {
   const { selection } = context.store;
   return listServers(context).find(({ address }) => selection?.kind === 'server' && selection.id === address);
 }
 
-/** Returns the commands with these ids from a server's own menu. */
-function pickServerCommands(host: ClusterHost, context: CommandContext, ids: readonly string[]): UiCommand[] {
-  const commands = listServerCommands(host, context).filter(({ id }) => ids.includes(id));
-  return commands.map(({ id, label, run, reasonIfNot }) => createCommand(id, label, run, { reasonIfNot }));
+/** Returns crash or restart, and pause or resume. */
+export function listProcessCommands(host: ClusterHost, context: CommandContext): readonly [UiCommand, UiCommand] {
+  const create = (what: 'crash' | 'restart' | 'pause' | 'resume', reason: string | null = null): UiCommand =>
+    createActionCommand(context, what, context.text.menus[what], [{ do: what, server: host.address }], {
+      reasonIfNot: reason,
+    });
+  return [
+    create(host.up ? 'crash' : 'restart'),
+    host.paused ? create('resume') : create('pause', host.up ? null : context.why.down),
+  ];
 }
 
 /** A server's command to crash or restart it, with the server's name in its label. */
-function createCrashOrRestart(host: ClusterHost, context: CommandContext): UiCommand {
+export function createCrashOrRestart(host: ClusterHost, context: CommandContext): UiCommand {
   const [command] = listProcessCommands(host, context);
   const label = context.text.actionBar[host.up ? 'crash' : 'restart'](context.name(host.address));
   return { ...command, id: `${command.id}.${host.address}`, label };
@@ -96,111 +90,4 @@ export function createPartitionCommand(context: CommandContext): UiCommand {
   const refusal = findActionRefusal(context, [{ do: 'partition', groups: [] }]);
   const reasonIfNot = listServers(context).length < 2 ? context.why.alone : refusal;
   return context.item('partition', () => openDialog({ kind: 'partition' }), { reasonIfNot });
-}
-
-export function listActionMenuCommands(
-  menu: Exclude<ActionMenuName, 'improvise'>,
-  context: CommandContext,
-): readonly UiCommand[] {
-  return { send: sendCommands, crash: serverCommands, partition: partitionCommands }[menu](context);
-}
-
-function sendCommands(context: CommandContext): readonly UiCommand[] {
-  const { world, store, name } = context;
-  const text = context.text.actionBar;
-  const leader = pickLeader(world, store.selection);
-  const leaders = listLeaders(world);
-  const written = store.commandDraft;
-  const typed = written === null ? null : parseTypedOperation(written, context.text);
-
-  /** Sends the typed command `count` times or, if nothing is typed, that many suggestions. */
-  const sendField = (id: string, label: string, server: Address | null, count: number): UiCommand => {
-    const operations = Array.from({ length: count }, (_, offset) =>
-      typed?.ok === true ? typed.value : suggestOperation(world, store.scenario.script, offset),
-    );
-    const command = createSendCommand(context, id, label, server, operations);
-    const run = (): void => {
-      if (typed?.ok === false) return store.setNotice({ kind: 'problem', text: typed.error });
-      command.run();
-      clearCommandDraft();
-    };
-    return { ...command, run };
-  };
-
-  const read = createSendCommand(context, 'read', text.read('x'), leader, [{ kind: 'get', key: 'x' }]);
-  const choose = (): void =>
-    openDialog({ kind: 'command', client: null, server: leader, ...(written !== null && { written }) });
-  const rivalLeaders = leaders.length > 1 ? leaders : [];
-
-  return [
-    ...rivalLeaders.map((server) => sendField(`send.${server}`, text.sendTo(name(server)), server, 1)),
-    read,
-    sendField('burst', text.burst(BURST_SIZE), leader, BURST_SIZE),
-    createCommand('sendCommand', text.chooseTarget, choose, { reasonIfNot: read.reasonIfNot }),
-  ];
-}
-
-/** Crash or restart for every server, followed by freezing and timing out. */
-function serverCommands(context: CommandContext): readonly UiCommand[] {
-  const { name, text } = context;
-  const servers = listServers(context);
-
-  const describeState = ({ up, paused, state }: ClusterHost): string | null => {
-    if (!up) return text.common.down;
-    if (paused) return text.common.paused;
-    return state.kind === 'server' ? text.common.roles[state.raft.role] : null;
-  };
-
-  const crashes = servers.map((host) => {
-    const command = createCrashOrRestart(host, context);
-    const state = describeState(host);
-    return state === null ? command : { ...command, label: text.actionBar.withState(command.label, state) };
-  });
-
-  const forEachServer = (ids: readonly string[]): UiCommand[] =>
-    servers.flatMap((host) =>
-      pickServerCommands(host, context, ids).map((command) => ({
-        ...command,
-        id: `${command.id}.${host.address}`,
-        label: name(host.address) + text.common.signs.colon + command.label,
-      })),
-    );
-
-  return [
-    ...crashes,
-    ...withOptions({ group: 'freezing' }, forEachServer(['pause', 'resume'])),
-    ...withOptions({ group: 'timeouts' }, forEachServer(['timeOut'])),
-  ];
-}
-
-function partitionCommands(context: CommandContext): readonly UiCommand[] {
-  const { world, name } = context;
-  const text = context.text.actionBar;
-  const servers = listServerAddresses(world);
-  const leader = pickLeader(world, null);
-  const selected = findSelectedServer(context)?.address;
-  const first = leader ?? selected ?? servers[0] ?? 0;
-
-  const isolate = (server: Address): UiCommand[] =>
-    listServers(context)
-      .filter(({ address }) => address === server)
-      .flatMap((host) => pickServerCommands(host, context, ['cutOff']))
-      .map((command) => ({
-        ...command,
-        id: `isolate.${server}`,
-        label: (server === leader ? text.isolateLeader : text.isolate)(name(server)),
-      }));
-
-  // The largest minority, made of neighbours on the ring.
-  const start = servers.indexOf(first);
-  const minority = [...servers.slice(start), ...servers].slice(0, Math.floor((servers.length - 1) / 2));
-  const groups = [minority.toSorted((a, b) => a - b), servers.filter((server) => !minority.includes(server))];
-  const splitLabel = (leader === null ? text.split : text.minority)(minority.map(name));
-  const split = createActionCommand(context, 'minority', splitLabel, [{ do: 'partition', groups }]);
-
-  const commands = isolate(first);
-  if (minority.length > 1) commands.push(split);
-  if (selected !== undefined && selected !== first) commands.push(...isolate(selected));
-  commands.push({ ...createPartitionCommand(context), label: text.custom });
-  return commands;
 }

@@ -24,6 +24,7 @@ import {
 import { openDialog } from '../store/open-dialog.ts';
 import { currentTimeline } from '../store/store.ts';
 import { createActionCommand, performActions } from './action-command.ts';
+import { listProcessCommands } from './bar-commands.ts';
 import { createSendCommand, findLastWrittenKey, listLeaders, pickClient, suggestOperation } from './client-commands.ts';
 import { isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
 
@@ -75,18 +76,6 @@ export function listServerCommands(host: ClusterHost, context: CommandContext): 
       item('wipe', () => performActions({ do: 'wipe', server }), { unsafe: true }),
     ]),
     ...withOptions({ group: 'membership' }, [...transferCommands(host, context), ...membershipCommands(host, context)]),
-  ];
-}
-
-/** Returns crash or restart, and pause or resume. */
-export function listProcessCommands(host: ClusterHost, context: CommandContext): readonly [UiCommand, UiCommand] {
-  const create = (what: 'crash' | 'restart' | 'pause' | 'resume', reason: string | null = null): UiCommand =>
-    createActionCommand(context, what, context.text.menus[what], [{ do: what, server: host.address }], {
-      reasonIfNot: reason,
-    });
-  return [
-    create(host.up ? 'crash' : 'restart'),
-    host.paused ? create('resume') : create('pause', host.up ? null : context.why.down),
   ];
 }
 
