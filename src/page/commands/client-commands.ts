@@ -2,7 +2,8 @@ import { fail, type Result } from '../../base/result.ts';
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { COMMAND_FORMS, MAX_WORD_LENGTH, parseOperation } from '../../engine/cluster/parse-command.ts';
-import type { ClientMember, ClusterAction, World } from '../../engine/cluster/types.ts';
+import type { ClusterAction, World } from '../../engine/cluster/types.ts';
+import { listClients } from '../../engine/safety/history.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Operation } from '../../raft/command.ts';
@@ -13,13 +14,9 @@ import { appStore, currentTimeline } from '../store/store.ts';
 import type { Selection } from '../store/view-types.ts';
 import { createActionCommand } from './action-command.ts';
 
-function listClients({ hosts }: World): ClientMember[] {
-  return hosts.map(({ state }) => state).filter((state) => state.kind === 'client');
-}
-
 /** Returns the first client that waits for no reply or, if all are busy, the first client. */
 export function pickClient(world: World): Address | null {
-  const clients = listClients(world);
+  const clients = listClients(world.hosts);
   return (clients.find(({ urgent }) => urgent === null) ?? clients[0])?.address ?? null;
 }
 
@@ -49,7 +46,7 @@ export function parseTypedOperation(
 
 /** Suggests a write that differs from the run's earlier suggestions and its script's writes, to be easy to follow. */
 export function suggestOperation(world: World, script?: Scenario['script'], offset = 0): Operation {
-  const sent = listClients(world).reduce((sum, { requestCount }) => sum + requestCount, 0);
+  const sent = listClients(world.hosts).reduce((sum, { requestCount }) => sum + requestCount, 0);
   const written = Array.from(script?.text.matchAll(/\b[xy][ =]+(\d{1,6})\b/g) ?? [], ([, value]) => Number(value));
   const firstUnused = Math.max(-1, ...written) + 1;
   const count = firstUnused + sent + offset;

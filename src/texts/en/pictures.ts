@@ -17,7 +17,6 @@ export const pictures = {
   tabs: { elections: 'Elections', vote: 'Code', clocks: 'Clocks', roles: 'Roles' },
   show: (name: string) => `Show: ${name}`,
   toLogs: 'Show the logs',
-  toPicture: 'Show the picture',
   withheld: {
     elections: 'The runs appear once you answer the question.',
     vote: 'Raft’s version appears once you answer the question.',

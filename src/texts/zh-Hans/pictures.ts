@@ -16,7 +16,6 @@ export const pictures: Messages['pictures'] = {
   tabs: { elections: '选举', vote: '代码', clocks: '时钟', roles: '角色' },
   show: (name) => `显示：${name}`,
   toLogs: '显示日志',
-  toPicture: '显示图解',
   withheld: { elections: '回答问题之后显示这些运行。', vote: '回答问题之后显示 Raft 的写法。' },
 
   elections: {

@@ -39,8 +39,6 @@ const MARKS = [
   '--focus',
   '--violation',
   '--lit-edge',
-  '--committed',
-  '--applied',
 ];
 const MARK_GROUNDS = ['--surface-page', '--surface-sunken', '--surface-raised', '--surface-region'];
 /** Decorative colours, which may have low contrast. */
