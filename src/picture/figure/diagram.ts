@@ -309,7 +309,7 @@ const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.22, 0.78, 0.125, 0.875];
 
 /** Names a lesson's message and, if asked, a request between servers. Entries are named by what they carry. */
 function getLineLabel(message: WireMessage, source: DiagramSource, labelsRequests: boolean): string | null {
-  const { kind, reply, label } = getPayloadAppearance(message, source);
+  const { kind, reply, label } = getPayloadAppearance(message, { ...source, spec: source.timeline.spec });
   if (message.type === 'Telling') return message.isQuiet ? null : label.startsWith(message.name) ? label : message.name;
   if (!labelsRequests || reply || kind === 'client' || kind === 'heartbeat') return null;
   return label === '' ? getMessageName(message, source.text) : label;

@@ -1,12 +1,9 @@
 import { weakMemoize } from '../../base/memoize.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
-import type { Command } from '../../raft/command.ts';
-import type { Log } from '../../raft/log.ts';
+import type { Entry, Log } from '../../raft/log.ts';
 import type { Leader } from '../../raft/server.ts';
 import type { FocusJson, TableColumn } from '../../run/scenario/types.ts';
-import type { HostNamer } from '../../texts/types.ts';
 import { FontSize } from '../layout/font-size.ts';
 import {
   CAPTION_LINE_HEIGHT,
@@ -27,6 +24,7 @@ import { type Box, expandBox, type Size } from '../layout/point.ts';
 import { countDisplayColumns, estimateTextWidth } from '../layout/text-metrics.ts';
 import { VIOLATION_OCTAGON } from './annotations.ts';
 import { drawEntryCell, type EntryCell, type EntryLook, MAX_COMMAND_LETTERS } from './entry-cell.ts';
+import { formatEntryLabel } from './entry-label.ts';
 import { type ColumnContext, drawSideCells, drawSideHeadings, measureSideColumns } from './log-columns.ts';
 import {
   countExtraCountLines,
@@ -96,6 +94,8 @@ export interface LogViewOptions
   /** Leaves out the key for solid cells and locks, where a speaker explains them. */
   readonly omitsKey?: boolean;
   readonly columns?: ColumnChoices;
+  /** Asks for the role column, unless a command longer than `x=1` needs its width. */
+  readonly prefersRoles?: boolean;
   /** The servers and entries that a stop is about. */
   readonly focus?: { readonly servers: readonly number[]; readonly entries: NonNullable<FocusJson['entries']> };
 }
@@ -196,7 +196,7 @@ function listCells(
   indexes: readonly number[],
   letters: number,
 ): LogCell[] {
-  const { grid, isCommitmentHidden, isNeutral, name } = table;
+  const { grid, isCommitmentHidden, isNeutral, name, timeline } = table;
   const { log, commitIndex } = rowData.member.raft;
   const removed = listErased(table).filter(({ address }) => address === rowData.address);
 
@@ -218,28 +218,40 @@ function listCells(
       const erased = removed.flatMap(({ fromIndex, entries }) => entries[index - fromIndex] ?? [])[0];
       const entry = log.entryAt(index) ?? erased;
       const term = entry?.term ?? 0;
-      const command = entry === undefined ? '' : formatCommandLabel(entry.command, name);
+      const command = entry === undefined ? '' : formatEntryLabel(timeline.spec, index, entry, name);
       const box = getLogCellBox(grid, row, index);
       const cell = { ...box, index, term, command, letters, look: getLook(index), isDimmed: isDimmed(index, term) };
 
       if (erased === undefined || erased.term === term) return cell;
-      return { ...cell, replacedTerm: erased.term, replacedCommand: formatCommandLabel(erased.command, name) };
+      return {
+        ...cell,
+        replacedTerm: erased.term,
+        replacedCommand: formatEntryLabel(timeline.spec, index, erased, name),
+      };
     });
 }
 
-const listRecentCommands = weakMemoize((log: Log): Command[] =>
-  Array.from({ length: MEASURED_ENTRIES }, (_, back) => log.entryAt(log.lastIndex - back)?.command ?? []).flat(),
-);
+const listRecentEntries = weakMemoize((log: Log): [entry: Entry, index: number][] => {
+  const indexes = Array.from({ length: MEASURED_ENTRIES }, (_, back) => log.lastIndex - back);
+  return indexes.flatMap((index) => {
+    const entry = log.entryAt(index);
+    return entry === undefined ? [] : [[entry, index]];
+  });
+});
 
 /** Measures the latest commands: the longest label, and what a cell must fit for a configuration to name its servers. */
-function measureCommands(logs: readonly Log[], name: HostNamer): Pick<LogGridRequirements, 'letters' | 'minLetters'> {
+function measureCommands(
+  logs: readonly Log[],
+  { timeline, name }: LogViewOptions,
+): Pick<LogGridRequirements, 'letters' | 'minLetters'> {
   let letters = MIN_COMMAND_LETTERS;
   let memberLetters = 0;
-  for (const command of new Set(logs.flatMap(listRecentCommands))) {
-    const length = Math.min(MAX_COMMAND_LETTERS, countDisplayColumns(formatCommandLabel(command, name)));
+  for (const [entry, index] of new Map(logs.flatMap(listRecentEntries))) {
+    const label = formatEntryLabel(timeline.spec, index, entry, name);
+    const length = Math.min(MAX_COMMAND_LETTERS, countDisplayColumns(label));
     letters = Math.max(letters, length);
     // Such a cell can do without "C " and without the digit of its term.
-    if (command.kind === 'configuration') memberLetters = Math.max(memberLetters, length - 3);
+    if (entry.command.kind === 'configuration') memberLetters = Math.max(memberLetters, length - 3);
   }
   return { letters, minLetters: Math.max(memberLetters, Math.min(COMPACT_COMMAND_LETTERS, letters)) };
 }
@@ -273,6 +285,8 @@ function computeGridRequirements(
     matchIndex: hasProgress,
     flow: hasFlow,
   };
+  const commands = measureCommands(logs, options);
+  if (options.prefersRoles === true && commands.letters <= MIN_COMMAND_LETTERS) chosen.role ??= true;
   // The commit bars show commitIndex too, and a narrow table has no space for three numbers.
   if (hasProgress && context.width < NARROW_TABLE_WIDTH) chosen.commitIndex = false;
   if (hasDiskVoteOnly) {
@@ -290,7 +304,7 @@ function computeGridRequirements(
     from: options.from ?? null,
     isWhole: options.isWhole === true,
     digits: String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length,
-    ...measureCommands(logs, options.name),
+    ...commands,
     hasProgress,
     needsCountLine: !context.isCommitmentHidden,
     maxCaptionLines: options.omitsKey ? 2 : 3,

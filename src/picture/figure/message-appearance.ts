@@ -1,7 +1,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { weakMemoize } from '../../base/memoize.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import type { ClientResponse, WireMessage } from '../../engine/cluster/types.ts';
+import type { ClientResponse, ClusterSpec, WireMessage } from '../../engine/cluster/types.ts';
 import type { DirectRead } from '../../raft/command.ts';
 import { entriesOf } from '../../raft/log.ts';
 import type { AppendEntriesRequest } from '../../raft/messages.ts';
@@ -9,6 +9,7 @@ import { getLessonFormatters } from '../../texts/describe/lesson-formatters.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { isTermOnlyEntry } from './entry-label.ts';
 
 type MessageKind = 'vote' | 'prevote' | 'append' | 'heartbeat' | 'snapshot' | 'timeoutNow' | 'client';
 
@@ -55,14 +56,17 @@ export function toPlainMark(appearance: MessageAppearance): MessageAppearance {
   return { ...appearance, label: '', isSmall: appearance.answer !== 'unknown' };
 }
 
+interface PayloadContext {
+  readonly spec: ClusterSpec;
+  readonly text: Messages;
+  readonly name: HostNamer;
+  readonly hidesCommitment?: boolean;
+}
+
 /** Returns the appearance in the cluster, where several entries are counted and a reply to a client may be hidden. */
 export function getPayloadAppearance(
   message: WireMessage,
-  {
-    text,
-    name,
-    hidesCommitment = false,
-  }: { readonly text: Messages; readonly name: HostNamer; readonly hidesCommitment?: boolean },
+  { spec, text, name, hidesCommitment = false }: PayloadContext,
 ): MessageAppearance {
   const appearance = getMessageAppearance(message);
   if (message.type === 'Telling' && !message.isQuiet) {
@@ -73,11 +77,13 @@ export function getPayloadAppearance(
   const count = message.type === 'AppendEntriesRequest' ? message.entries.count : 0;
   if (count > 1) return { ...appearance, label: text.marks.entries(count) };
 
-  const command =
-    message.type === 'AppendEntriesRequest' && count === 1 ? entriesOf(message.entries)[0]?.command : undefined;
-  if (command?.kind !== 'configuration') return appearance;
+  if (message.type !== 'AppendEntriesRequest') return appearance;
+  const [entry] = entriesOf(message.entries);
+  if (entry === undefined) return appearance;
+  if (isTermOnlyEntry(spec, message.entries.first, entry)) return { ...appearance, label: String(entry.term) };
+  if (entry.command.kind !== 'configuration') return appearance;
   // A truncated configuration would name the wrong servers.
-  const label = formatCommandLabel(command, name);
+  const label = formatCommandLabel(entry.command, name);
   return { ...appearance, label: label.length > MAX_PAYLOAD_LETTERS ? 'C' : label };
 }
 

@@ -4,7 +4,7 @@ import { boxAround, ORIGIN, type Point, type Size } from '../layout/point.ts';
 import { clientBox, SERVER_RADIUS } from '../layout/ring.ts';
 import type { ColourToken, FigureMark } from './mark.ts';
 
-/** A tag is a framed label that touches its owner's shape: a candidate's votes or a client's status. */
+/** A tag is a framed label at its owner's shape: a candidate's votes or a client's status. */
 
 /** A label or badge beside a server, a client or a cut, centred on (0, 0). */
 export interface Annotation extends Size {
@@ -18,6 +18,8 @@ export interface TagOption {
 }
 
 const TAG_PADDING = 3;
+/** A client's box and its tag are both frames, which would read as one shape if they touched. */
+const CLIENT_TAG_GAP = 3;
 /** On the smallest disc, a tag keeps this far from the centre, to leave name and term free. */
 const MIN_RIM_DISTANCE = 22;
 
@@ -53,8 +55,8 @@ export function listClientTagPositions(scene: ClusterLayout, client: Address, ta
   const { x, y } = getHostPosition(scene, client);
   const { center } = scene.ring;
   const box = clientBox(ORIGIN, scene.ring);
-  const dx = ((x < center.x ? -1 : 1) * (box.width + tag.width)) / 2;
-  const dy = ((y < center.y ? -1 : 1) * (box.height + tag.height)) / 2;
+  const dx = (x < center.x ? -1 : 1) * ((box.width + tag.width) / 2 + CLIENT_TAG_GAP);
+  const dy = (y < center.y ? -1 : 1) * ((box.height + tag.height) / 2 + CLIENT_TAG_GAP);
   const overhang = (tag.width - box.width) / 2;
   const alignAt = (tagY: number): Point[] => [x, x - overhang, x + overhang].map((tagX) => ({ x: tagX, y: tagY }));
   return [{ x: x + dx, y }, ...alignAt(y + dy), ...alignAt(y - dy), { x: x - dx, y }];

@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { isClient } from '../../../src/engine/simulation/types.ts';
 import { buildClusterFigure } from '../../../src/picture/figure/cluster.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { layOutMessages } from '../../../src/picture/figure/message-layout.ts';
+import { listClientTagPositions } from '../../../src/picture/figure/tags.ts';
 import { getAreasOccupiedByHosts, getHostPosition, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
-import { distance, type Size } from '../../../src/picture/layout/point.ts';
-import { OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
+import { boxAround, boxesOverlap, distance, expandBox, type Size } from '../../../src/picture/layout/point.ts';
+import { clientBox, OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -76,6 +78,20 @@ describe('servers', () => {
       ).length;
     expect([count(5, 399), count(5, 401)]).toEqual([0, 5]);
     expect([count(9, 399), count(9, 440)], 'the leader and the removed server').toEqual([0, 2]);
+  });
+
+  it('are called new, and not non-members, while they are being added', () => {
+    const scenario: Scenario = {
+      raftlight: 1,
+      servers: 4,
+      configuration: ['S1', 'S2', 'S3'],
+      timers: { scriptMs: { S1: [20] } },
+      raft: { membership: 'joint' },
+      actions: [{ at: 200, do: 'addServer', server: 'leader', add: 'S4' }],
+    };
+    const roles = [199, 205, 215].flatMap((atMs) => readAt(scenario, atMs, 'server-role'));
+    expect(roles).toContain(en.marks.newServer);
+    expect(roles).not.toContain(en.marks.outside);
   });
 
   it('leave a joint configuration to the leader once all have it', () => {
@@ -150,4 +166,12 @@ describe('messages', () => {
     expect(readAt(scenario, 150, 'message-body').join()).toMatch(/[A-Z]+ \d/);
     expect(readAt(scenario, 150, 'message-name')).toEqual([]);
   });
+});
+
+it('keeps a client’s status clear of its box', () => {
+  const scene = layOutAt(runWith(COMMAND), 300).scene;
+  const client = [...scene.places.keys()].find(isClient) ?? 0;
+  const box = expandBox(clientBox(getHostPosition(scene, client), scene.ring), 2);
+  for (const middle of listClientTagPositions(scene, client, { width: 60, height: 16 }))
+    expect(boxesOverlap(box, boxAround(middle, { width: 30, height: 8 }))).toBe(false);
 });

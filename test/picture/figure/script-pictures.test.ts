@@ -1,0 +1,94 @@
+import { expect, it } from 'vitest';
+import type { World } from '../../../src/engine/cluster/types.ts';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { drawLogs, flattenLogsDrawing } from '../../../src/picture/figure/logs.ts';
+import type { FigureMark } from '../../../src/picture/figure/mark.ts';
+import { getPayloadAppearance } from '../../../src/picture/figure/message-appearance.ts';
+import { listDrawnMessages } from '../../../src/picture/figure/message-layout.ts';
+import { layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
+import { compileScript } from '../../../src/run/script/compile.ts';
+import { createFigureInputAt } from './moments.ts';
+
+const SIZE = { width: 620, height: 480 };
+
+/** Returns the figure input at the end of a script, and every world up to there. */
+function play(text: string) {
+  const compiled = compileScript(text);
+  if (!compiled.ok) throw new Error(compiled.error.map(({ key }) => key).join());
+
+  const { scenario, world } = compiled.value;
+  const input = createFigureInputAt(scenario, world.nowUs / 1000);
+  const worlds = Array.from({ length: world.step + 1 }, (_, step) => input.timeline.worldAt(step));
+  const addresses = world.hosts.map(({ address }) => address);
+  const context = { ...input, spec: input.timeline.spec, scene: layOutCluster(addresses, world.links, SIZE) };
+  return { context, world, worlds };
+}
+
+/** Returns the vote requests at the end of a script, as `from>to`. */
+function listVoteRequests(text: string): { inFlight: string[]; drawn: string[] } {
+  const { context, world } = play(text);
+  const format = (envelopes: ReturnType<typeof listDrawnMessages>): string[] =>
+    envelopes
+      .filter(({ message }) => message.type === 'RequestVoteRequest')
+      .map(({ from, to }) => `${context.name(from)}>${context.name(to)}`);
+  return { inFlight: format([...messagesInFlight(world)]), drawn: format(listDrawnMessages(world, context)) };
+}
+
+it('hides a vote request that is left over from a decided election', () => {
+  expect(listVoteRequests('servers: A B C\nA becomes leader with B')).toEqual({ inFlight: ['A>C'], drawn: [] });
+});
+
+it.each([
+  ['an open election', 'servers: A B C\nA times out'],
+  ['a crashed candidate that nobody has answered', 'servers: A B C\nA times out\nA crashes'],
+])('draws the vote requests of %s', (_, text) => {
+  expect(listVoteRequests(text).drawn).toEqual(['A>B', 'A>C']);
+});
+
+it('draws an old vote request that a later line answers', () => {
+  const { context, worlds } = play('servers: A B C\nA becomes leader with B\nC votes for A');
+  const isWaiting = (world: World): boolean =>
+    messagesInFlight(world).some(({ to, message }) => to === 3 && message.type === 'RequestVoteRequest');
+  const drawn = worlds
+    .filter(isWaiting)
+    .slice(-1)
+    .flatMap((world) => listDrawnMessages(world, context));
+  expect(drawn.map(({ message }) => message.type)).toContain('RequestVoteRequest');
+});
+
+it('shows only the term of a typed entry, and still names a real no-op', () => {
+  const { context, world, worlds } = play('with: noOpOnElection\nA: 1 2\nB: 1\nC: 1\nA wins\nA commits the no-op');
+  const { rows } = drawLogs({ ...context, world }, SIZE);
+  expect(rows[1]?.cells.slice(0, 3).map(({ command }) => command)).toEqual(['', '', 'no-op']);
+
+  const typed = play('A: 1 2\nB: 1\nC: 1\nA wins\nA replicates entry 2 to B');
+  const listLabels = (some: readonly World[], source: typeof context): string[] =>
+    some.flatMap((each) => messagesInFlight(each).map(({ message }) => getPayloadAppearance(message, source).label));
+  expect(listLabels(typed.worlds, typed.context)).toContain('2');
+  expect(listLabels(typed.worlds, typed.context)).not.toContain('no-op');
+  expect(listLabels(worlds, context)).toContain('no-op');
+});
+
+function countLocks(marks: readonly FigureMark[]): number {
+  const counts = marks.map((mark) => (mark.kind === 'group' ? countLocks(mark.marks) : 0));
+  return marks.filter(({ className }) => className === 'lock').length + counts.reduce((sum, count) => sum + count, 0);
+}
+
+it.each([290, 330, 360, 420])('gives every committed entry its lock beside a count, in a table of %i px', (width) => {
+  const { context, world } = play('A: 1 1 2 2 2 2\nB: 1 1 2 2 2\nC: 1 1 2 2 2 2 2\nD: 1\nE: 1 1 1 1 1 1 1 1');
+  const drawing = drawLogs({ ...context, world, isWhole: true, omitsKey: true }, { width, height: 200 });
+  expect(drawing.counts.filter(({ isLocked }) => isLocked)).toHaveLength(5);
+  expect(countLocks(flattenLogsDrawing(drawing))).toBe(5);
+});
+
+it.each([
+  ['x=1', true],
+  ['x=-1', false],
+])('shows %s in the debugger’s table of five entries, and the roles if they fit too', (command, hasRoles) => {
+  const commits = ['a=1', 'b=2', 'c=3', command, 'd=4'].map((each) => `S1 commits ${each}`);
+  const { context, world } = play(['servers: 5', 'S1 wins', ...commits].join('\n'));
+  const options = { ...context, world, columns: { term: true }, prefersRoles: true };
+  const drawing = drawLogs(options, { width: 335, height: 220 });
+  expect(JSON.stringify(flattenLogsDrawing(drawing))).toContain(`"text":"${command}"`);
+  expect(drawing.grid.sideColumns.some(({ id }) => id === 'role')).toBe(hasRoles);
+});
