@@ -74,6 +74,41 @@ test('a notice does not move the picture', async ({ page }) => {
   }
 });
 
+test('the notice at the end of a presented script leaves the question and its answer free', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, `#/run?script=${encodeURIComponent('A: 1 2\nB: 1\nC: 1\nwho can win?')}`);
+  await page.getByRole('button', { name: en.scriptEditor.present, exact: true }).click();
+  await expect(async () => {
+    await page.keyboard.press('ArrowRight');
+    await expect(page.locator('.notice')).toContainText(en.scenePlayback.scriptEnded, { timeout: 200 });
+  }).toPass();
+
+  const pictureBottom = await page.locator('.live').evaluate((live) => live.getBoundingClientRect().bottom);
+  expect((await page.locator('.notice-area').boundingBox())?.y).toBeGreaterThanOrEqual(pictureBottom);
+});
+
+for (const { name, width, hasTouch, command } of [
+  { name: 'at 1024 px', width: 1024, hasTouch: false, command: null },
+  { name: 'on a tablet', width: 1024, hasTouch: true, command: null },
+  { name: 'beside the scene editor', width: 1366, hasTouch: false, command: en.menus.author },
+]) {
+  test.describe(name, () => {
+    test.use({ viewport: { width, height: 768 }, hasTouch });
+
+    test('the action bar has one row', async ({ page }) => {
+      await openPage(page, '');
+      if (command !== null) {
+        await runPaletteCommand(page, command);
+        await page.locator('.author').waitFor();
+      }
+      const bar = await page.locator('.action-bar').boundingBox();
+      expect((await page.locator('.live-foot').boundingBox())?.height).toBeLessThan(2 * (bar?.height ?? 0));
+      expect(bar?.height).toBeLessThan(50);
+    });
+  });
+}
+
 test('the answers stay in place from a wrong guess to its feedback', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '#/scene/shared-voter');

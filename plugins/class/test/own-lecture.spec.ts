@@ -219,6 +219,15 @@ test('the next example is added beside the saved one, and a correction replaces 
     await expect.poll(async () => (await getPageScenario(page)).script?.text).toBe(text);
   };
   await retype('S2 becomes leader');
+  const [link, add, replace] = await Promise.all(
+    [
+      page.locator('.script-break'),
+      button(page, lectureLabels.addAsNew),
+      button(page, lectureLabels.replaceScript),
+    ].map((control) => control.evaluate((element) => element.getBoundingClientRect().toJSON() as DOMRect)),
+  );
+  expect(add?.left).toBe(link?.left);
+  expect((replace?.left ?? 0) - (add?.right ?? 0)).toBeGreaterThanOrEqual(16);
   await button(page, lectureLabels.addAsNew).click();
   await expect(page.getByText(lectureTexts.author.saved(2))).toBeVisible();
   await retype('S3 becomes leader');

@@ -68,8 +68,8 @@ export function InvariantStatus() {
   const guarantees = RULES.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
   return (
     <>
-      <Button className={className} aria-label={label} popoverTarget={list}>
-        {label}
+      <Button className={className} aria-label={label} popoverTarget={list} data-short={narration.holdsShort}>
+        <span>{label}</span>
       </Button>
       <div
         id={list}

@@ -155,7 +155,7 @@ export function DebuggerPanes({ areas, asks, story }: DebuggerProps) {
 export function ScriptButton() {
   const isOpen = useAppState((state) => state.scriptDraft !== null);
   return (
-    <div className="action-group">
+    <div className="action-group action-script">
       <Button aria-pressed={isOpen} onClick={toggleScriptEditor}>
         {useText().actionBar.script}
       </Button>

@@ -11,6 +11,7 @@ export const narration = {
   /** Shown at the end of a run that has too many in-flight messages or too many events. */
   full: 'The run stops here: it has become too large for this page. Use a longer heartbeat interval or a faster network.',
   holds: (count: number) => `All ${count} safety rules hold`,
+  holdsShort: 'Safety',
   broken: (count: number, all: number) => `${count} of ${all} safety rules broken`,
   staleReads: (count: number) => fillTemplate('{count} {count:read was|reads were} stale', { count }),
   staleAllowed: 'The settings of this run allow stale reads.',
