@@ -50,6 +50,10 @@ it('`path` keeps its questions at the stops under which answers are stored', asy
 
 it.each([
   [
+    'course',
+    'same-log first-election shared-voter when-it-is-done two-leaders leftover-entry up-to-date-log last-trap',
+  ],
+  [
     'path',
     'same-log first-election split-vote one-vote-per-term lagging-commit two-leaders repairing-logs who-could-win old-term-trap deposed-leader-commits',
   ],

@@ -75,7 +75,8 @@ describe('guessing in the library', () => {
 });
 
 it('every wrong answer in the course has a reply of its own', () => {
-  const inCourse = QUESTIONS.filter(({ name }) => NAMED_PLAYLISTS.course.some(({ id }) => id === name));
+  const courseScenes = [...NAMED_PLAYLISTS.course, ...NAMED_PLAYLISTS['course-2']];
+  const inCourse = QUESTIONS.filter(({ name }) => courseScenes.some(({ id }) => id === name));
   const replies = inCourse.flatMap(({ name, stopIndex, choices, right }) =>
     choices
       .filter((_, position) => position !== right)

@@ -25,7 +25,7 @@ setLessonTextsLoader(() => loadLessonTexts('en'));
 /** Returns a figure's file, after loading the small protocol that it runs, if any. */
 export async function loadFigure(name: string): Promise<FigureFile> {
   const file = FILES[`./figures/${name}.json`];
-  if (file === undefined) throw new Error(`article.md shows the figure "${name}", but figures/ has no such file`);
+  if (file === undefined) throw new Error(`The article shows the figure "${name}", but figures/ has no such file`);
   await loadLesson(file);
   return file;
 }

@@ -14,7 +14,7 @@ export const articleTool: ToolPlugin = {
   getCourseSteps: () => {
     const site = getSiteUrl();
     if (site === null) return null;
-    return { kind: 'article', open: (anchor) => location.assign(`${site}article/#${anchor}`) };
+    return { kind: 'article', open: (path) => location.assign(site + path) };
   },
   toShareUrl: toScenePageUrl,
 };

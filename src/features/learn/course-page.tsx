@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 import { useSceneTitle } from '../../page/api/scene.ts';
 import { startTypingLogs, useToolTexts } from '../../page/api/state.ts';
 import { Button, LazySceneThumbnail, RouteLink, RoutePageHeader } from '../../page/api/ui.ts';
-import { COURSE_CHAPTERS } from '../../run/scenario/course.ts';
+import { COURSE_PARTS } from '../../run/scenario/course.ts';
 import {
   type CourseStep,
   findNextOpenStep,
@@ -49,11 +49,16 @@ export function CoursePage() {
           </Button>
         </div>
       </RoutePageHeader>
-      <ol className="place-tiles">
-        {COURSE_CHAPTERS.map(({ id }) => (
-          <ChapterCard key={id} steps={steps.filter(({ chapter }) => chapter.id === id)} next={next} />
-        ))}
-      </ol>
+      {COURSE_PARTS.map((part) => (
+        <section key={part.playlist} aria-label={course.parts[part.playlist]}>
+          {part !== COURSE_PARTS[0] && <h2 className="course-part">{course.parts[part.playlist]}</h2>}
+          <ol className="place-tiles">
+            {part.chapters.map(({ id }) => (
+              <ChapterCard key={id} steps={steps.filter(({ chapter }) => chapter.id === id)} next={next} />
+            ))}
+          </ol>
+        </section>
+      ))}
       <nav className="place-actions" aria-label={course.more}>
         <RouteLink className="place-link" route="learn" part={RECAP_PART}>
           {learn.recap}

@@ -1,24 +1,21 @@
-import {
-  activatePlaylist,
-  isCourseActive,
-  openPlaylist,
-  openSceneByRef,
-  persistedAnswers,
-} from '../../page/api/scene.ts';
+import { activatePlaylist, isCourseActive, openSceneByRef, persistedAnswers } from '../../page/api/scene.ts';
 import { type AppState, appStore, getTools, openRoute, persistedValue, type ToolPlugin } from '../../page/api/state.ts';
 import {
   COURSE_CHAPTERS,
+  COURSE_PARTS,
   COURSE_STEP_KINDS,
   type CourseChapter,
+  type CoursePart,
   type CourseStepKind,
 } from '../../run/scenario/course.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { getLearnLabels } from './texts/labels.ts';
 
-/** The subpage of the Learn page that recaps the rules. The course ends there. */
+/** The subpage of the Learn page that recaps the rules. Each part of the course ends there. */
 export const RECAP_PART = 'recap';
 
 export interface CourseStep {
+  readonly part: CoursePart;
   readonly chapter: CourseChapter;
   /** Counted from 1. */
   readonly chapterNumber: number;
@@ -49,12 +46,14 @@ export const getBaseKind = (kind: CourseStepKind) => (kind === 'sequel' ? 'scene
 /** Returns the steps in order, without those that no tool can open, such as the article in the single file. */
 export function listCourseSteps(): readonly CourseStep[] {
   const kinds = COURSE_STEP_KINDS.filter((kind) => getBaseKind(kind) === 'scene' || findProvider(kind) !== undefined);
-  return COURSE_CHAPTERS.flatMap((chapter: CourseChapter, index) =>
+  const listChapterSteps = (part: CoursePart, chapter: CourseChapter): CourseStep[] =>
     kinds.flatMap((kind) => {
-      const name = chapter[kind];
-      return name === undefined ? [] : { chapter, chapterNumber: index + 1, kind, name };
-    }),
-  );
+      const name = kind === 'article' ? `${part.articlePage}#${chapter.article}` : chapter[kind];
+      return name === undefined
+        ? []
+        : { part, chapter, chapterNumber: COURSE_CHAPTERS.indexOf(chapter) + 1, kind, name };
+    });
+  return COURSE_PARTS.flatMap((part) => part.chapters.flatMap((chapter) => listChapterSteps(part, chapter)));
 }
 
 function isSceneAnswered({ scene, pathScene = scene }: CourseChapter): boolean {
@@ -79,8 +78,10 @@ function isSkipped(step: CourseStep): boolean {
   return isStepDone(task) || isPassed(task);
 }
 
-export function findNextOpenStep(): CourseStep | undefined {
-  return listCourseSteps().find((step) => !isStepDone(step) && !isSkipped(step));
+/** Returns the first step that is neither done nor skipped, in one part or in the whole course. */
+export function findNextOpenStep(part?: CoursePart): CourseStep | undefined {
+  const steps = listCourseSteps().filter((step) => part === undefined || step.part === part);
+  return steps.find((step) => !isStepDone(step) && !isSkipped(step));
 }
 
 export function subscribeToCourseProgress(listener: () => void): () => void {
@@ -91,16 +92,18 @@ export function subscribeToCourseProgress(listener: () => void): () => void {
   };
 }
 
-/** Opens a step or, without one, the end of the course. */
+/** Opens a step or, without one, the recap. */
 export async function openCourseStep(step: CourseStep | undefined): Promise<void> {
   if (step === undefined) {
     openRoute('learn', RECAP_PART);
-  } else if (step.kind === 'scene') {
-    await openPlaylist(NAMED_PLAYLISTS.course, step.chapterNumber - 1);
-  } else if (step.kind === 'sequel') {
-    await openSceneByRef({ id: step.name, variant: null }, () => activatePlaylist(NAMED_PLAYLISTS.course));
+    return;
+  }
+
+  const enterPart = (): void => activatePlaylist(NAMED_PLAYLISTS[step.part.playlist]);
+  if (getBaseKind(step.kind) === 'scene') {
+    await openSceneByRef({ id: step.name, variant: null }, enterPart);
   } else {
-    activatePlaylist(NAMED_PLAYLISTS.course);
+    enterPart();
     await findProvider(step.kind)?.open(step.name);
   }
 }
@@ -113,11 +116,11 @@ function isOpen({ kind, name }: CourseStep, { source, scenario }: StepState): bo
   return 'name' in source ? source.name === name : name in (scenario.rules ?? {});
 }
 
-/** Returns the open step and the one after it. Empty outside the course. */
+/** Returns the open step and the one after it in its part. Empty outside the course. */
 export function getCurrentAndNextStep(state: StepState): readonly CourseStep[] {
   const steps = isCourseActive(state) ? listCourseSteps() : [];
   const index = steps.findIndex((step) => isOpen(step, state));
-  return index < 0 ? [] : steps.slice(index, index + 2);
+  return index < 0 ? [] : steps.slice(index, index + 2).filter(({ part }) => part === steps[index]?.part);
 }
 
 interface RepeatedQuestion {

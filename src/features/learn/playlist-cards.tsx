@@ -38,8 +38,10 @@ export function PlaylistsSection() {
   const { playlistCards: messages } = useToolTexts(getLearnTexts);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
   const active = useAppState(getActivePlaylist);
-  const { course, lecture, 'short-lecture': shortLecture } = NAMED_PLAYLISTS;
-  const isReceived = ![[], own, course, shortLecture, lecture].map(formatPlaylist).includes(formatPlaylist(active));
+  const { course, 'course-2': courseTwo, lecture, 'short-lecture': shortLecture } = NAMED_PLAYLISTS;
+  const isReceived = ![[], own, course, courseTwo, shortLecture, lecture]
+    .map(formatPlaylist)
+    .includes(formatPlaylist(active));
   return (
     <section className="learn-lists" aria-label={messages.heading}>
       <div className="learn-lectures">

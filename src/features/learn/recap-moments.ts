@@ -1,10 +1,13 @@
 import type { ClauseId } from '../../engine/cluster/clauses.ts';
+import type { CoursePart } from '../../run/scenario/course.ts';
 
 /** A stop of a scene, counted from 0. */
-export type RecapMoment = readonly [scene: string, stop: number];
+export type RecapMoment = readonly [scene: string, stop: number, variant?: string];
 
-/** For each rule of Figure 2, the stop that shows why it is needed. Most are in the course. */
-export const RECAP_MOMENTS = {
+/** For each rule, the stop that shows why it is needed. Most are in the course. */
+export type RecapMoments = { readonly [C in ClauseId]?: RecapMoment };
+
+const FIGURE_2: RecapMoments = {
   currentTerm: ['first-election', 4],
   votedFor: ['shared-voter', 1],
   log: ['when-it-is-done', 1],
@@ -48,4 +51,31 @@ export const RECAP_MOMENTS = {
   leaderSuccess: ['when-it-is-done', 2],
   leaderBack: ['leftover-entry', 2],
   leaderCommit: ['last-trap', 5],
-} as const satisfies { readonly [C in ClauseId]?: RecapMoment };
+};
+
+const SECTIONS_6_TO_8: RecapMoments = {
+  snapshotSave: ['too-far-behind', 0],
+  snapshotSend: ['too-far-behind', 1],
+  snapshotInstall: ['too-far-behind', 1],
+  snapshotOld: ['too-far-behind', 2],
+
+  memberUse: ['old-and-new', 1],
+  memberJoint: ['old-and-new', 4],
+  memberOrder: ['removed-but-running', 0],
+  memberCatchUp: ['figure-4-4', 1, 'catch-up'],
+  memberLeave: ['leader-leaves', 4],
+  sticky: ['removed-but-running', 2],
+
+  clientRetry: ['asked-twice', 1],
+  sessionOpen: ['asked-twice', 0],
+  sessionOnce: ['asked-twice', 2],
+  sessionExpire: ['forgotten-session', 2],
+
+  readRound: ['ask-before-reading', 2],
+  readLease: ['lease', 1],
+};
+
+export const RECAP_MOMENTS: Readonly<Record<CoursePart['playlist'], RecapMoments>> = {
+  course: FIGURE_2,
+  'course-2': SECTIONS_6_TO_8,
+};

@@ -1,82 +1,113 @@
 import './recap.css';
-import { CLAUSES } from '../../engine/cluster/clauses.ts';
+import { CLAUSES, type ClauseId } from '../../engine/cluster/clauses.ts';
 import { openSceneByRef, seekToStop, useSceneTitle } from '../../page/api/scene.ts';
 import { openRoute, useToolTexts } from '../../page/api/state.ts';
 import { Button, RoutePageHeader } from '../../page/api/ui.ts';
-import { findNextOpenStep, getBaseKind, isStepDone, listCourseSteps } from './course.ts';
+import { COURSE_PARTS, type CoursePart } from '../../run/scenario/course.ts';
+import { findNextOpenStep, getBaseKind, isStepDone, listCourseSteps, openCourseStep } from './course.ts';
 import { askAgain, listMissedQuestions } from './missed-questions.ts';
-import { RECAP_MOMENTS } from './recap-moments.ts';
+import { RECAP_MOMENTS, type RecapMoment, type RecapMoments } from './recap-moments.ts';
 import { listAnswerResults } from './step-result.ts';
 import { getLearnTexts } from './texts/index.ts';
 
-type RecapClause = keyof typeof RECAP_MOMENTS;
-
-const CLAUSE_IDS = Object.keys(RECAP_MOMENTS) as RecapClause[];
-const BOX_IDS = [...new Set(CLAUSE_IDS.map((id) => CLAUSES[id].box))];
-
-/** The course's last page. Lists the rules of Figure 2, each linked to the scene stop that motivates it. */
+/** The page at the end of each part of the course. Lists the rules, each linked to the scene stop that motivates it. */
 export function Recap() {
-  const { learn, summary } = useToolTexts(getLearnTexts);
-  const missed = listMissedQuestions();
+  const { learn, course } = useToolTexts(getLearnTexts);
 
   return (
     <>
       <RoutePageHeader title={learn.recap} about={learn.aboutRecap}>
-        {missed.length > 0 ? (
-          <Button className="button primary" onClick={() => void askAgain(missed)}>
-            {learn.askAgain(missed.length)}
-          </Button>
-        ) : (
-          <Button className="button primary" onClick={() => openRoute('practise')}>
-            {learn.toPractise}
-          </Button>
-        )}
+        <RecapActions />
       </RoutePageHeader>
-      <CourseScore />
-      <div className="recap">
-        {BOX_IDS.map((box) => (
-          <section key={box}>
-            <h2>{summary.boxes[box][0]}</h2>
-            {box === 'state' && <p>{learn.persistent}</p>}
-            <ul className="place-list">
-              {CLAUSE_IDS.filter((id) => CLAUSES[id].box === box).map((id) => (
-                <RecapRule key={id} id={id} />
-              ))}
-            </ul>
-          </section>
-        ))}
-      </div>
+      {COURSE_PARTS.map((part) => (
+        <PartScore key={part.playlist} part={part} />
+      ))}
+      <RecapRules moments={RECAP_MOMENTS.course} />
+      <section className="recap-part">
+        <h2>{course.parts['course-2']}</h2>
+        <p>{learn.aboutRecapTwo}</p>
+        <RecapRules moments={RECAP_MOMENTS['course-2']} />
+      </section>
     </>
   );
 }
 
-/** Says how the course went, once no step is left. */
-function CourseScore() {
-  const { course } = useToolTexts(getLearnTexts);
-  if (findNextOpenStep() !== undefined) return null;
+/** Missed questions come first. After part one, the way into part two stands beside them. */
+function RecapActions() {
+  const { learn, course } = useToolTexts(getLearnTexts);
+  const missed = listMissedQuestions();
+  const next = findNextOpenStep();
 
-  const steps = listCourseSteps();
+  return (
+    <div className="place-actions">
+      {next?.part === COURSE_PARTS[1] && (
+        <Button className="place-link" onClick={() => void openCourseStep(next)}>
+          {course.goOn(next.chapterNumber)}
+        </Button>
+      )}
+      {missed.length > 0 ? (
+        <Button className="button primary" onClick={() => void askAgain(missed)}>
+          {learn.askAgain(missed.length)}
+        </Button>
+      ) : (
+        <Button className="button primary" onClick={() => openRoute('practise')}>
+          {learn.toPractise}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** Says how a part of the course went, once none of its steps is left. */
+function PartScore({ part }: { readonly part: CoursePart }) {
+  const { course, betweenSentences } = useToolTexts(getLearnTexts);
+  if (findNextOpenStep(part) !== undefined) return null;
+
+  const steps = listCourseSteps().filter((step) => step.part === part);
   const answers = steps
     .filter(({ kind }) => getBaseKind(kind) === 'scene')
     .flatMap(({ name }) => listAnswerResults(name));
   const exercises = steps.filter(({ kind }) => kind === 'task' || kind === 'rule');
+  const score = course.score(
+    answers.filter(Boolean).length,
+    answers.length,
+    exercises.filter(isStepDone).length,
+    exercises.length,
+  );
   return (
-    <p className="place-tile place-large">
-      {course.score(
-        answers.filter(Boolean).length,
-        answers.length,
-        exercises.filter(isStepDone).length,
-        exercises.length,
-      )}
-    </p>
+    <p className="place-tile place-large recap-score">{course.finished[part.playlist] + betweenSentences + score}</p>
   );
 }
 
-function RecapRule({ id }: { readonly id: RecapClause }) {
+function RecapRules({ moments }: { readonly moments: RecapMoments }) {
+  const { learn, summary } = useToolTexts(getLearnTexts);
+  const rules = Object.entries(moments) as [ClauseId, RecapMoment][];
+  const boxes = [...new Set(rules.map(([id]) => CLAUSES[id].box))];
+
+  return (
+    <div className="recap">
+      {boxes.map((box) => (
+        <section key={box}>
+          <h2>{summary.boxes[box][0]}</h2>
+          {box === 'state' && <p>{learn.persistent}</p>}
+          <ul className="place-list">
+            {rules
+              .filter(([id]) => CLAUSES[id].box === box)
+              .map(([id, moment]) => (
+                <RecapRule key={id} id={id} moment={moment} />
+              ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+  );
+}
+
+function RecapRule({ id, moment }: { readonly id: ClauseId; readonly moment: RecapMoment }) {
   const { summary } = useToolTexts(getLearnTexts);
   const getTitle = useSceneTitle();
-  const [sceneId, stop] = RECAP_MOMENTS[id];
-  const scene = { id: sceneId, variant: null };
+  const [sceneId, stop, variant = null] = moment;
+  const scene = { id: sceneId, variant };
   return (
     <li>
       <Button onClick={() => void openSceneByRef(scene, () => seekToStop(stop))}>

@@ -24,6 +24,9 @@ export default function TeachPage({ part }: ToolSlotProps['teach']) {
         <RouteCard title={teach.homework} about={teach.aboutHomework}>
           <ToolSlot at="scenes" name={teach.course} list={NAMED_PLAYLISTS.course} />
         </RouteCard>
+        <RouteCard title={teach.homeworkTwo} about={teach.aboutHomeworkTwo}>
+          <ToolSlot at="scenes" name={teach.courseTwo} list={NAMED_PLAYLISTS['course-2']} />
+        </RouteCard>
       </ul>
     </>
   );

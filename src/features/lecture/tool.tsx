@@ -23,6 +23,7 @@ import {
   useToolTexts,
 } from '../../page/api/state.ts';
 import { Button, lazyComponent } from '../../page/api/ui.ts';
+import { isSelfStudyPlaylist } from '../../run/scenario/playlist.ts';
 import type * as Editing from './editing.ts';
 import { updateSceneEditor } from './editor-state.ts';
 import { getLectureLabels } from './texts/labels.ts';
@@ -80,7 +81,7 @@ function SceneEditorSlot() {
 /** Students meet scenes, tasks and the first visit. There the command is only in the menu. */
 function isAskOffered(state: AppState): boolean {
   if (state.playing || isEmbedded(state) || getDisplayedQuestion(state) !== null) return false;
-  const isInLecture = !['course', 'path'].includes(state.view.list ?? '') && getPlaylistPosition(state) !== null;
+  const isInLecture = !isSelfStudyPlaylist(state.view.list ?? '') && getPlaylistPosition(state) !== null;
   return isInLecture || ['custom', 'file'].includes(state.source.kind);
 }
 

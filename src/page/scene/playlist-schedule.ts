@@ -1,5 +1,5 @@
 import { LIBRARY } from 'virtual:library';
-import { formatPlaylist, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
+import { formatPlaylist, isSelfStudyPlaylist, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { useSceneTextLocalizer, useText } from '../store/text.ts';
 
 /** A scene of a playlist with its start and end time, in minutes from the start of the playlist. */
@@ -14,7 +14,7 @@ interface ScheduledScene {
  * Any other list is a lecture, in which a scene may take less.
  */
 export function buildPlaylistSchedule(list: Playlist): readonly ScheduledScene[] {
-  const isLecture = list.length > 1 && !['course', 'path'].includes(formatPlaylist(list));
+  const isLecture = list.length > 1 && !isSelfStudyPlaylist(formatPlaylist(list));
   let from = 0;
   return list.map((ref) => {
     const scene = LIBRARY.find(({ id }) => id === ref.id);

@@ -1,5 +1,5 @@
 import { SCENES } from 'virtual:scenes';
-import { COURSE_CHAPTERS, type CourseChapter } from '../../run/scenario/course.ts';
+import { COURSE_CHAPTERS, isCoursePlaylist } from '../../run/scenario/course.ts';
 import {
   findSceneByName,
   formatPlaylist,
@@ -53,7 +53,7 @@ export function getPlaylistLinkView(state: Pick<AppState, 'view' | 'source'>): L
 
 function isCourseSequel({ view, source }: Pick<AppState, 'view' | 'source'>): boolean {
   if (!isCourseActive({ view }) || source.kind !== 'scene') return false;
-  return COURSE_CHAPTERS.some(({ sequel }: CourseChapter) => sequel === source.id);
+  return COURSE_CHAPTERS.some(({ sequel }) => sequel === source.id);
 }
 
 let cached: { readonly text: string; readonly list: Playlist } = { text: '', list: [] };
@@ -127,7 +127,7 @@ export function activatePlaylist(list: Playlist): void {
 }
 
 export function isCourseActive({ view }: Pick<AppState, 'view'>): boolean {
-  return view.list === 'course';
+  return isCoursePlaylist(view.list);
 }
 
 /** Deactivates the course, so that an exercise opened next does not offer the course's next step. */

@@ -38,6 +38,7 @@ const SERVER_ACTIONS: { readonly [word: string]: Members } = {
   wipe: { do: 'wipe' },
   'time-out': { do: 'fireTimer', timer: 'election' },
   heartbeat: { do: 'fireTimer', timer: 'heartbeat' },
+  snapshot: { do: 'snapshot' },
 };
 const MESSAGE_ACTIONS = ['drop', 'hold', 'release', 'deliver', 'duplicate'];
 const COMMANDS = ['set', 'get', 'add', 'delete', 'cas'];
@@ -47,6 +48,7 @@ const FIRST_WORDS = [
   'restore',
   'partition',
   'shorten',
+  'remove',
   ...MESSAGE_ACTIONS,
   ...COMMANDS,
 ];
@@ -83,6 +85,13 @@ const FORMS: readonly (readonly [string, FormParser])[] = [
     ([word = '', ...message]) => ({ do: word.toLowerCase(), message: nameMessage(message) }),
   ],
   [`shorten ${MESSAGE} to (\\d+)`, (parts) => ({ do: 'shorten', message: nameMessage(parts), keep: Number(parts[3]) })],
+  [
+    `(add|remove) server (s\\d)(?: at ${SERVER})?`,
+    ([word = '', member, leader = 'leader']) => {
+      const verb = word.toLowerCase();
+      return { do: `${verb}Server`, server: normalizeName(leader), [verb]: normalizeName(member) };
+    },
+  ],
   [
     `(${COMMANDS.join('|')}) (.+?)(?: at (s\\d|leader|any))?(?: by (c\\d))?`,
     ([word = '', rest = '', server, client = 'C1']) => ({
@@ -160,6 +169,11 @@ function formatActionWords(action: ScheduledActionJson): string {
       const at = action.server === 'leader' ? '' : `-at-${action.server ?? 'any'}`;
       const by = action.client === 'C1' ? '' : `-by-${action.client}`;
       return `${action.command.replaceAll(' ', '-')}${at}${by}`;
+    }
+    case 'addServer':
+    case 'removeServer': {
+      const change = action.do === 'addServer' ? `add-server-${action.add}` : `remove-server-${action.remove}`;
+      return action.server === 'leader' ? change : `${change}-at-${action.server}`;
     }
     default: {
       if ('message' in action) {

@@ -6,19 +6,18 @@ export type CourseStepKind = (typeof COURSE_STEP_KINDS)[number];
 
 interface Chapter {
   readonly id: string;
-  /** The article anchor where this chapter's reading starts. It ends at the next chapter's anchor. */
+  /** The anchor on its part's page of the article where the reading starts. It ends at the next chapter's anchor. */
   readonly article: string;
   readonly scene: string;
   /** The scene of the playlist `path` that teaches the same. Its stored answers count for `scene`. */
   readonly pathScene?: string;
-  /** A second scene. It is not in the playlist `course`, whose scenes links rely on. */
+  /** A second scene. In part one it is not in the playlist, whose scenes links rely on. */
   readonly sequel?: string;
   readonly task: string;
   readonly rule?: CustomRuleName;
 }
 
-/** The chapters of the course. They follow the article, and a step uses only what the earlier ones have introduced. */
-export const COURSE_CHAPTERS = [
+const PART_ONE = [
   { id: 'order', article: 'one-server-one-value', scene: 'same-log', task: 'one-command' },
   { id: 'elections', article: 'is-anybody-there', scene: 'first-election', task: 'new-leader' },
   {
@@ -64,7 +63,38 @@ export const COURSE_CHAPTERS = [
   },
 ] as const satisfies readonly Chapter[];
 
-export type CourseChapter = Chapter & { readonly id: (typeof COURSE_CHAPTERS)[number]['id'] };
+const PART_TWO = [
+  { id: 'snapshots', article: 'a-log-without-end', scene: 'too-far-behind', task: 'install-a-snapshot' },
+  {
+    id: 'members',
+    article: 'changing-the-members',
+    scene: 'old-and-new',
+    sequel: 'removed-but-running',
+    task: 'outlive-the-majority',
+  },
+  { id: 'clients', article: 'asking-twice', scene: 'asked-twice', sequel: 'ask-before-reading', task: 'run-it-twice' },
+] as const satisfies readonly Chapter[];
 
-/** The anchor at which the last chapter's part of the article ends. */
-export const COURSE_ARTICLE_END = 'all-of-it-on-one-page';
+export type CourseChapter = Chapter & { readonly id: (typeof PART_ONE | typeof PART_TWO)[number]['id'] };
+
+export interface CoursePart {
+  /** The name of the playlist that is active while the user is in this part. */
+  readonly playlist: 'course' | 'course-2';
+  /** The folder of its page of the article, relative to the app. */
+  readonly articlePage: string;
+  /** The anchor at which the last chapter's reading ends. */
+  readonly articleEnd: string;
+  readonly chapters: readonly CourseChapter[];
+}
+
+/** The parts of the course. They follow the article, and a step uses only what the earlier ones have introduced. */
+export const COURSE_PARTS: readonly [CoursePart, CoursePart] = [
+  { playlist: 'course', articlePage: 'article/', articleEnd: 'all-of-it-on-one-page', chapters: PART_ONE },
+  { playlist: 'course-2', articlePage: 'article-2/', articleEnd: 'the-rest-on-one-page', chapters: PART_TWO },
+];
+
+export const COURSE_CHAPTERS = COURSE_PARTS.flatMap(({ chapters }) => chapters);
+
+export function isCoursePlaylist(name: string | undefined): boolean {
+  return COURSE_PARTS.some(({ playlist }) => playlist === name);
+}

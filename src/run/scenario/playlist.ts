@@ -1,6 +1,6 @@
 import { SCENES, type SceneEntry } from 'virtual:scenes';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { COURSE_CHAPTERS } from './course.ts';
+import { COURSE_PARTS, isCoursePlaylist } from './course.ts';
 import type { Scenario } from './types.ts';
 
 /** A scene that the user has written or edited. The playlist carries all of it. */
@@ -32,8 +32,9 @@ const toPlaylist = (...ids: readonly string[]): Playlist => ids.map((id) => ({ i
 
 /** The playlists that links can refer to by name, so their scenes never change. No scene has one of these names. */
 export const NAMED_PLAYLISTS = {
-  /** While this list is active, the steps of the course lead to each other. */
-  course: toPlaylist(...COURSE_CHAPTERS.map(({ scene }) => scene)),
+  /** While one of these two lists is active, the steps of the course lead to each other. */
+  course: toPlaylist(...COURSE_PARTS[0].chapters.map(({ scene }) => scene)),
+  'course-2': toPlaylist(...COURSE_PARTS[1].chapters.flatMap(({ scene, sequel }) => [scene, sequel ?? []].flat())),
   /** The 45-minute lecture, in the order of the course. */
   'short-lecture': toPlaylist(
     'same-log',
@@ -75,6 +76,11 @@ export const NAMED_PLAYLISTS = {
   ),
   lecture: LECTURE_PLAYLIST,
 };
+
+/** Returns whether a formatted playlist is for self-study, and not a lecture. */
+export function isSelfStudyPlaylist(formatted: string): boolean {
+  return formatted === 'path' || isCoursePlaylist(formatted);
+}
 
 /** Formats a scene reference as in links: `old-term-trap/off`. */
 export function formatSceneRef({ id, variant }: SceneRef): string {

@@ -11,6 +11,7 @@ import { messages as practiseTexts } from '../../../src/features/practise/texts/
 import { messages as ruleTexts } from '../../../src/features/rules/texts/en/index.ts';
 import { labels as ruleLabels } from '../../../src/features/rules/texts/en/labels.ts';
 import { labels as searchLabels } from '../../../src/features/search/texts/en/labels.ts';
+import { COURSE_PARTS, COURSE_STEP_KINDS } from '../../../src/run/scenario/course.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { expect } from '../fixture.ts';
 import { createInputMethod } from '../input-methods.ts';
@@ -226,6 +227,12 @@ async function finishElections(page: Page): Promise<void> {
   await page.locator('.elections-said [role="status"]:not(:empty)').waitFor({ state: 'attached' });
 }
 
+async function finishPartOne(page: Page): Promise<void> {
+  const passed = COURSE_PARTS[0].chapters.flatMap(({ id }) => COURSE_STEP_KINDS.map((kind) => `${id}/${kind}`));
+  await page.addInitScript((stored) => localStorage.setItem('raftlight.course', stored), JSON.stringify(passed));
+  await page.goto('./#/learn/recap');
+}
+
 async function editPlaylist(page: Page): Promise<void> {
   const { planOf, editCopyOf, shortLecture } = learnTexts.playlistCards;
   await page.goto('./#/teach');
@@ -295,6 +302,26 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   },
   playlist: { open: visit('#/scene/two-leaders?list=lecture-45'), shows: 'a[href="#/learn"]', sizes: TOUCH },
   task: { open: visit('#/task/remove-an-entry'), shows: '.task-main', sizes: COMMON },
+  'question-about-a-snapshot': {
+    open: atQuestion('#/scene/too-far-behind?list=course-2'),
+    shows: 'button.answer',
+    sizes: ['smallPhone', 'laptop'],
+  },
+  'question-about-members': {
+    open: atQuestion('#/scene/old-and-new?list=course-2'),
+    shows: 'button.answer',
+    sizes: ['smallPhone', 'laptop'],
+  },
+  'question-about-a-session': {
+    open: atQuestion('#/scene/asked-twice?list=course-2'),
+    shows: 'button.answer',
+    sizes: ['smallPhone', 'laptop'],
+  },
+  'task-with-members': {
+    open: visit('#/task/outlive-the-majority'),
+    shows: '.task-main',
+    sizes: ['smallPhone', 'laptop'],
+  },
   'solved-task': {
     open: visit('#/task/two-leaders?do=cut-off-S1@e0&event=200'),
     shows: '.headline[data-verdict="right"]',
@@ -440,6 +467,8 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   },
   library: { open: visit('#/learn/scenes'), shows: '.place h1', sizes: COMMON },
   recap: { open: visit('#/learn/recap'), shows: '.place h1', sizes: TOUCH },
+  'recap-after-part-one': { open: finishPartOne, shows: '.recap-score', sizes: ['smallPhone', 'laptop'] },
+  'library-of-snapshots': { open: visit('#/learn/snapshots'), shows: '.learn-scenes', sizes: ['smallPhone', 'laptop'] },
   'playlist-editor': { open: editPlaylist, shows: '.topbar', sizes: ['smallPhone', 'laptop'] },
   'course-plan': {
     open: planCourse,
@@ -491,6 +520,12 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   },
   article: {
     open: (page) => page.goto('./article/', { waitUntil: 'networkidle' }),
+    shows: 'h1',
+    sizes: COMMON,
+    accepts: SHRUNK_FIGURE_TEXT,
+  },
+  'article-part-two': {
+    open: (page) => page.goto('./article-2/', { waitUntil: 'networkidle' }),
     shows: 'h1',
     sizes: COMMON,
     accepts: SHRUNK_FIGURE_TEXT,

@@ -64,18 +64,24 @@ test.describe('without script', () => {
   });
 });
 
-for (const viewport of sampleCases(SCREENS, 2, 'release')) {
-  test(`at ${viewport.width} px, each figure fits the screen, nothing shifts, and axe finds nothing`, async ({
+const PARTS = [
+  { path: 'article/', firstScreen: '#figure-toy .figure-caption', asking: '#figure-figure-8' },
+  { path: 'article-2/', firstScreen: 'h1', asking: '#figure-three-to-five' },
+];
+const PAGES = sampleCases(SCREENS, 2, 'release').flatMap((viewport) => PARTS.map((part) => ({ viewport, ...part })));
+
+for (const { viewport, path, firstScreen, asking } of PAGES) {
+  test(`in ${path} at ${viewport.width} px, each figure fits the screen, nothing shifts, and axe finds nothing`, async ({
     page,
   }) => {
     test.slow();
     await page.setViewportSize(viewport);
-    await page.goto('./article/');
+    await page.goto(`./${path}`);
     await page.evaluate(() => document.fonts.ready);
-    await expect(page.locator('#figure-toy .figure-caption')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator(firstScreen)).toBeInViewport({ ratio: 1 });
     const before = await measureFigures(page);
     expect(Math.max(...before.map(([, height = 0]) => height))).toBeLessThan(viewport.height);
-    expect(await findAxeViolationsInBothThemes(page, '#figure-figure-8')).toEqual([]);
+    expect(await findAxeViolationsInBothThemes(page, asking)).toEqual([]);
     for (const element of await page.locator('figure').all()) {
       const figure = await wake(page, (await element.getAttribute('data-figure')) ?? '');
       for (const slider of await figure.getByRole('slider').all()) await slider.press('Home');
@@ -249,7 +255,7 @@ test('a scene’s page keeps its story collapsed, and opens it as a list that fi
 });
 
 test('every link of every static page is relative and leads to a file of the build', () => {
-  const pages = ['article/', ...readdirSync('dist/scene').map((name) => `scene/${name}/`)];
+  const pages = ['article/', 'article-2/', ...readdirSync('dist/scene').map((name) => `scene/${name}/`)];
   const broken = pages.flatMap((path) => {
     const links = readFileSync(`dist/${path}index.html`, 'utf8').matchAll(/(?:href|src)="(?!https:)([^"]+)"/g);
     return [...links].flatMap(([, link = '']) => {

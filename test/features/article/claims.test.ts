@@ -21,7 +21,8 @@ interface Claim {
 const x = (server: string): string => `remembers("${server}.x")`;
 const allNine = `${x('S1')} == 9 && ${x('S2')} == 9 && ${x('S3')} == 9`;
 const leaders = 'count(role == "leader" && up)';
-const crashes = 'timesInAll(event.type == "Crashed")';
+const times = (type: string): string => `timesInAll(event.type == "${type}")`;
+const crashes = times('Crashed');
 const isDone = (client: string): string => `${client}.last.outcome == "ok"`;
 
 const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
@@ -194,6 +195,140 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
       at: [160, 220],
       holds: '!couldWin(S5) && safeIndex(S2) == 3',
     },
+  ],
+
+  snapshot: [
+    { says: 'Change who has taken one', at: 'Nobody', holds: 'all(log.baseIndex == 0)' },
+    {
+      says: 'replaces the four committed entries of a log. The fifth, which is not committed, stays',
+      at: 'S1',
+      holds: 'S1.log.baseIndex == 4 && S1.log.baseTerm == 2 && S1.commitIndex == 4 && S1.log[5].term == 2',
+    },
+    { says: 'nobody asks the leader', at: 'S1 and S3', holds: `S3.log.baseIndex == 4 && ${times('MessageSent')} == 0` },
+  ],
+  'missing-entries': [
+    { says: 'Drag its restart', at: [0, 159], holds: 'S3.log[2].term == 1' },
+    { says: 'It stays behind', at: [160, 999], and: 'Only entries', holds: 'S3.up && S3.lastLogIndex == 1' },
+    {
+      says: 'The follower replaces its state with that of the snapshot',
+      at: [160, 999],
+      and: 'Its snapshot too',
+      holds: 'S3.log.baseIndex == 2 && S3.machine["x"] == 2',
+    },
+  ],
+  'late-snapshot': [
+    { says: 'with S3 alone', atMs: 270, holds: `${isDone('C1')} && S2.lastLogIndex == 2 && S3.lastLogIndex == 3` },
+    { says: 'Drag the old snapshot', at: [0, 274], holds: '!leader(S2) && S3.machine["x"] == 7' },
+    {
+      says: 'S3 loses a committed entry, and S2 wins without it',
+      at: [275, 999],
+      and: 'Every snapshot',
+      holds: 'leader(S2) && S2.lastLogIndex == 2 && S3.lastLogIndex == 2 && S3.machine["x"] == 2',
+    },
+    {
+      says: 'A follower ignores a snapshot that ends at or before its `commitIndex`',
+      and: 'Only a newer one',
+      holds: `${times('SnapshotIgnored')} == 1 && !leader(S2) && S3.machine["x"] == 7`,
+    },
+  ],
+  'three-to-five': [
+    {
+      says: 'both sides elect a leader for term 2',
+      at: 'S4 and S5',
+      and: 'Directly',
+      holds: 'leader(S1) && leader(S4) && all(currentTerm == 2)',
+    },
+    {
+      says: 'an election or a commit needs a majority of the old members',
+      and: 'By joint consensus',
+      holds: 'leader(S1) && !leader(S4) && all(commitIndex == 0)',
+    },
+    { says: 'even the direct switch does no harm', at: 'Only S4', holds: `${leaders} == 1 && all(commitIndex == 0)` },
+  ],
+  'two-changes': [
+    {
+      says: 'that entry has reached only S5',
+      atMs: 132,
+      holds: 'leader(S2) && S1.log[2].term == 1 && S5.log[2].term == 1 && count(log[2].term == 1) == 2',
+    },
+    {
+      says: 'S2 commits with two of its three. S1 wins with three of its five',
+      at: [0, 144],
+      and: 'At once',
+      holds:
+        'S2.commitIndex == 3 && count(log[3].term == 2) == 2 && leader(S1) && S1.votes == 3 && S1.log[2].term == 1',
+    },
+    {
+      says: 'when it has committed an entry of its own term',
+      at: [0, 144],
+      and: 'After a commit',
+      holds: 'S2.lastLogIndex == 2 && S2.commitIndex == 1',
+    },
+    { says: 'that majority refuses S1', at: [145, 999], holds: 'S2.commitIndex == 3 && !leader(S1) && !couldWin(S1)' },
+  ],
+  'removed-server': [
+    {
+      says: 'S4 cannot win, because its log lacks the entry that removed it',
+      holds: 'S4.lastLogIndex == 0 && !couldWin(S4)',
+    },
+    {
+      says: 'its newer terms depose the leaders',
+      at: 'Answers candidates',
+      holds: `${leaders} == 0 && all(currentTerm == 4)`,
+    },
+    { says: 'unless the others ignore it', at: 'Ignores them', holds: 'leader(S1) && count(currentTerm == 1) == 3' },
+  ],
+  retry: [
+    { says: 'Without sessions, the command runs twice', at: [221, 249], and: 'Only x', holds: 'S2.machine["x"] == 5' },
+    {
+      says: 'it cannot tell a lost command from a lost answer',
+      at: [0, 249],
+      holds: `${times('OperationRetried')} == 1`,
+    },
+    {
+      says: 'It repeats the stored answer',
+      and: 'Sessions too',
+      holds: `C1.last.value == 3 && all(machine["x"] != 5)`,
+    },
+  ],
+  'stale-read': [
+    {
+      says: 'the client gets the old value 7',
+      at: [300, 999],
+      and: 'At once',
+      holds: `timesInAll(event.type == "ReadServed" && ${isDone('C1')}) == 1 && C2.last.value == 7`,
+    },
+    {
+      says: 'it has to check that it still leads',
+      at: [80, 999],
+      and: 'After asking a majority',
+      holds: 'C2.finished == 0',
+    },
+    { says: 'nothing is written to disk', at: [0, 79], holds: 'C2.last.value == 7 && S1.lastLogIndex == 1' },
+  ],
+  'early-read': [
+    {
+      says: 'crashes before the followers hear of the commit',
+      atMs: 99,
+      holds: `${isDone('C1')} && S2.commitIndex == 1`,
+    },
+    { says: 'a client reads the old value', at: 'From the start', holds: 'C1[2].value == 1 && S2.lastLogIndex == 2' },
+    {
+      says: 'It finds out by committing one of its own',
+      at: 'After its no-op',
+      holds: 'C1[2].value == 7 && S2.commitIndex == 3',
+    },
+  ],
+  lease: [
+    {
+      says: 'S1 trusts its lease after S3 has been elected',
+      at: 'Half',
+      and: 'A whole timeout',
+      holds: `${isDone('C1')} && C2.last.value == 7`,
+    },
+    { says: 'A shorter lease helps', at: 'Half', and: 'Half a timeout', holds: 'C2.finished == 0' },
+    { says: 'unless the clock is slower still', at: 'A quarter', holds: `${isDone('C1')} && C2.last.value == 7` },
+    { says: 'they must run at nearly the same speed', at: 'Right', holds: 'C2.finished == 0' },
   ],
 };
 

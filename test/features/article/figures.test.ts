@@ -9,10 +9,10 @@ test('the text shows each figure file once', () => {
   expect(FIGURE_NAMES.map((name) => `${name}.json`).sort()).toEqual(readdirSync('src/features/article/figures').sort());
 });
 
-test('five figures ask for a prediction, which has one right answer and covers the end of the picture', async () => {
+test('seven figures ask for a prediction, which has one right answer and covers the end of the picture', async () => {
   const files = await Promise.all(FIGURE_NAMES.map(loadFigure));
   const asking = files.filter(({ figure }) => figure.question !== undefined);
-  expect(asking).toHaveLength(5);
+  expect(asking).toHaveLength(7);
   for (const file of asking) {
     const run = runFigure(file);
     expect(file.figure.question?.choices.filter(({ holds }) => evaluate(run, holds) === true)).toHaveLength(1);

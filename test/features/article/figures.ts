@@ -3,7 +3,10 @@ import { loadFigure } from '../../../src/features/article/figure-run.ts';
 import { type FigureRun, listSettings, runFigure } from '../../../src/features/article/model/figure.ts';
 import { atLevel } from '../../level.ts';
 
-export const ARTICLE = readFileSync('src/features/article/article.md', 'utf8');
+export const ARTICLE_PARTS = ['article', 'article-2'].map((name) =>
+  readFileSync(`src/features/article/${name}.md`, 'utf8'),
+);
+export const ARTICLE = ARTICLE_PARTS.join('\n');
 
 /** The figures in the order of the text. */
 export const FIGURE_NAMES = [...ARTICLE.matchAll(/\(figures\/(.+)\.json\)/g)].map(([, name = '']) => name);

@@ -1,16 +1,18 @@
 import { LIBRARY } from 'virtual:library';
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { createRasterizer } from '../../../scripts/vite/rasterize.ts';
 import { renderDocument, renderSitemap } from '../../../scripts/vite/static-pages.ts';
-import { renderArticlePage } from '../../../src/features/article/build/article-page.tsx';
+import { renderArticlePages } from '../../../src/features/article/build/article-page.tsx';
 import { renderScenePage } from '../../../src/features/article/build/scene-page.tsx';
 import { parseLink } from '../../../src/run/scenario/link.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
 import { sampleCases } from '../../level.ts';
-import { ARTICLE } from './figures.ts';
+import { ARTICLE, ARTICLE_PARTS } from './figures.ts';
 
 const ASSETS = { script: 'article/assets/main.js', styles: 'article/assets/main.css' };
-const article = await renderArticlePage();
+const [article, partTwo] = await renderArticlePages();
+assert(article !== undefined && partTwo !== undefined);
+const rasterize = await createRasterizer();
 
 const PUBLISHED_ANCHORS = `
   raft-by-breaking-it one-server-one-value copies-drift-apart somebody-has-to-decide is-anybody-there votes
@@ -27,32 +29,42 @@ function listLinks(html: string): string[] {
   return [...html.matchAll(/href="([^"]+)"/g)].map(([, link = '']) => link.replaceAll('&amp;', '&'));
 }
 
-describe('the article', () => {
+describe.each([
+  { ...article, source: ARTICLE_PARTS[0], minRuns: 16 },
+  { ...partTwo, source: ARTICLE_PARTS[1], minRuns: 13 },
+])('the page $path', ({ body, preview, source = '', minRuns }) => {
   test('has no mention or figure left unexpanded', () => {
-    expect(article.body).not.toMatch(/[{}]|<img/);
-    expect(article.body.match(/<figure/g)).toHaveLength(ARTICLE.match(/^!\[/gm)?.length ?? 0);
+    // Figures write a configuration in braces.
+    expect(body.replace(/<figure.*?<\/figure>/gs, '')).not.toMatch(/[{}]|<img/);
+    expect(body.match(/<figure/g)).toHaveLength(source.match(/^!\[/gm)?.length ?? 0);
   });
 
   test('links only to anchors that exist, and to runs that open', async () => {
-    const links = listLinks(article.body);
+    const links = listLinks(body);
     const anchors = links.filter((link) => link.startsWith('#'));
-    expect(anchors.filter((link) => !article.body.includes(`id="${link.slice(1)}"`))).toEqual([]);
+    expect(anchors.filter((link) => !body.includes(`id="${link.slice(1)}"`))).toEqual([]);
     const runs = links.filter((link) => /^\.\.\/#\/(run|scene)/.test(link));
-    expect(runs.length).toBeGreaterThan(15);
+    expect(runs.length).toBeGreaterThanOrEqual(minRuns);
     for (const link of runs) {
       const parsed = await parseLink(link.slice('../'.length), deflateCompression);
       expect(parsed.ok && parsed.value.screen !== 'damaged', link).toBe(true);
     }
   });
 
-  test('keeps the anchors that have been published', () => {
-    expect(PUBLISHED_ANCHORS.filter((anchor) => !article.body.includes(`id="${anchor}"`))).toEqual([]);
-  });
-
   test('has a preview image of 1200 x 630 pixels', async () => {
-    const png = Buffer.from((await createRasterizer())(article.preview));
+    const png = Buffer.from(rasterize(preview));
     expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1200, 630]);
   });
+});
+
+test('the article keeps the anchors that have been published', () => {
+  expect(PUBLISHED_ANCHORS.filter((anchor) => !article.body.includes(`id="${anchor}"`))).toEqual([]);
+});
+
+test('part two numbers its chapters from 9, and leads into its own playlist', () => {
+  const chapters = [...partTwo.body.matchAll(/data-chapter="(\d+)"/g)].map(([, number]) => Number(number));
+  expect(chapters).toEqual([9, 9, 9, 10, 10, 10, 11, 11, 11]);
+  expect(listLinks(partTwo.body).filter((link) => link.endsWith('?list=course-2'))).toHaveLength(3);
 });
 
 test.each(sampleCases(LIBRARY, 12))(

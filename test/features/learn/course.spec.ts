@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { labels as learnLabels } from '../../../src/features/learn/texts/en/labels.ts';
 import { messages as ruleTexts } from '../../../src/features/rules/texts/en/index.ts';
-import { COURSE_CHAPTERS, type CourseChapter } from '../../../src/run/scenario/course.ts';
+import { COURSE_CHAPTERS, COURSE_PARTS } from '../../../src/run/scenario/course.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { ANY, startingWith } from '../../message-patterns.ts';
 import { en } from './texts.ts';
@@ -20,7 +20,7 @@ test('Continue leads through the whole course', async ({ page }) => {
   test.slow();
   await page.goto('./#/learn');
   const steps: string[] = [];
-  await walkCourse(page, async (screen) => {
+  const visit: Parameters<typeof walkCourse>[1] = async (screen) => {
     if (screen === 'stop') return;
     const isPage = ['course', 'article', 'recap'].includes(screen);
     // The rule editor is known by its question.
@@ -30,17 +30,23 @@ test('Continue leads through the whole course', async ({ page }) => {
         : page.getByRole('link', { name: startingWith(en.course.position(ANY, ANY)) });
     const step = `${screen} ${isPage ? new URL(page.url()).hash : await heading.textContent()}`;
     if (steps.at(-1) !== step) steps.push(step);
-  });
-  const chapters = COURSE_CHAPTERS.flatMap(({ article, rule }: CourseChapter, index) => [
+  };
+  await walkCourse(page, visit);
+  await page.getByRole('button', { name: en.course.goOn(9) }).click();
+  await page.waitForURL(/article-2/);
+  await walkCourse(page, visit);
+
+  const chapters = COURSE_CHAPTERS.map(({ article, rule }, index) => [
     `article #${article}`,
-    ...['question', 'task'].map((kind) => `${kind} ${en.course.position(index + 1, 8)}`),
+    ...['question', 'task'].map((kind) => `${kind} ${en.course.position(index + 1, 11)}`),
     ...(rule ? [`rule ${ruleTexts.rules.questions[rule]}`] : []),
   ]);
-  expect(steps.slice(1, -1)).toEqual(chapters);
+  const partTwo = COURSE_PARTS[0].chapters.length;
+  expect(steps.slice(1, -1)).toEqual(chapters.toSpliced(partTwo, 0, ['recap #/learn/recap']).flat());
 
   await page.getByRole('link', { name: en.topbar.places.learn }).click();
   // Every part was read and every scene answered. The tasks and rules were skipped.
-  await expect(page.locator('.course-step:is(.done, .missed)')).toHaveCount(17);
+  await expect(page.locator('.course-step:is(.done, .missed)')).toHaveCount(25);
   await expect(page.locator('.course [aria-current]')).toHaveCount(0);
 });
 

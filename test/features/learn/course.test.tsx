@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { getCourseFollowUp } from '../../../src/features/learn/course.ts';
+import { getCourseFollowUp, listCourseSteps, openCourseStep } from '../../../src/features/learn/course.ts';
 import { labels } from '../../../src/features/learn/texts/en/labels.ts';
 import { findTaskByNameOrNumber } from '../../../src/features/practise/model/tasks.ts';
 import { messages as practiseTexts } from '../../../src/features/practise/texts/en/index.ts';
 import { getPlaylistLinkView, openPlaylist } from '../../../src/page/scene/playlist.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { leavePlaylist } from '../../../src/page/store/page-actions.ts';
-import { COURSE_ARTICLE_END, COURSE_CHAPTERS } from '../../../src/run/scenario/course.ts';
+import { COURSE_CHAPTERS, COURSE_PARTS } from '../../../src/run/scenario/course.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import { app, renderRoute } from '../../page/page.tsx';
 import { en } from './texts.ts';
@@ -22,13 +22,20 @@ beforeEach(() => {
 const listDoneSteps = () =>
   [...document.querySelectorAll('.course-step.done')].map((step) => step.getAttribute('title'));
 
-it('names only tasks that exist, and parts of the article in its order', () => {
+it('names only tasks that exist', () => {
   expect(COURSE_CHAPTERS.filter(({ task }) => findTaskByNameOrNumber(task)?.name !== task)).toEqual([]);
-  const headings = readFileSync('src/features/article/article.md', 'utf8').match(/(?<=^## ).*/gm) ?? [];
-  const anchors = headings.map((heading) => heading.toLowerCase().match(/\w+/g)?.join('-') ?? '');
-  const parts: readonly string[] = [...COURSE_CHAPTERS.slice(1).map(({ article }) => article), COURSE_ARTICLE_END];
-  expect(anchors.filter((anchor) => parts.includes(anchor))).toEqual(parts);
 });
+
+it.each(COURSE_PARTS)(
+  '$playlist names sections of its article page in their order',
+  ({ articlePage, articleEnd, chapters }) => {
+    const headings =
+      readFileSync(`src/features/article/${articlePage.replace('/', '.md')}`, 'utf8').match(/(?<=^## ).*/gm) ?? [];
+    const anchors = headings.map((heading) => heading.toLowerCase().match(/\w+/g)?.join('-') ?? '');
+    const parts = [...chapters.map(({ article }) => article), articleEnd];
+    expect(anchors.filter((anchor) => parts.includes(anchor))).toEqual(parts);
+  },
+);
 
 it('counts the answers, tasks and rules that are already stored', async () => {
   localStorage.setItem(
@@ -108,4 +115,27 @@ it('ends with a score, and ticks no scene that was skipped or half answered', as
   expect(listDoneSteps()).toEqual([]);
   cleanup();
   expect(await renderRoute('learn', 'recap')).toHaveTextContent(en.course.score(1, 14, 0, 13));
+  expect(screen.getByText(en.course.score(0, 14, 0, 3), { exact: false })).toHaveTextContent(
+    en.course.finished['course-2'],
+  );
+});
+
+it('keeps part one finished for progress that was stored when the course had eight chapters', async () => {
+  const chapters = ['order', 'elections', 'majorities', 'log', 'twoLeaders', 'repair', 'voteRule', 'trap'];
+  const passed = chapters.flatMap((id) => ['article', 'scene', 'task', 'rule'].map((kind) => `${id}/${kind}`));
+  localStorage.setItem('raftlight.course', JSON.stringify(passed));
+  localStorage.setItem('raftlight.tasks', '{"one-command":1,"replace-a-majority":5}');
+
+  const recap = await renderRoute('learn', 'recap');
+  expect(recap).toHaveTextContent(`${en.course.finished.course} ${en.course.score(0, 14, 2, 13)}`);
+  expect(recap).not.toHaveTextContent(en.course.finished['course-2']);
+
+  await userEvent.click(screen.getByRole('button', { name: en.course.goOn(9) }));
+  await expect.poll(() => app().source).toMatchObject({ id: 'too-far-behind' });
+  expect(getPlaylistLinkView(app())).toEqual({ list: 'course-2' });
+});
+
+it('ends part one at the recap, not in chapter 9', async () => {
+  await act(() => openCourseStep(listCourseSteps().findLast(({ part }) => part === COURSE_PARTS[0])));
+  await expect.poll(() => getCourseFollowUp(app())?.label).toBe(labels.toRecap);
 });

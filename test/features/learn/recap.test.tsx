@@ -15,11 +15,13 @@ const FIGURE_2_BOXES = ['state', 'vote', 'append', 'all', 'followers', 'candidat
 
 it('has every rule of Figure 2', () => {
   const rules = Object.entries(CLAUSES).filter(([, { box }]) => FIGURE_2_BOXES.includes(box));
-  expect(Object.keys(RECAP_MOMENTS)).toEqual(rules.map(([id]) => id));
+  expect(Object.keys(RECAP_MOMENTS.course)).toEqual(rules.map(([id]) => id));
 });
 
-it.each(Object.entries(RECAP_MOMENTS))('%s is used on the way to %j, or in its answer', async (id, [scene, stop]) => {
-  const { scenario, timeline } = await simulateScene(scene, null, 1500);
+const MOMENTS = Object.values(RECAP_MOMENTS).flatMap((moments) => Object.entries(moments));
+
+it.each(MOMENTS)('%s is used on the way to %j, or in its answer', async (id, [scene, stop, variant = null]) => {
+  const { scenario, timeline } = await simulateScene(scene, variant, 1500);
   const { beats: stopsJson = [] } = scenario;
   const stops = new StopFinder(timeline, stopsJson.map(triggerFromJson), () => true).all();
   const { reveal } = stopsJson[stop] ?? {};

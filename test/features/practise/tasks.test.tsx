@@ -69,6 +69,16 @@ describe('the judge', () => {
     ['two-leaders', 'crash-S1@10ms', 'open'],
     ['two-leaders-without-a-cut', 'cut-off-S1@10ms', 'forbidden'],
     ['take-over', 'wipe-S1@10ms', 'forbidden'],
+    // Snapshots and changes of members are moves only where a task allows them.
+    ['one-command', 'snapshot-S1@10ms', 'forbidden'],
+    ['take-over', 'remove-server-S1@10ms', 'forbidden'],
+    ['install-a-snapshot', 'remove-server-S3@10ms', 'forbidden'],
+    ['install-a-snapshot', 'set-x-1@10ms,snapshot-S1@200ms', 'open'],
+    // As its hint says, and without each of the two changes.
+    ['outlive-the-majority', 'remove-server-S3@10ms,add-server-S4@200ms,crash-S2@400ms,set-x-2@500ms', 'solved'],
+    ['outlive-the-majority', 'add-server-S4@200ms,crash-S2@400ms,set-x-2@500ms', 'open'],
+    ['outlive-the-majority', 'remove-server-S3@10ms,crash-S2@400ms,set-x-2@500ms', 'open'],
+    ['run-it-twice', 'set-x-1@10ms,set-x-1@200ms', 'open'],
     ['new-leader', 'crash-S5@5ms,time-out-S3@10ms', 'tooMany'],
     // Moves made after the goal is reached do not count.
     ['new-leader', 'time-out-S3@10ms,crash-S5@200ms', 'solved'],
@@ -85,6 +95,11 @@ describe('the judge', () => {
       const acts = `${opening},heal-all@${ms}ms,cut-off-leader@${ms}ms,time-out-S5@${ms + 85}ms`;
       expect(simulateAndJudgeMoves(exercise, acts, 2).state, acts).toBe('solved');
     }
+  });
+
+  it('accepts the hint of run-it-twice, which needs no timing', () => {
+    const acts = 'crash-S2@10ms,crash-S3@10ms,set-x-1@20ms,restart-S2@2000ms';
+    expect(simulateAndJudgeMoves(task('run-it-twice'), acts, 3).state).toBe('solved');
   });
 
   it('counts only simultaneous cuts of one server as a single action', () => {

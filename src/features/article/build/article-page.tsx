@@ -1,7 +1,9 @@
 import { Marked, type Token, type TokenizerAndRendererExtension, type Tokens } from 'marked';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { getTermCssVariables } from '../../../picture/figure/term-pattern.ts';
-import source from '../article.md?raw';
+import { COURSE_PARTS, type CoursePart } from '../../../run/scenario/course.ts';
+import partOne from '../article.md?raw';
+import partTwo from '../article-2.md?raw';
 import { loadFigure } from '../figure-run.ts';
 import { runFigure } from '../model/figure.ts';
 import { drawPanels } from '../pictures/draw.ts';
@@ -10,7 +12,18 @@ import { renderFigure } from './figure.tsx';
 import { renderBody, type StaticPage } from './layout.tsx';
 import { drawPreview } from './preview.ts';
 
-const PREVIEW_FIGURE = 'two-leaders';
+interface Article {
+  /** Markdown that begins with a title and a summary. */
+  readonly source: string;
+  readonly part: CoursePart;
+  /** The figure in its link preview. */
+  readonly previewFigure: string;
+}
+
+const ARTICLES: readonly Article[] = [
+  { source: partOne, part: COURSE_PARTS[0], previewFigure: 'two-leaders' },
+  { source: partTwo, part: COURSE_PARTS[1], previewFigure: 'three-to-five' },
+];
 
 /** `{S1 leader 2}` and `{x=7 committed 1}` are words that look like their thing in the picture, in a term's colour. */
 const mentions: TokenizerAndRendererExtension = {
@@ -36,19 +49,20 @@ function toAnchor(heading: string): string {
   return (heading.toLowerCase().match(/[a-z\d]+/g) ?? []).join('-');
 }
 
-const SECTION_ANCHORS = (source.match(/^## .*/gm) ?? []).map(toAnchor);
-
-const markdown = new Marked({
-  extensions: [mentions],
-  renderer: {
-    heading({ depth, text, tokens }) {
-      const id = toAnchor(text);
-      const chapter = findChapterNumber(id, SECTION_ANCHORS);
-      const label = chapter === null ? '' : ` data-chapter="${chapter}"`;
-      return `${renderCourseLink(id)}<h${depth} id="${id}"${label}><a href="#${id}">${this.parser.parseInline(tokens)}</a></h${depth}>`;
+function createMarkdown({ source, part }: Article): Marked {
+  const sectionAnchors = (source.match(/^## .*/gm) ?? []).map(toAnchor);
+  return new Marked({
+    extensions: [mentions],
+    renderer: {
+      heading({ depth, text, tokens }) {
+        const id = toAnchor(text);
+        const chapter = findChapterNumber(part, id, sectionAnchors);
+        const label = chapter === null ? '' : ` data-chapter="${chapter}"`;
+        return `${renderCourseLink(part, id)}<h${depth} id="${id}"${label}><a href="#${id}">${this.parser.parseInline(tokens)}</a></h${depth}>`;
+      },
     },
-  },
-});
+  });
+}
 
 /** A paragraph that consists of `![description](figures/NAME.json)` is a figure. */
 async function expandFigure(token: Token): Promise<Token> {
@@ -71,8 +85,15 @@ function Contents({ headings }: { readonly headings: readonly string[] }) {
   );
 }
 
-/** article.md begins with its title and a summary. The table of contents comes before the first section. */
-export async function renderArticlePage(): Promise<StaticPage> {
+/** Renders a page for each part of the article. */
+export function renderArticlePages(): Promise<StaticPage[]> {
+  return Promise.all(ARTICLES.map(renderArticlePage));
+}
+
+/** The table of contents comes before the first section. */
+async function renderArticlePage(article: Article): Promise<StaticPage> {
+  const { source, part, previewFigure } = article;
+  const markdown = createMarkdown(article);
   const tokens = markdown.lexer(source).filter(({ type }) => type !== 'space');
   const [{ text: title }, { text: description }] = tokens as [Tokens.Heading, Tokens.Paragraph];
   const sections = tokens.filter((token): token is Tokens.Heading => token.type === 'heading' && token.depth === 2);
@@ -85,9 +106,6 @@ export async function renderArticlePage(): Promise<StaticPage> {
   ].join('');
   // biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the project's own Markdown
   const body = renderBody('../', <main className="prose article" dangerouslySetInnerHTML={{ __html: html }} />);
-  return { path: 'article/', title, description, body, isLive: true, preview: await drawArticlePreview(title) };
-}
-
-async function drawArticlePreview(title: string): Promise<string> {
-  return drawPreview(title, drawPanels(runFigure(await loadFigure(PREVIEW_FIGURE))).slice(0, 1));
+  const preview = drawPreview(title, drawPanels(runFigure(await loadFigure(previewFigure))).slice(0, 1));
+  return { path: part.articlePage, title, description, body, isLive: true, preview };
 }

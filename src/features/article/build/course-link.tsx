@@ -1,23 +1,29 @@
 import { renderToStaticMarkup } from 'react-dom/server';
-import { COURSE_ARTICLE_END, COURSE_CHAPTERS } from '../../../run/scenario/course.ts';
+import { COURSE_CHAPTERS, type CourseChapter, type CoursePart } from '../../../run/scenario/course.ts';
 
-const PART_ENDS: readonly string[] = [...COURSE_CHAPTERS.slice(1).map(({ article }) => article), COURSE_ARTICLE_END];
-
-/** Returns the number of the chapter that a section belongs to, or null. `sections` are all anchors, in order. */
-export function findChapterNumber(anchor: string, sections: readonly string[]): number | null {
-  const position = sections.indexOf(anchor);
-  const index = PART_ENDS.findIndex((end) => position < sections.indexOf(end));
-  return position < 0 || index < 0 ? null : index + 1;
+/** Returns for each chapter the anchor at which its reading ends. */
+function listReadingEnds({ chapters, articleEnd }: CoursePart): string[] {
+  return [...chapters.slice(1).map(({ article }) => article), articleEnd];
 }
 
-/** Renders the way into the course that stands before a heading. Empty unless a chapter's part ends there. */
-export function renderCourseLink(anchor: string): string {
-  const index = PART_ENDS.indexOf(anchor);
-  const chapter = COURSE_CHAPTERS[index];
+const getChapterNumber = (chapter: CourseChapter): number => COURSE_CHAPTERS.indexOf(chapter) + 1;
+
+/** Returns the number of the chapter that a section belongs to, or null. `sections` are the page's anchors, in order. */
+export function findChapterNumber(part: CoursePart, anchor: string, sections: readonly string[]): number | null {
+  const position = sections.indexOf(anchor);
+  const chapter = part.chapters[listReadingEnds(part).findIndex((end) => position < sections.indexOf(end))];
+  return position < 0 || chapter === undefined ? null : getChapterNumber(chapter);
+}
+
+/** Renders the way into the course that stands before a heading. Empty unless a chapter's reading ends there. */
+export function renderCourseLink(part: CoursePart, anchor: string): string {
+  const chapter = part.chapters[listReadingEnds(part).indexOf(anchor)];
   if (chapter === undefined) return '';
   return renderToStaticMarkup(
     <p className="course-link">
-      <a href={`../#/scene/${chapter.scene}?list=course`}>Continue with chapter {index + 1} of the course</a>
+      <a href={`../#/scene/${chapter.scene}?list=${part.playlist}`}>
+        Continue with chapter {getChapterNumber(chapter)} of the course
+      </a>
       Predict a run, and then try it yourself.
     </p>,
   );

@@ -1,3 +1,4 @@
+import type { Fact } from '../../../engine/cluster/types.ts';
 import { listRowFacts } from '../../../run/story/facts/row-facts.ts';
 import type { StoryFact } from '../../../run/story/facts/types.ts';
 import type { StoryRow } from '../../../run/story/rows.ts';
@@ -39,9 +40,13 @@ function chooseFacts(run: FigureRun, { omits = [], omitsReasons }: StoryPicture,
     .map((fact) => (omitsReasons === true ? withoutReason(fact) : fact));
 }
 
-/** A leader that goes straight on to copy or commit a command must have received it, and a copy implies the append. */
+/**
+ * A leader that goes straight on to copy or commit a command must have received it, and a copy implies the append. A
+ * server that takes a snapshot or changes the members has been told to.
+ */
 function isImplied(facts: readonly StoryFact[], position: number): boolean {
   const kindAt = (offset: number): StoryFact['kind'] | undefined => facts[position + offset]?.kind;
+  if (kindAt(0) === 'event' && position === 0) return kindAt(1) === 'takesSnapshot' || kindAt(1) === 'appends';
   if (kindAt(0) === 'appends') return kindAt(-1) === 'sends' && kindAt(1) === 'stores';
   return kindAt(0) === 'sends' && kindAt(1) === 'appends' && (kindAt(2) === 'stores' || kindAt(2) === 'commits');
 }
@@ -85,7 +90,10 @@ function describeSimply(
       if (!knowsTerms) return `${who} has a majority, and leads.`;
       if (fact.outranked.length === 0) return null;
       return `${who} wins term ${fact.term}: its last term, ${fact.lastTerm}, is the newest.`;
+    case 'event':
+      return describeEventSimply(fact.event, who);
     case 'receives':
+      if (fact.message.type === 'InstallSnapshotRequest') return 'The old snapshot arrives.';
       return fact.message.type === 'RequestVoteRequest' ? `The request from ${context.name(fact.from)} arrives.` : null;
     case 'appends':
       if (facts[position + 1]?.kind !== 'commits') return null;
@@ -95,6 +103,19 @@ function describeSimply(
     case 'withholdsCommit':
       if (fact.cause !== 'oldTerm' || previous?.kind !== 'stores') return null;
       return `${who} does not commit it: it is from term ${fact.term}.`;
+    default:
+      return null;
+  }
+}
+
+function describeEventSimply(event: Fact, who: string): string | null {
+  switch (event.type) {
+    case 'SnapshotIgnored':
+      return `${who} ignores it.`;
+    case 'ChangeAnswered':
+      return event.status === 'RETRY' ? `${who} refuses for now.` : null;
+    case 'CopyFiltered':
+      return `${who} finds the command in the session, and does not run it again.`;
     default:
       return null;
   }

@@ -6,7 +6,7 @@ import { type ParsedScenario, parseScenario } from '../../../run/scenario/parse.
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
-import { createTaskStartScenario, type PractiseTask, type TaskMoveKind } from './tasks.ts';
+import { createTaskStartScenario, type ExtraMoveKind, type PractiseTask, type TaskMoveKind } from './tasks.ts';
 
 /** Decides whether a run solves a task. The page, the tests and the search for shorter solutions all use this. */
 
@@ -37,9 +37,21 @@ const MOVE_KIND_BY_ACTION: { readonly [D in ClusterAction['do']]?: TaskMoveKind 
   takeMessage: 'message',
 };
 
-export function isActionAllowedInTask({ without = [] }: PractiseTask, { action, place }: ClusterPlacedAction): boolean {
+function getExtraMoveKind(action: ClusterAction): ExtraMoveKind | null {
+  if (action.do !== 'tell' || isClientOrder(action.order)) return null;
+  if (action.order.type === 'TakeSnapshot') return 'snapshot';
+  return action.order.type === 'ChangeConfiguration' ? 'membership' : null;
+}
+
+export function isActionAllowedInTask(task: PractiseTask, { action, place }: ClusterPlacedAction): boolean {
+  const { without = [], allows = [] } = task;
+  if ('repeat' in place || 'when' in place) return false;
+
+  const extraKind = getExtraMoveKind(action);
+  if (extraKind !== null) return allows.includes(extraKind);
+
   const kind = action.do === 'tell' && isClientOrder(action.order) ? 'command' : MOVE_KIND_BY_ACTION[action.do];
-  return kind !== undefined && !without.includes(kind) && !('repeat' in place) && !('when' in place);
+  return kind !== undefined && !without.includes(kind);
 }
 
 /** Returns when an action happens, or Infinity if it follows a step that has not been simulated. */
@@ -144,7 +156,7 @@ class GoalTracker {
     const moves = groupActionsIntoMoves(sortActionsByTime(timeline, actions));
     const counts = new Map([
       ['movesLeft', Math.max(0, task.acts - moves.length)],
-      ['commandsSent', actions.filter(({ action }) => action.do === 'tell').length],
+      ['commandsSent', actions.filter(({ action }) => action.do === 'tell' && isClientOrder(action.order)).length],
       ['goalsMet', goalsMet],
     ]);
     const queries = deadEnds

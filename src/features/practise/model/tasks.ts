@@ -3,10 +3,14 @@ import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { findWordIgnoringCase } from '../../../run/scenario/handwritten-link.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 
-export const TASK_DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
+/** The groups of the list of tasks. The last one needs part two of the course. */
+export const TASK_DIFFICULTIES = ['easy', 'medium', 'hard', 'partTwo'] as const;
 
 /** The kinds of moves that a task can forbid. */
 export type TaskMoveKind = 'crash' | 'freeze' | 'timeOut' | 'cut' | 'message' | 'command';
+
+/** The kinds of moves that only some tasks allow. */
+export type ExtraMoveKind = 'snapshot' | 'membership';
 
 /** A file in the `tasks` folder (docs/contributing/recipes.md). The tests validate each one, so the page does not. */
 interface TaskFile {
@@ -24,6 +28,7 @@ interface TaskFile {
   /** The maximum number of moves. */
   readonly acts: number;
   readonly without?: readonly TaskMoveKind[];
+  readonly allows?: readonly ExtraMoveKind[];
   readonly hint: string;
   /** The shortest known solution, in link syntax. */
   readonly solution: string;

@@ -220,7 +220,10 @@ export const getTaskHeadline: NonNullable<ToolPlugin['headline']> = (state, defa
     return { ...look, tag, verdict: 'right', above: title, main: localize(task.because), below: '' };
   }
 
-  const rules = (task.without ?? []).map((kind) => tasks.without[kind]);
+  const rules = [
+    ...(task.without ?? []).map((kind) => tasks.without[kind]),
+    ...(task.allows ?? []).map((kind) => tasks.allows[kind]),
+  ];
   const above = {
     open: given > 0 ? [tasks.watching(given)] : [tasks.left(task.acts - acts.length), ...rules],
     tooMany: [tasks.tooMany(acts.length, task.acts)],

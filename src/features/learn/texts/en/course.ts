@@ -10,7 +10,9 @@ export const course = {
   step: (kind: string, title: string, result: string) => `${kind}: ${title} (${result})`,
   results: { open: 'to do', missed: 'answered incorrectly', done: 'done' },
   score: (right: number, questions: number, solved: number, exercises: number) =>
-    `You have finished the course. You answered ${right} of ${questions} questions correctly, and solved ${solved} of ${exercises} exercises.`,
+    `You answered ${right} of ${questions} questions correctly, and solved ${solved} of ${exercises} exercises.`,
+  parts: { course: 'Part one: elections and the log', 'course-2': 'Part two: snapshots, members and clients' },
+  finished: { course: 'You have finished part one.', 'course-2': 'You have finished part two.' },
   more: 'Beyond the course',
   chapters: {
     order: {
@@ -54,5 +56,12 @@ export const course = {
       task: 'Replace an entry on a majority',
       rule: 'When to commit',
     },
+    snapshots: { title: 'Snapshots', about: 'A log cannot grow forever.', task: 'Make S3 install a snapshot' },
+    members: {
+      title: 'Changing the members',
+      about: 'Majorities must still overlap.',
+      task: 'Outlive two of the three members',
+    },
+    clients: { title: 'Clients', about: 'Run once, and read nothing old.', task: 'Make one command run twice' },
   },
 };

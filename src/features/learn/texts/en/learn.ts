@@ -15,6 +15,7 @@ export const learn = {
     `${goal} ${minutes} min${slide === null ? '' : ` · ${slide}`}`,
   recap: 'The rules of Raft',
   aboutRecap: 'These rules follow Figure 2 of the Raft paper. Each one links to a moment that shows why it is needed.',
+  aboutRecapTwo: 'These rules follow sections 6 to 8 of the paper, and Ongaro’s dissertation.',
   persistent: 'currentTerm, votedFor and log[] are persistent: they are on disk. A crash erases the rest.',
   askAgain: (count: number) =>
     count === 1 ? 'Retry the question you missed' : `Retry the ${count} questions you missed`,
@@ -31,5 +32,8 @@ export const teach = {
   writeScript: 'Write a script',
   homework: 'Homework',
   aboutHomework: 'The course’s scenes as links, a handout or a Moodle quiz.',
+  homeworkTwo: 'Homework, part two',
+  aboutHomeworkTwo: 'The same for snapshots, members and clients.',
   course: 'Course scenes as homework',
+  courseTwo: 'Scenes of part two as homework',
 };

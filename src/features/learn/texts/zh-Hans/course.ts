@@ -11,7 +11,9 @@ export const course: typeof english = {
   step: (kind, title, result) => `${kind}：${title}（${result}）`,
   results: { open: '未完成', missed: '有题答错', done: '已完成' },
   score: (right, questions, solved, exercises) =>
-    `课程到此结束。您答对了 ${questions} 道题中的 ${right} 道，完成了 ${exercises} 个练习中的 ${solved} 个。`,
+    `您答对了 ${questions} 道题中的 ${right} 道，完成了 ${exercises} 个练习中的 ${solved} 个。`,
+  parts: { course: '第一部分：选举与日志', 'course-2': '第二部分：快照、成员与客户端' },
+  finished: { course: '您已学完第一部分。', 'course-2': '您已学完第二部分。' },
   more: '课程之外',
   chapters: {
     order: { title: '一个次序', about: '按同一次序执行命令，副本就会一致。', task: '在全部五台上提交一条命令' },
@@ -42,5 +44,8 @@ export const course: typeof english = {
       rule: '投票给谁',
     },
     trap: { title: '最后的陷阱', about: '多数派并不总是足够。', task: '替换多数派上的条目', rule: '何时提交' },
+    snapshots: { title: '快照', about: '日志不能无限增长。', task: '让 S3 安装快照' },
+    members: { title: '变更成员', about: '多数派仍然必须相交。', task: '在三个成员失去两个后继续提交' },
+    clients: { title: '客户端', about: '只执行一次，不读到旧值。', task: '让一条命令执行两次' },
   },
 };

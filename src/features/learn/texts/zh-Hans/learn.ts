@@ -15,6 +15,7 @@ export const learn: typeof english = {
   goal: (goal, minutes, slide) => `${goal} ${minutes} 分钟${slide === null ? '' : ` · ${slide}`}`,
   recap: 'Raft 的规则',
   aboutRecap: '这些规则依照 Raft 论文的图 2。每条规则都会打开需要它的那个时刻。',
+  aboutRecapTwo: '这些规则依照论文的第 6 到 8 节，以及 Ongaro 的博士论文。',
   persistent: 'currentTerm、votedFor 和 log[] 是持久的：它们在磁盘上。其余状态在崩溃时丢失。',
   askAgain: (count) => `重做答错的 ${count} 道题`,
   toPractise: '练习您学到的内容',
@@ -29,5 +30,8 @@ export const teach: typeof englishTeach = {
   writeScript: '编写脚本',
   homework: '作业',
   aboutHomework: '把课程的场景做成链接、讲义或 Moodle 测验。',
+  homeworkTwo: '作业：第二部分',
+  aboutHomeworkTwo: '同样的材料，内容是快照、成员与客户端。',
+  courseTwo: '把第二部分的场景布置为作业',
   course: '课程中的场景，可用作作业',
 };

@@ -9,7 +9,7 @@ export const tasks = {
     solved === 0
       ? 'Make the cluster do something in a few moves. The simulator checks your solution.'
       : `You have solved ${solved} of them.`,
-  levels: { easy: 'Easy', medium: 'Medium', hard: 'Hard' },
+  levels: { easy: 'Easy', medium: 'Medium', hard: 'Hard', partTwo: 'Snapshots, members and clients' },
   number: (number: number, all: number) => `Task ${number} of ${all}`,
   yours: 'Your task',
   acts,
@@ -27,6 +27,7 @@ export const tasks = {
     message: 'You may not interfere with a message.',
     command: 'You may not send a command.',
   },
+  allows: { snapshot: 'You may take snapshots.', membership: 'You may add and remove servers.' },
   forbidden: 'This task does not allow one of your moves. Undo it, or start over.',
   notAllowed: 'not allowed',
   tooMany: (used: number, most: number) => `You have used ${acts(used)}, but the task allows only ${most}. Start over.`,

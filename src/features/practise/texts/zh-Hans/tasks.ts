@@ -5,7 +5,7 @@ export const tasks: typeof english = {
   title: (all) => `用 ${all} 个任务来练习`,
   about: (solved) =>
     solved === 0 ? '用几次操作让集群做到某件事。模拟器会检查您是否做到。' : `您已完成其中 ${solved} 个。`,
-  levels: { easy: '简单', medium: '中等', hard: '困难' },
+  levels: { easy: '简单', medium: '中等', hard: '困难', partTwo: '快照、成员与客户端' },
   number: (number, all) => `任务 ${number}（共 ${all} 个）`,
   acts: (number) => `${number} 次操作`,
   yours: '您的任务',
@@ -23,6 +23,7 @@ export const tasks: typeof english = {
     message: '不可以干预消息。',
     command: '不可以发送命令。',
   },
+  allows: { snapshot: '您可以拍摄快照。', membership: '您可以加入和移除服务器。' },
   forbidden: '您的某次操作在这个任务里不被允许。请撤销它，或重新开始。',
   notAllowed: '不允许',
   tooMany: (used, most) => `您已操作 ${used} 次，而任务只允许 ${most} 次。请重新开始。`,
