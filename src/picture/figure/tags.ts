@@ -50,13 +50,18 @@ export function listRimPositions(
   };
 }
 
-/** Returns the centres for a tag on each side of a client's box. The sides away from its messages come first. */
+/** Returns the centres for a tag on each side of a client's box. The tag touches the box only as a last resort. */
 export function listClientTagPositions(scene: ClusterLayout, client: Address, tag: Size): Point[] {
+  return [CLIENT_TAG_GAP, 0].flatMap((gap) => listPositionsAtGap(scene, client, tag, gap));
+}
+
+/** The sides away from the client's messages come first. */
+function listPositionsAtGap(scene: ClusterLayout, client: Address, tag: Size, gap: number): Point[] {
   const { x, y } = getHostPosition(scene, client);
   const { center } = scene.ring;
   const box = clientBox(ORIGIN, scene.ring);
-  const dx = (x < center.x ? -1 : 1) * ((box.width + tag.width) / 2 + CLIENT_TAG_GAP);
-  const dy = (y < center.y ? -1 : 1) * ((box.height + tag.height) / 2 + CLIENT_TAG_GAP);
+  const dx = (x < center.x ? -1 : 1) * ((box.width + tag.width) / 2 + gap);
+  const dy = (y < center.y ? -1 : 1) * ((box.height + tag.height) / 2 + gap);
   const overhang = (tag.width - box.width) / 2;
   const alignAt = (tagY: number): Point[] => [x, x - overhang, x + overhang].map((tagX) => ({ x: tagX, y: tagY }));
   return [{ x: x + dx, y }, ...alignAt(y + dy), ...alignAt(y - dy), { x: x - dx, y }];
