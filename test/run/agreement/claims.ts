@@ -144,8 +144,11 @@ function judgeForecasts(inquiry: Inquiry): void {
   const { moment, servers, dice, ask, disagreements, answers } = inquiry;
   const { id, role } = dice.pick(servers);
   const entries = listEntries(inquiry);
-  const questions: [text: string, happens: (before: Server, after: Server) => boolean][] = [
-    [`will S${id} time out?`, (before, after) => after.id === id && startsElection(before, after)],
+  const questions: [text: string, happens: (before: Server, after: Server, isByMessage?: boolean) => boolean][] = [
+    [
+      `will S${id} time out?`,
+      (before, after, isByMessage) => after.id === id && isByMessage !== true && startsElection(before, after),
+    ],
   ];
   if (role === 'leader')
     questions.push([`will S${id} step down?`, (_, after) => after.id === id && after.role !== role]);
@@ -167,7 +170,9 @@ function judgeForecasts(inquiry: Inquiry): void {
     const cluster = new Cluster(moment, seed).startTimers().releaseDelayed();
     const seen = new Set(questions.filter(([, happens]) => servers.some((server) => happens(server, server))));
     cluster.listen((before, after) => {
-      for (const question of questions) if (question[1](before, after)) seen.add(question);
+      // An election that a handover starts is no timeout.
+      const isByMessage = cluster.run.record.envelope !== null;
+      for (const question of questions) if (question[1](before, after, isByMessage)) seen.add(question);
     });
     cluster.runFor(FREE_TIMEOUTS * cluster.timeoutUs);
     return seen;
@@ -274,6 +279,8 @@ function listDifferences(said: Cluster, free: Cluster, remarks: readonly Remark[
       differences.push(`S${id} in term ${currentTerm}`);
     if (alternatives.length > 0) continue;
     if (log.lastIndex !== expected.log.lastIndex) differences.push(`S${id} has ${log.lastIndex} entries`);
+    // After a `set`, an entry can be from a term that the winner may or may not reach.
+    if (has(remarks, 'wins') && expected.log.lastTerm > expected.currentTerm) continue;
     if (commitIndex !== expected.commitIndex) differences.push(`S${id} commits ${commitIndex}`);
   }
   return differences;
