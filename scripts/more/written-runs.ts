@@ -25,8 +25,14 @@ function writeAll(runs: readonly ({ readonly name: string } & ReturnType<typeof 
   const lineCounts: number[] = [];
   for (const { name, scenario, timeline } of runs) {
     const written = runToCompletion(writeRun(scenario, timeline, timeline.steps));
-    if (written.ok) lineCounts.push(written.value.split('\n').length);
-    else console.log(`${name} | ${written.error}`);
+    if (!written.ok) {
+      console.log(`${name} | ${written.error}`);
+      continue;
+    }
+
+    lineCounts.push(written.value.text.split('\n').length);
+    const differences = written.value.differences.filter(({ kind }) => kind !== 'startingCommands');
+    if (differences.length > 0) console.log(`${name} | differs in ${differences.map(({ kind }) => kind).join(', ')}`);
   }
   console.log(`${lineCounts.length} of ${runs.length} written, with a median of ${getMedian(lineCounts)} lines`);
 }

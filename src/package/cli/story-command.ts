@@ -18,6 +18,7 @@ import { Timeline } from '../../run/timeline/timeline.ts';
 import { writeRun } from '../../run/transcription/write-run.ts';
 import { describeEvent } from '../../texts/describe/events.ts';
 import { formatLogs, formatTranscript } from '../../texts/describe/story/transcript.ts';
+import { describeRunDifferences } from '../../texts/describe/written-run.ts';
 import { en } from '../../texts/en/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 import { storyRowToJson } from '../story-rows.ts';
@@ -112,9 +113,14 @@ function printAsScript(scenario: Scenario, args: StoryArguments, io: CliIo): Exi
   simulateToEnd(timeline, args, io);
 
   const written = runToCompletion(writeRun(scenario, timeline, timeline.steps));
-  if (written.ok) io.out(`${written.value}\n`);
-  else printDiagnostics([en.scriptTexts.unwritable[written.error]], io);
-  return written.ok ? ExitCode.ok : ExitCode.badInput;
+  if (!written.ok) {
+    printDiagnostics([en.scriptTexts.unwritable[written.error]], io);
+    return ExitCode.badInput;
+  }
+
+  io.out(`${written.value.text}\n`);
+  printDiagnostics(describeRunDifferences(written.value, en), io, 'note');
+  return ExitCode.ok;
 }
 
 /** Simulates the run, and returns the time at which its story ends. */

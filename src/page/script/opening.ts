@@ -1,7 +1,8 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { ExampleName } from '../../run/script/writing/examples.ts';
-import { isWritableKind, type Unwritable, writeRun } from '../../run/transcription/write-run.ts';
+import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../../run/transcription/write-run.ts';
 import { runWork } from '../../scheduler/run-work.ts';
+import { describeRunDifferences } from '../../texts/describe/written-run.ts';
 import { getMessages } from '../../texts/index.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
@@ -18,6 +19,8 @@ import { savedScripts } from './saved-scripts.ts';
 export interface InitialEditorText {
   readonly text: string;
   readonly origin: 'script' | 'run' | 'elsewhere';
+  /** Set if the text was written from a run. */
+  readonly written?: WrittenRun;
 }
 
 /** The first visit plays by itself, so its run is not the user's until they act. */
@@ -42,7 +45,7 @@ export async function prepareOpening(example?: ExampleName): Promise<Result<Init
   else if (isWritableKind(timeline) && !isUntouched(state)) {
     const written = await withProgressBar(runWork(writeRun(scenario, timeline, cursor.step)));
     if (!written.ok) return fail(written.error);
-    opening = { text: `${written.value}\n`, origin: 'run' };
+    opening = { text: `${written.value.text}\n`, origin: 'run', written: written.value };
   }
 
   await prepareDraft(opening.text);
@@ -52,19 +55,21 @@ export async function prepareOpening(example?: ExampleName): Promise<Result<Init
 /** A run that cannot be written stays as it is. */
 export function openEditor(opening: Result<InitialEditorText, Unwritable>): void {
   const { language, setNotice, undo, undoStack } = appStore.getState();
-  const { scriptEditor, scriptTexts, actionBar } = getMessages(language);
+  const messages = getMessages(language);
+  const { scriptEditor, scriptTexts, actionBar, betweenSentences } = messages;
   closeRoute();
   if (!opening.ok) {
     const action = { label: actionBar.fromLogs, run: openEditorWithLogs };
     return setNotice({ kind: 'info', text: scriptTexts.unwritable[opening.error], action });
   }
 
-  const { text, origin } = opening.value;
+  const { text, origin, written } = opening.value;
   if (origin === 'script') return showScriptDraft(text);
 
   openText(text);
   // Closing the editor keeps the script's run, so the user's earlier work would seem lost.
   const wayBack = { label: scriptEditor.backToRun, run: undo };
-  if (origin === 'run') offerWayBack(scriptEditor.writtenRun, wayBack);
+  const differences = written === undefined ? [] : describeRunDifferences(written, messages);
+  if (origin === 'run') offerWayBack([scriptEditor.writtenRun, ...differences].join(betweenSentences), wayBack);
   else if (undoStack.length > 0) offerWayBack(scriptEditor.replacedRun, wayBack);
 }

@@ -14,14 +14,17 @@ interface Election {
   win?: { readonly step: number; readonly counted: readonly ServerId[] };
 }
 
-/** Reads the elections that are won, and how leaders lose office. A failed election is left out unless it deposes one. */
-export function listElectionMoves(facts: readonly StoryFact[], detail: Detail): Move[] {
+/**
+ * Reads the elections that are won, and how leaders lose office. A failed election is left out unless it deposes one.
+ * The votes at the `skipped` steps get no line of their own.
+ */
+export function listElectionMoves(facts: readonly StoryFact[], detail: Detail, skipped: ReadonlySet<number>): Move[] {
   const elections = listElections(facts);
   const faultSteps = facts.filter(({ kind }) => FAULTS.includes(kind)).map(({ steps }) => steps[0].step);
   const moves: Move[] = [];
 
   for (const election of elections) {
-    if (detail >= Detail.replies) moves.push(...listSingleVotes(election));
+    if (detail >= Detail.replies) moves.push(...listSingleVotes(election, skipped));
     if (election.win === undefined) continue;
 
     const { step } = election.win;
@@ -81,7 +84,7 @@ function createWin(election: Election, { step, counted }: NonNullable<Election['
   };
 }
 
-function listSingleVotes({ candidate, term, startStep, votes }: Election): Move[] {
+function listSingleVotes({ candidate, term, startStep, votes }: Election, skipped: ReadonlySet<number>): Move[] {
   const start = createLocalMove(candidate, startStep - 0.1, {
     kind: 'campaign',
     server: candidate,
@@ -91,6 +94,7 @@ function listSingleVotes({ candidate, term, startStep, votes }: Election): Move[
 
   const moves = [start];
   for (const [server, step] of votes) {
+    if (skipped.has(step)) continue;
     const vote: PlannedInstruction = { kind: 'vote', server, other: candidate, term: null, startsElection: false };
     moves.push({
       ...createLocalMove(server, step, vote),

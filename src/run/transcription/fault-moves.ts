@@ -7,7 +7,7 @@ import { findPartition } from '../story/network.ts';
 import { createLocalMove, type Move } from './moves.ts';
 
 type Network = Pick<World, 'hosts' | 'links'>;
-type Pair = readonly [ServerId, ServerId];
+type Link = readonly [from: ServerId, to: ServerId];
 
 const HOST_FAULTS: Record<StatementOf<'hostFault'>['type'], ((server: ServerId) => PlannedInstruction) | null> = {
   Crashed: (server) => ({ kind: 'crash', server }),
@@ -19,7 +19,7 @@ const HOST_FAULTS: Record<StatementOf<'hostFault'>['type'], ((server: ServerId) 
   Joined: null,
 };
 
-/** Reads crashes, restarts and changes of the network. `start` is the network before the first fact. */
+/** Reads crashes, restarts, edits and changes of the network. `start` is the network before the first fact. */
 export function listFaultMoves(facts: readonly StoryFact[], start: Network): Move[] {
   const moves: Move[] = [];
   let network = start;
@@ -30,6 +30,9 @@ export function listFaultMoves(facts: readonly StoryFact[], start: Network): Mov
       const toInstruction = HOST_FAULTS[fact.type];
       for (const server of fact.hosts)
         if (toInstruction !== null) moves.push(createLocalMove(server, step.step, toInstruction(server)));
+    } else if (fact.kind === 'edited') {
+      const server = step.host ?? 0;
+      for (const edit of fact.edits) moves.push(createLocalMove(server, step.step, { kind: 'set', server, edit }));
     } else if (fact.kind === 'partition' || fact.kind === 'healed' || fact.kind === 'links') {
       const instructions = writeNetworkChange(network, step);
       const turns = new Map(listServerHosts(step).map(({ address }) => [address, step.step]));
@@ -50,28 +53,39 @@ export function listStartingFaults(start: World): Move[] {
   return instructions.map((instruction) => ({ position: 0, turns: new Map(), wordings: [[instruction]] }));
 }
 
-/** A script cuts a connection in both directions. A one-way cut only keeps messages away, and they are not written. */
-function listCutPairs(network: Network): Pair[] {
+function listCutLinks(network: Network): Link[] {
   const { hosts, links } = network;
   const isCut = (from: ServerId, to: ServerId): boolean => links[(from - 1) * hosts.length + to - 1]?.cut === true;
   const servers = listServerHosts(network).map(({ address }) => address);
-  return servers.flatMap((a) => servers.filter((b) => a < b && isCut(a, b) && isCut(b, a)).map((b): Pair => [a, b]));
+  return servers.flatMap((from) =>
+    servers.filter((to) => to !== from && isCut(from, to)).map((to): Link => [from, to]),
+  );
 }
 
 function writeNetworkChange(before: Network, after: Network): PlannedInstruction[] {
-  const earlier = listCutPairs(before).map(String);
-  const cuts = listCutPairs(after);
-  const added = cuts.filter((pair) => !earlier.includes(String(pair)));
+  const earlier = listCutLinks(before).map(String);
+  const cuts = listCutLinks(after);
+  const added = cuts.filter((link) => !earlier.includes(String(link)));
   const isAnyRestored = cuts.length - added.length < earlier.length;
   if (added.length === 0 && !isAnyRestored) return [];
   if (cuts.length === 0) return [{ kind: 'heal' }];
 
-  const groups = findPartition(after);
+  const isMutual = ([a, b]: Link): boolean => cuts.some(([from, to]) => from === b && to === a);
+  const groups = cuts.every(isMutual) ? findPartition(after) : null;
   if (groups !== null) {
     const alone = groups.length === 2 && !isAnyRestored ? groups.find(({ length }) => length === 1) : undefined;
     return [alone === undefined ? { kind: 'partition', groups } : { kind: 'isolate', servers: alone, others: [] }];
   }
 
-  const cut = ([a, b]: Pair): PlannedInstruction => ({ kind: 'isolate', servers: [a], others: [b] });
-  return isAnyRestored ? [{ kind: 'heal' }, ...cuts.map(cut)] : added.map(cut);
+  const written = isAnyRestored ? cuts : added;
+  const isPair = ([a, b]: Link): boolean => written.some(([from, to]) => from === b && to === a);
+  const pairs = written.filter((link) => isPair(link) && link[0] < link[1]);
+  const instructions = pairs.map(([a, b]): PlannedInstruction => ({ kind: 'isolate', servers: [a], others: [b] }));
+
+  const oneWay = written.filter((link) => !isPair(link));
+  for (const sender of new Set(oneWay.map(([from]) => from))) {
+    const others = oneWay.filter(([from]) => from === sender).map(([, to]) => to);
+    instructions.push({ kind: 'cutOneWay', servers: [sender], others });
+  }
+  return isAnyRestored ? [{ kind: 'heal' }, ...instructions] : instructions;
 }

@@ -1,7 +1,7 @@
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import type { Operation } from '../../raft/command.ts';
-import type { Configuration, ServerId } from '../../raft/configuration.ts';
+import { type Configuration, differingVoters, type ServerId } from '../../raft/configuration.ts';
 import type { Log } from '../../raft/log.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
 import type { EntryReference, PlannedInstruction } from '../driver/instructions.ts';
@@ -14,13 +14,15 @@ import { createLocalMove, Detail, type Move } from './moves.ts';
 /** Within a step, a leader first appends, then commits, and then sends. */
 const APPEND_OFFSET = 0.2;
 const COMMIT_OFFSET = 0.3;
-const SEND_OFFSET = 0.4;
+export const SEND_OFFSET = 0.4;
 
 interface Context {
   readonly entries: EntryNamer;
   readonly detail: Detail;
   /** Every step of the part of the run that is written. */
   readonly steps: readonly StoryStep[];
+  /** The steps whose delivery is written elsewhere. */
+  readonly skipped: ReadonlySet<number>;
 }
 
 /** Reads who appends, copies, commits and compacts what, and the reads that take no entry. */
@@ -31,15 +33,18 @@ export function listLogMoves(facts: readonly StoryFact[], context: Context): Mov
   const replies = indexReplies(context.steps);
   for (const step of context.steps) {
     const isWritten = copies.has(step) || (context.detail >= Detail.replies && spreadsCommit(step));
-    const request = isWritten ? getReceived(step) : null;
+    const request = isWritten && !context.skipped.has(step.step) ? getReceived(step) : null;
     // Under a broken rule, other messages can change a log too.
-    if (request !== null && TRANSFERS.includes(request.message.type))
+    if (request !== null && isTransfer(request))
       moves.push(...createTransfer(step, request, replies.has(step.step), context));
   }
   return moves;
 }
 
-const TRANSFERS: readonly ClusterEnvelope['message']['type'][] = ['AppendEntriesRequest', 'InstallSnapshotRequest'];
+export function isTransfer({ message }: ClusterEnvelope): boolean {
+  return message.type === 'AppendEntriesRequest' || message.type === 'InstallSnapshotRequest';
+}
+
 const COPIES: readonly StoryFact['kind'][] = ['stores', 'erases', 'installs'];
 
 function readFact(fact: StoryFact, { entries }: Context): Move[] {
@@ -96,6 +101,8 @@ function writeCommand(server: ServerId, operation: Operation): PlannedInstructio
 function writeChange(server: ServerId, before: Configuration, after: Configuration): PlannedInstruction | null {
   const findNew = (now: readonly ServerId[], earlier: readonly ServerId[]): ServerId | undefined =>
     now.find((id) => !earlier.includes(id));
+
+  if (differingVoters(before, after) > 1) return { kind: 'setMembers', server, others: after.voters };
 
   const voter = findNew(after.voters, before.voters);
   if (voter !== undefined) {
@@ -163,7 +170,7 @@ function createTransfer(step: StoryStep, request: ClusterEnvelope, isAnswered: b
   const arrival: PlannedInstruction = { kind: 'arrive', from, to, direction: 'request', isPlural: false };
 
   // The script that is being continued has delayed this message.
-  if (sentStep < (context.steps[0]?.step ?? 0)) return [createLocalMove(to, step.step, arrival)];
+  if (sentStep > 0 && sentStep < (context.steps[0]?.step ?? 0)) return [createLocalMove(to, step.step, arrival)];
 
   if (context.detail >= Detail.delays && (step.transit?.isLate === true || step.transit?.isRepeat === true)) {
     const sending = { position: sentAt, turns: new Map([[from, sentAt]]), wordings: [transfer('delayed')] };
@@ -178,7 +185,7 @@ function createTransfer(step: StoryStep, request: ClusterEnvelope, isAnswered: b
   return [{ position: sentAt, turns, wordings: [transfer(losesReply ? 'replyLost' : null)] }];
 }
 
-function writeTransfer(
+export function writeTransfer(
   { from, to, message }: ClusterEnvelope,
   fate: MessageFate | null,
   namer: EntryNamer,

@@ -2,6 +2,7 @@ import type { Work } from '../../base/work.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
 import type { PlannedInstruction } from '../driver/instructions.ts';
+import { getFate } from '../driver/message-fates.ts';
 import { tryPlaying } from './serialize.ts';
 
 /** Rewrites instructions as a person would write them. A rewrite is kept only if it leaves every server in the same state. */
@@ -80,8 +81,15 @@ function unite(a: readonly ServerId[], b: readonly ServerId[]): ServerId[] {
   return [...new Set([...a, ...b])].sort((left, right) => left - right);
 }
 
+/** Such an instruction stays as it is, because a later one delivers its message. */
+function leavesMessage(instruction: PlannedInstruction): boolean {
+  const fate = getFate(instruction);
+  return fate !== null && fate !== 'replyLost';
+}
+
 /** Returns one instruction that may do the work of two. */
 function combine(instruction: PlannedInstruction, next: PlannedInstruction): PlannedInstruction | null {
+  if (leavesMessage(instruction) || leavesMessage(next)) return null;
   if (instruction.kind === 'campaign' && next.kind === 'vote' && next.other === instruction.server)
     return { kind: 'elect', server: instruction.server, others: [next.server], term: instruction.term };
   if (!('server' in instruction && 'server' in next) || instruction.server !== next.server) return null;

@@ -18,7 +18,7 @@ import { listElectionMoves } from './election-moves.ts';
 import { type CommandMapper, EntryNamer } from './entry-namer.ts';
 import { listFaultMoves, listStartingFaults } from './fault-moves.ts';
 import { listLogMoves } from './log-moves.ts';
-import type { Detail } from './moves.ts';
+import type { Detail, Move } from './moves.ts';
 import { deriveSetup, formatOpening, formatOutline, type Outline } from './outline.ts';
 import { serializeMoves } from './serialize.ts';
 import { mergeInstructions } from './tidy.ts';
@@ -95,20 +95,28 @@ export function* compileIfValid(text: string): Work<CompiledScript | null> {
   return problems.length === 0 ? script : null;
 }
 
+/** Moves besides those that the facts give, and the steps whose delivery they write. */
+export interface ExtraMoves {
+  readonly moves: readonly Move[];
+  readonly steps: ReadonlySet<number>;
+}
+
 /** Turns the facts of a run into the instructions of a script. They may or may not have the same outcome. */
 export function* transcribe(
   { timeline, firstStep, steps, facts }: RunExcerpt,
   { driver, ...opening }: Opening,
   detail: Detail,
   mapCommand: CommandMapper,
+  extra: ExtraMoves = { moves: [], steps: new Set() },
 ): Work<Outline> {
   const start = timeline.worldAt(firstStep - 1);
   const moves = [
     ...listFaultMoves(facts, start),
-    ...listElectionMoves(facts, detail),
-    ...listLogMoves(facts, { steps, detail, entries: new EntryNamer(facts, mapCommand) }),
+    ...listElectionMoves(facts, detail, extra.steps),
+    ...listLogMoves(facts, { steps, detail, entries: new EntryNamer(facts, mapCommand), skipped: extra.steps }),
+    ...extra.moves,
   ];
-  if (typeof opening.opening !== 'string') moves.push(...listStartingFaults(start));
+  if (typeof opening.opening !== 'string') moves.unshift(...listStartingFaults(start));
 
   const serialized = yield* serializeMoves(moves, driver);
   return { ...opening, instructions: yield* mergeInstructions(serialized, driver) };

@@ -9,25 +9,50 @@ import { LIMITS } from '../scenario/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { findScriptEnd } from '../timeline/source-map.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { Detail } from './moves.ts';
+import { type CommandMapper, EntryNamer } from './entry-namer.ts';
+import { type Interventions, listInterventions } from './intervention-moves.ts';
+import { Detail, type Move } from './moves.ts';
+import type { Outline } from './outline.ts';
+import { listRunDifferences, type RunDifference } from './run-differences.ts';
+import { listFinalStateMoves } from './state-moves.ts';
 import { omitDefaults } from './tidy.ts';
-import { openFromStart, playOutline, type RunExcerpt, readExcerpt, transcribe } from './transcribe.ts';
+import {
+  type Opening,
+  openFromStart,
+  type PlayedOutline,
+  playOutline,
+  type RunExcerpt,
+  readExcerpt,
+  transcribe,
+} from './transcribe.ts';
 
 /** What a run depends on that scripts cannot say. */
 export type Unwritable =
   /** It is a small protocol, a recording, or a lab whose broken rule is secret. */
-  'otherKind' | 'tooLong' | 'sessions' | 'command' | 'byHand' | 'startingState' | 'timing';
+  'otherKind' | 'tooLong' | 'sessions' | 'command' | 'byHand' | 'startingState' | 'timing' | 'lateMessage';
+
+export interface WrittenRun {
+  readonly text: string;
+  /** The servers' names in the script. */
+  readonly names: readonly string[];
+  readonly differences: readonly RunDifference[];
+}
 
 /** Beyond this, reading a run takes more than a few seconds. */
 const MAX_STEPS = 50_000;
 
 /**
  * Writes a run up to a step as a script. The script has been played, and ends with the same logs, the same committed
- * entries and the same violated rule.
+ * entries and the same violated rule. It has the messages that the run's author has delayed or duplicated.
  */
-export function* writeRun(scenario: Scenario, timeline: Timeline, lastStep: number): Work<Result<string, Unwritable>> {
+export function* writeRun(
+  scenario: Scenario,
+  timeline: Timeline,
+  lastStep: number,
+): Work<Result<WrittenRun, Unwritable>> {
   const { spec } = timeline;
-  if (spec.script !== undefined && findScriptEnd(spec) === lastStep) return ok(spec.script.text);
+  if (spec.script !== undefined && findScriptEnd(spec) === lastStep)
+    return ok({ text: spec.script.text, names: [], differences: [] });
   if (!isWritableKind(timeline)) return fail('otherKind');
   if (lastStep > MAX_STEPS) return fail('tooLong');
 
@@ -35,18 +60,56 @@ export function* writeRun(scenario: Scenario, timeline: Timeline, lastStep: numb
   if (opening === null) return fail('startingState');
   const excerpt = yield* readExcerpt(timeline, 1, lastStep);
 
-  for (const detail of Object.values(Detail)) {
-    const outline = yield* transcribe(excerpt, opening, detail, (operation) => operation);
-    if (outline.instructions.length >= LIMITS.scriptLines) return fail('tooLong');
+  const interventions = listInterventions(excerpt, new EntryNamer(excerpt.facts, keepCommand));
+  const compare = ({ script }: PlayedOutline): RunDifference[] =>
+    listRunDifferences(timeline.worldAt(0), timeline.worldAt(lastStep), script.world);
+  let reason: Unwritable = 'lateMessage';
 
-    const played = yield* playOutline({
-      ...outline,
-      instructions: yield* omitDefaults(outline.instructions, opening.driver),
-    });
-    const isComplete = played?.script.lines.every(({ status }) => status === 'done') === true;
-    if (isComplete && hasSameOutcome(timeline, lastStep, played.timeline)) return ok(withTitle(played.text, scenario));
+  for (const detail of Object.values(Detail)) {
+    const plain = yield* writeAtDetail(excerpt, opening, detail, interventions);
+    if (!plain.ok) {
+      if (plain.error === 'tooLong') return plain;
+      if (plain.error === 'timing') reason = explainMismatch(excerpt);
+      continue;
+    }
+
+    let played = plain.value;
+    if (compare(played).some(({ kind }) => kind !== 'startingCommands')) {
+      const moves = [...interventions.moves, ...listFinalStateMoves(excerpt, played.script.world)];
+      const fuller = yield* writeAtDetail(excerpt, opening, detail, { ...interventions, moves });
+      if (fuller.ok && countServers(compare(fuller.value)) < countServers(compare(played))) played = fuller.value;
+    }
+    return ok({ text: withTitle(played.text, scenario), names: opening.names, differences: compare(played) });
   }
-  return fail(explainMismatch(excerpt));
+  return fail(reason);
+}
+
+/** Fails with `timing` if the script has another outcome than the run. */
+function* writeAtDetail(
+  excerpt: RunExcerpt,
+  opening: Opening,
+  detail: Detail,
+  interventions: Interventions,
+): Work<Result<PlayedOutline, Unwritable>> {
+  const outline = yield* transcribe(excerpt, opening, detail, keepCommand, interventions);
+  if (outline.instructions.length >= LIMITS.scriptLines) return fail('tooLong');
+  if (!interventions.required.every((move) => isWritten(move, outline))) return fail('lateMessage');
+
+  const instructions = yield* omitDefaults(outline.instructions, opening.driver);
+  const played = yield* playOutline({ ...outline, instructions });
+  const isComplete = played?.script.lines.every(({ status }) => status === 'done') === true;
+  const lastStep = excerpt.steps.at(-1)?.step ?? 0;
+  return isComplete && hasSameOutcome(excerpt.timeline, lastStep, played.timeline) ? ok(played) : fail('timing');
+}
+
+function countServers(differences: readonly RunDifference[]): number {
+  return differences.flatMap(({ servers }) => servers).length;
+}
+
+const keepCommand: CommandMapper = (operation) => operation;
+
+function isWritten({ wordings }: Move, { instructions }: Outline): boolean {
+  return wordings.some((wording) => instructions.some((instruction) => instruction === wording.at(-1)));
 }
 
 function withTitle(text: string, { title = '' }: Scenario): string {

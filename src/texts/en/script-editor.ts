@@ -73,7 +73,7 @@ export const scriptEditor = {
   correct: 'Correct it',
   empty: 'New script',
   saved: 'Your recent scripts',
-  writtenRun: 'This script has the same logs as your run, without its timing.',
+  writtenRun: 'This script retells your run, without its timing.',
   replacedRun: 'This script starts a new run.',
   backToRun: 'Back to your run',
   titles: {

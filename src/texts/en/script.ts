@@ -9,6 +9,14 @@ export const scriptTexts = {
     byHand: 'This run cannot be written as a script: a value or a decision in it was set by hand.',
     startingState: 'This run cannot be written as a script: it starts in a state that scripts cannot describe.',
     timing: 'This run cannot be written as a script: it depends on something that scripts cannot say, such as timing.',
+    lateMessage: 'This run cannot be written as a script: no line can send one of its delayed or duplicated messages.',
+  },
+  /** What a script has not kept of the run that it was written from. */
+  differences: {
+    startingCommands: 'A script’s starting logs have only terms, so their commands have become no-ops.',
+    role: 'In the script, {servers} {count:ends|end} in a different role.',
+    termOrder: 'The script does not keep which servers end in newer terms.',
+    commitIndex: 'In the script, {servers} {count:ends|end} with a different commit index.',
   },
   remarks: {
     notLeader: '{server} is not the leader.',

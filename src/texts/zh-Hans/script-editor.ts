@@ -71,7 +71,7 @@ export const scriptEditor = {
   correct: '改正',
   empty: '新建脚本',
   saved: '您最近的脚本',
-  writtenRun: '这个脚本得到与您的运行相同的日志，但不含其时序。',
+  writtenRun: '这个脚本重述您的运行，但不含其时序。',
   replacedRun: '此脚本开始了一次新的运行。',
   backToRun: '返回您的运行',
   titles: {

@@ -8,6 +8,13 @@ export const scriptTexts = {
     byHand: '这次运行不能写成脚本：其中有手动设置的值或决定。',
     startingState: '这次运行不能写成脚本：脚本无法描述它的初始状态。',
     timing: '这次运行不能写成脚本：它依赖脚本无法表达的东西，比如时序。',
+    lateMessage: '这次运行不能写成脚本：其中有一条被延迟或复制的消息，没有哪一行能发送它。',
+  },
+  differences: {
+    startingCommands: '脚本的初始日志只有任期，所以其中的命令变成了空操作。',
+    role: '在脚本中，{servers} 最后的角色不同。',
+    termOrder: '脚本没有保留各服务器最后任期的新旧顺序。',
+    commitIndex: '在脚本中，{servers} 最后的提交索引不同。',
   },
   remarks: {
     notLeader: '{server} 不是领导者。',

@@ -1,6 +1,11 @@
 import { assert, expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
+import type { World } from '../../../src/engine/cluster/types.ts';
+import { parseScenario } from '../../../src/package/index.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { compileScript } from '../../../src/run/script/compile.ts';
+import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { writeRun } from '../../../src/run/transcription/write-run.ts';
 import { sampleSize } from '../../level.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
@@ -26,18 +31,18 @@ test('nearly every run of free play is written, with the same logs, commits and 
     written++;
 
     const run = await getOutcome('run.json', scenario, `--steps ${timeline.steps}`);
-    expect(await getOutcome('run.raft', script.value), `seed ${seed}`).toEqual(run);
+    expect(await getOutcome('run.raft', script.value.text), `seed ${seed}`).toEqual(run);
 
     const countActions = (kind: string) => timeline.spec.actions.filter(({ action }) => action.do === kind).length;
-    expect(script.value.match(/ crashes$/gm) ?? [], `seed ${seed}`).toHaveLength(countActions('crash'));
-    expect(script.value.match(/ restarts$/gm) ?? [], `seed ${seed}`).toHaveLength(countActions('restart'));
+    expect(script.value.text.match(/ crashes$/gm) ?? [], `seed ${seed}`).toHaveLength(countActions('crash'));
+    expect(script.value.text.match(/ restarts$/gm) ?? [], `seed ${seed}`).toHaveLength(countActions('restart'));
 
     // Whatever a server of the run knows to be committed is committed in the script.
     const known = listRaftStates(timeline.worldAt(timeline.steps)).sort((a, b) => b.commitIndex - a.commitIndex)[0];
     assert(known !== undefined);
     if (known.commitIndex === 0) continue;
     const check = `entry ${known.commitIndex} of term ${known.log.termAt(known.commitIndex)} is committed`;
-    const { exit } = await runCliInMemory('run a.raft', { 'a.raft': `${script.value}\n${check}` });
+    const { exit } = await runCliInMemory('run a.raft', { 'a.raft': `${script.value.text}\n${check}` });
     expect(exit, `seed ${seed}`).toBe(0);
   }
   expect(written / count).toBeGreaterThanOrEqual(0.95);
@@ -47,10 +52,96 @@ test.each([
   '#/run?servers=3&do=crash-S1@1s,restart-S1@2s',
   'scene:old-term-trap/off --until 900ms',
   'scene:lagging-commit --until 1s',
-])('story --script prints %s as a script, and nothing else', async (source) => {
+])('story --script prints %s as a script, and notes what differs', async (source) => {
   const { exit, output, errors } = await runCliInMemory(`story ${source} --script`);
-  expect({ exit, errors }).toEqual({ exit: 0, errors: '' });
-  expect(output).toMatchSnapshot();
+  expect(exit).toBe(0);
+  expect(output + errors).toMatchSnapshot();
+});
+
+function writeScenario(json: object, untilMs: number) {
+  const { scenario } = parseScenario(JSON.stringify({ raftlight: 1, ...json }));
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  timeline.extendTo({ atUs: untilMs * 1000 });
+
+  const written = runToCompletion(writeRun(scenario, timeline, timeline.steps));
+  assert(written.ok, JSON.stringify(written));
+  return { ...written.value, end: timeline.worldAt(timeline.steps) };
+}
+
+/** S1 leads from about 30 ms on. */
+const LED_BY_S1 = { servers: 3, network: { latencyMs: 10 }, timers: { scriptMs: { S1: [10] } } };
+const WRITE = { at: 100, do: 'submit', client: 'C1', command: 'set k 1', server: 'S1' };
+
+test('the candidates of a minority keep their terms, and followers their commit index', () => {
+  const actions = [
+    WRITE,
+    { at: 300, do: 'crash', server: 'S1' },
+    {
+      at: 310,
+      do: 'partition',
+      groups: [
+        ['S1', 'S2', 'S3'],
+        ['S4', 'S5'],
+      ],
+    },
+  ];
+  const { text, differences, end } = writeScenario({ ...LED_BY_S1, servers: 5, actions }, 1500);
+
+  const compiled = compileScript(text);
+  assert(compiled.ok);
+  const summarize = (world: World) =>
+    listRaftStates(world).map(({ role, currentTerm, commitIndex }) => [role, currentTerm, commitIndex]);
+  expect(summarize(end).flat()).toContain('candidate');
+  expect(summarize(compiled.value.world), text).toEqual(summarize(end));
+  expect(differences).toEqual([]);
+});
+
+test('a commit that the script reaches earlier than the run is named', async () => {
+  const files = { 'a.json': { ...LED_BY_S1, actions: [WRITE] } };
+  const { errors } = await runCliInMemory('story a.json --script --until 125ms', files);
+  expect(errors).toContain('S1 ends with a different commit index');
+});
+
+test.each<[string, object[], string]>([
+  ['a held vote', [{ at: 25, do: 'hold', message: 'S2>S1#1' }], 'S2 votes for S1, reply delayed'],
+  [
+    'a duplicate that comes late',
+    [
+      { at: 15, do: 'duplicate', message: 'S1>S2#1' },
+      { at: 15, do: 'hold', message: 'S1>S2#1.1' },
+      { at: 200, do: 'deliver', message: 'S1>S2#1.1' },
+    ],
+    'S1 requests votes from S2, duplicated',
+  ],
+  ['a one-way cut', [{ at: 90, do: 'cut', from: 'S1', to: 'S3' }, WRITE], 'S1 cannot reach S3'],
+  ['an edit', [WRITE, { at: 125, do: 'edit', server: 'S2', votedFor: null }], 'set S2.votedFor = none'],
+  [
+    'a forced refusal',
+    [{ at: 1, do: 'decide', server: 'S2', rule: 'voteRule', answer: false }],
+    'S2 refuses S1 anyway',
+  ],
+])('%s is written as a line', (_, actions, line) => {
+  expect(writeScenario({ ...LED_BY_S1, actions }, 220).text.split('\n')).toContain(line);
+});
+
+test('a change of several members is written as one line', () => {
+  const actions = [{ at: 100, do: 'changeConfiguration', server: 'S1', voters: ['S1', 'S2', 'S3', 'S4', 'S5'] }];
+  const start = { servers: 5, configuration: ['S1', 'S2', 'S3'], raft: { membership: 'joint' } };
+  const { text } = writeScenario({ ...LED_BY_S1, ...start, actions }, 250);
+  expect(text).toContain('S1 changes the members to S1 S2 S3 S4 S5');
+});
+
+test('a delayed message of a scene is kept, and the loss of its starting commands is named', async () => {
+  const { exit, output, errors } = await runCliInMemory('story scene:late-append --script');
+  expect(exit).toBe(0);
+  expect(output).toMatch(/entry 3 to S2, delayed\n.*the delayed message from S1 arrives at S2/s);
+  expect(errors).toContain('their commands have become no-ops');
+});
+
+test('no script is offered if no line can send the delayed message', async () => {
+  const { exit, output, errors } = await runCliInMemory('story scene:old-acknowledgement --script');
+  expect({ exit, output }).toEqual({ exit: 2, output: '' });
+  expect(errors).toContain('delayed');
 });
 
 test('story --script says what cannot be written', async () => {
