@@ -77,9 +77,21 @@ export function parseRule(name: CustomRuleName, source: string): Result<ParsedRu
 
     return ok({ evaluate: compile(node), findDecidingClause, listDecidingTests });
   } catch (error) {
-    if (error instanceof QueryError) return fail(error.problem);
+    if (error instanceof QueryError) return fail(explainMissingTerm(name, error.problem));
     throw error;
   }
+}
+
+/** These are asked only about a request from the server's current term. */
+const RULES_AFTER_TERM_CHECK: readonly CustomRuleName[] = ['vote', 'accept'];
+const TERM_NAME = /^(?:\w+\.)?(?:my_?)?(?:current|candidate|leader|request)?_?term$/i;
+
+/** The nearest name, such as `lastLogTerm`, would be a wrong correction. */
+function explainMissingTerm(rule: CustomRuleName, problem: QueryProblem): QueryProblem {
+  if (problem.type !== 'unknownName' || !RULES_AFTER_TERM_CHECK.includes(rule) || !TERM_NAME.test(problem.name))
+    return problem;
+  const { name, at, length } = problem;
+  return { type: 'termsCompared', name, at, length };
 }
 
 function describeTest(

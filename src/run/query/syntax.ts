@@ -22,6 +22,8 @@ export type QueryProblem = { readonly at: number; readonly length: number } & (
       readonly near: string | null;
     }
   | { readonly type: 'onlyInside'; readonly name: string }
+  /** A custom rule uses a term that Raft has compared before it asks the rule. */
+  | { readonly type: 'termsCompared'; readonly name: string }
   | { readonly type: 'tooDeep' }
   | { readonly type: 'tooLong'; readonly limit: number }
   /** A function got one value too few or too many. */

@@ -47,6 +47,8 @@ function describe(problem: QueryProblem, rule: CustomRuleName): string {
   switch (problem.type) {
     case 'unknownName':
       return `there is no "${problem.name}"${hint || `; this rule can use ${Object.keys(CUSTOM_RULES[rule].inputs).join(', ')}`}`;
+    case 'termsCompared':
+      return `there is no "${problem.name}": the terms have been compared before this rule is asked, so leave that out`;
     case 'unknownField':
       return `${describeKind(problem.of)} has no "${problem.name}": a rule cannot see other servers`;
     case 'unknownWord':

@@ -17,13 +17,16 @@ function* range(first: number, last = MAX_COMPARED_NUMBER): Generator<number> {
   for (let value = first; value <= last; value++) yield value;
 }
 
+/** The usual sizes come first, because a difference among one or two servers shows little about a rule. */
+const CLUSTER_SIZES = [3, 5, 4, ...range(6, MAX_COMPARED_SERVERS), 2, 1];
+
 /** The last index and term of every possible log. Only the empty log has a 0. */
 const LOG_ENDS = [
   [0, 0],
   ...[...range(1)].flatMap((index) => [...range(1)].map((term) => [index, term] as const)),
 ] as const;
 
-/** The values that a server can be asked about in Raft, smallest first. A difference anywhere else has no effect. */
+/** The values that a server can be asked about in Raft, plainest first. A difference anywhere else has no effect. */
 const POSSIBLE_INPUTS: { readonly [N in CustomRuleName]: () => Generator<RuleInputs> } = {
   *stepDown() {
     for (const term of range(1))
@@ -38,8 +41,7 @@ const POSSIBLE_INPUTS: { readonly [N in CustomRuleName]: () => Generator<RuleInp
           yield { candidateId: 'S1', lastLogIndex, lastLogTerm, votedFor, myLastLogIndex, myLastLogTerm };
   },
   *win() {
-    for (const servers of range(1, MAX_COMPARED_SERVERS))
-      for (const votes of range(0, servers)) yield { votes, servers };
+    for (const servers of CLUSTER_SIZES) for (const votes of range(0, servers)) yield { votes, servers };
   },
   *accept() {
     for (const [prevLogIndex, prevLogTerm] of LOG_ENDS)

@@ -30,6 +30,8 @@ export const queryTexts = {
   roundsDown: '/ rounds down, so 2 / 3 is 0. Multiply instead, as in 2 * a > b.',
   operatorMissing: 'Add an operator, such as && or ||, before “{found}”.',
   unknownName: 'Unknown name “{name}”.',
+  termsCompared:
+    'Leave out “{name}”. The terms have been compared before this rule is asked, so the request is from the server’s current term.',
   unknownField: 'This is {kind}, which has no field “{name}”.',
   wrongKind: 'Expected {wanted} here, but found {found}.',
   notComparable: 'You cannot compare {left} with {right} this way.',

@@ -31,6 +31,7 @@ export const queryTexts = {
   roundsDown: '/ 向下取整，所以 2 / 3 等于 0。请改用乘法，例如 2 * a > b。',
   operatorMissing: '请在“{found}”之前加一个运算符，例如 && 或 ||。',
   unknownName: '没有“{name}”。',
+  termsCompared: '请去掉“{name}”。在使用这条规则之前已经比较过任期，所以请求一定来自服务器的当前任期。',
   unknownField: '这是{kind}，它没有“{name}”。',
   wrongKind: '这里需要{wanted}，而这是{found}。',
   notComparable: '{left}不能这样与{right}比较。',
