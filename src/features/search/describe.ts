@@ -50,7 +50,7 @@ export function describeFoundScript(
   { findRun, invariants }: SearchTexts,
 ): string {
   const describe = isContinued ? findRun.script.continued : findRun.script.found;
-  return describe(countFoundSteps(script), script.harmLine, invariants[script.invariant].title);
+  return describe(countFoundSteps(script), invariants[script.invariant].title);
 }
 
 export function getLostValuePlaceholders(

@@ -38,7 +38,11 @@ async function tryToBreak(text: string): Promise<void> {
 
 it('offers lines that continue the script, adds them, and takes them back', PATIENT, async () => {
   await tryToBreak(ONE_LEADER);
+  const offered = (await screen.findByText(/C becomes leader/, { selector: 'pre' }, PATIENT)).textContent;
   await click(messages.add);
+  // The lines include a check, so no count of steps would fit them.
+  expect(getText()).toBe(`${ONE_LEADER}\n${offered}`);
+  expect(screen.getByRole('status').textContent).not.toMatch(/\d/);
   expect(getText()).toMatch(new RegExp(`^${ONE_LEADER}\n.*C becomes leader`, 's'));
 
   await click(messages.undo);

@@ -12,7 +12,7 @@ test('without a rule it finds a run, and saves it as a scenario that breaks the 
     'search cluster.json --break voteTwice --rule I7 -o found.json',
     THREE_SERVERS,
   );
-  expect(output).toMatch(startingWith(en.findRun.script.found(ANY, ANY, en.invariants.termsAndVotes.title)));
+  expect(output).toMatch(startingWith(en.findRun.script.found(ANY, en.invariants.termsAndVotes.title)));
   expect(output).toMatch(
     inOrder(
       '2. break: voteTwice',
@@ -34,7 +34,7 @@ test('without a rule it finds a run, and saves it as a scenario that breaks the 
 test('prints the first violation before it searches on for one that a client can observe', async () => {
   const { exit, output } = await runCliInMemory('search cluster.json --break voteTwice --seconds 2', THREE_SERVERS);
   const [first, rest] = output.split(findRun.seekingHarm);
-  expect(first).toMatch(startingWith(en.findRun.script.found(ANY, ANY, en.invariants.termsAndVotes.title)));
+  expect(first).toMatch(startingWith(en.findRun.script.found(ANY, en.invariants.termsAndVotes.title)));
   expect(rest).toMatch(consecutive(/^\n/, anyOf(/Found a /, en.findRun.noFurtherHarm)));
   expect(exit).toBe(3);
 });

@@ -85,7 +85,7 @@ it('continues to the other violations that the broken rule causes', async () => 
   await searchFor(request, en.findRun.titles.broken);
   await userEvent.click(await screen.findByRole('button', { name: en.invariants.electionSafety.title }));
   // The second search finds a run almost immediately, so only the violated invariant distinguishes the two results.
-  const found = patternOf(en.findRun.script.found(2, 4, en.invariants.electionSafety.title));
+  const found = patternOf(en.findRun.script.found(2, en.invariants.electionSafety.title));
   expect(await screen.findByText(found, undefined, PATIENT)).toBeVisible();
 }, 30_000);
 

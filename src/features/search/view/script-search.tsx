@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { type ToolSlotProps, useToolTexts } from '../../../page/api/state.ts';
 import { Button } from '../../../page/api/ui.ts';
-import { countFoundSteps, type PlayedCounterexample } from '../../../run/transcription/played-counterexample.ts';
+import type { PlayedCounterexample } from '../../../run/transcription/played-counterexample.ts';
 import { runWork } from '../../../scheduler/run-work.ts';
 import { explainCounterexample } from '../../../texts/describe/story/scripted-counterexample.ts';
 import { describeExhaustiveCoverage, getFoundRunBranchName } from '../describe.ts';
@@ -111,10 +111,9 @@ function FoundLines({ text, edit, request, script, onClose }: Props & { readonly
     if (request.addsLines) addUnasked();
   }, [request]);
 
-  if (text === script.text)
-    return <Panel message={messages.added(found.length)} action={[messages.undo, undo]} onClose={onClose} />;
+  if (text === script.text) return <Panel message={messages.added} action={[messages.undo, undo]} onClose={onClose} />;
   return (
-    <Panel message={messages.offer(countFoundSteps(script))} action={[messages.add, add]} onClose={onClose}>
+    <Panel message={messages.offer} action={[messages.add, add]} onClose={onClose}>
       <pre>{found.map((line) => line.text).join('\n')}</pre>
       <p className="counterexample-harm">{harm?.text}</p>
     </Panel>

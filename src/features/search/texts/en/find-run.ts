@@ -74,15 +74,15 @@ export const findRun = {
     `Found a run of ${fillTemplate('{events} {events:event|events}', { events })}. ${what}`,
   /** A counterexample as a script, and the search from the end of a script. */
   script: {
-    found: (steps: number, line: number, title: string) =>
-      `Found a script of ${fillTemplate('{steps} {steps:step|steps}', { steps })}. Line ${line} breaks ${rulesNamed([title])}.`,
-    continued: (steps: number, line: number, title: string) =>
-      `Found ${fillTemplate('{steps} more {steps:step|steps}', { steps })}. Line ${line} breaks ${rulesNamed([title])}.`,
+    found: (steps: number, title: string) =>
+      `Found a script of ${fillTemplate('{steps} {steps:step|steps}', { steps })}. The last step breaks ${rulesNamed([title])}.`,
+    continued: (steps: number, title: string) =>
+      `Found ${fillTemplate('{steps} more {steps:step|steps}', { steps })}. The last step breaks ${rulesNamed([title])}.`,
     searching: 'Searching on from the last line…',
     writing: 'Found a run. Writing it as a script…',
-    offer: (steps: number) => fillTemplate('{steps} more {steps:step breaks|steps break} a safety rule:', { steps }),
+    offer: 'If the script continues like this, a safety rule breaks:',
     add: 'Add these lines',
-    added: (lines: number) => fillTemplate('Added {lines} {lines:line|lines}.', { lines }),
+    added: 'The lines that were found have been added.',
     undo: 'Undo',
     close: 'Close',
     unwritable: 'It depends on something that a script cannot say.',

@@ -62,13 +62,13 @@ export const findRun: typeof english = {
 
   found: (events, what) => normalizeCjkSpacing(`找到一个有 ${events} 个事件的运行。${what}`),
   script: {
-    found: (steps, line, title) => `找到一个有 ${steps} 步的脚本。第 ${line} 行违反安全规则${quoted([title])}。`,
-    continued: (steps, line, title) => `又找到 ${steps} 步。第 ${line} 行违反安全规则${quoted([title])}。`,
+    found: (steps, title) => `找到一个有 ${steps} 步的脚本。最后一步违反安全规则${quoted([title])}。`,
+    continued: (steps, title) => `又找到 ${steps} 步。最后一步违反安全规则${quoted([title])}。`,
     searching: '正在从最后一行继续搜索…',
     writing: '找到一次运行。正在把它写成脚本…',
-    offer: (steps) => `再走 ${steps} 步就会违反一条安全规则：`,
+    offer: '如果脚本这样继续，就会违反一条安全规则：',
     add: '添加这些行',
-    added: (lines) => `已添加 ${lines} 行。`,
+    added: '已添加找到的这些行。',
     undo: '撤销',
     close: '关闭',
     unwritable: '它依赖脚本无法表达的情况。',
