@@ -161,7 +161,7 @@ export const scriptTexts = {
     wouldBeDeposed: 'If the cluster runs by itself instead, {server} can be deposed.',
     wouldLead: 'If the cluster runs by itself instead, {others} can end up leading.',
     wouldDisrupt:
-      'While time passed, {others} would have kept starting elections, and {count:its newer term|their newer terms} would now depose {server}. To play such an election, write “{value} times out” before this line.',
+      '“time passes” skipped the elections of {others}. In a real cluster, {others} would return with a higher term and make {server} step down. To see that, write “{value} times out” before this line.',
     unsettled: 'The cluster need not stay like this: it changed its leader in a trial run.',
     hasHappened: 'Yes, that has happened already.',
     willHappen: 'Yes. It happened in every trial run in which the cluster ran by itself.',

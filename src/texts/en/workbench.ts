@@ -27,11 +27,11 @@ const outcomes: { readonly [R in RuleId]: readonly [yes: string, no: string] } =
   preVoteMajorityRule: ['Enough pre-votes: start an election.', 'Not enough pre-votes yet.'],
   stickinessRule: [
     'A leader may still be active: ignore the candidate.',
-    'No active leader stands in the way: handle the request.',
+    'No leader was heard recently: consider the vote request.',
   ],
   checkQuorumRule: ['No majority has replied in time: step down.', 'A majority has replied in time: stay the leader.'],
   emptiedServerRule: [
-    'The server caught up in an earlier term, so it may vote.',
+    'The server recovered its log before this election, so it may vote.',
     'The server lost its disk, so it may not vote yet.',
   ],
   completedWriteRule: [

@@ -150,7 +150,7 @@ export const scriptTexts = {
     wouldBeDeposed: '如果让集群自行运行，{server} 可能会退位。',
     wouldLead: '如果让集群自行运行，最后的领导者可能是 {others}。',
     wouldDisrupt:
-      '时间流逝期间，{others} 本会不断发起选举，更新的任期现在会使 {server} 退位。要演示这样的选举，请在这一行之前写“{value} times out”。',
+      '“time passes”略去了 {others} 的选举。在真实的集群中，{others} 会带着更高的任期回来，使 {server} 退位。要看到这一点，请在这一行之前写“{value} times out”。',
     unsettled: '集群未必会保持这样：在一次试运行中，领导者发生了变化。',
     hasHappened: '会，而且已经发生了。',
     willHappen: '会。让集群自行运行，每次试运行中都发生了。',
