@@ -256,6 +256,34 @@ function measureCommands(
   return { letters, minLetters: Math.max(memberLetters, Math.min(COMPACT_COMMAND_LETTERS, letters)) };
 }
 
+/** Returns the columns that are asked for or switched off. `letters` is the length of the longest command. */
+function chooseSideColumns(
+  options: LogViewOptions,
+  letters: number,
+  context: ColumnContext,
+): { [C in SideColumn]?: boolean } {
+  const { columns = {} } = options;
+  const hasProgress = columns.progress === true;
+  const hasFlow = hasProgress && options.timeline.spec.raft.pipelining;
+  // A narrow table has no space to show the vote twice.
+  const hasDiskVoteOnly = context.showsDiskVote && columns.disk === true && context.width < NARROW_TABLE_WIDTH;
+  const chosen: { [C in SideColumn]?: boolean } = {
+    ...columns,
+    name: true,
+    nextIndex: hasProgress,
+    matchIndex: hasProgress,
+    flow: hasFlow,
+  };
+  if (options.prefersRoles === true && letters <= MIN_COMMAND_LETTERS) chosen.role ??= true;
+  // The commit bars show commitIndex too, and a narrow table has no space for three numbers.
+  if (hasProgress && context.width < NARROW_TABLE_WIDTH) chosen.commitIndex = false;
+  if (hasDiskVoteOnly) {
+    chosen.term = false;
+    chosen.votedFor = false;
+  }
+  return chosen;
+}
+
 function computeGridRequirements(
   options: LogViewOptions,
   rows: readonly LogRowData[],
@@ -274,25 +302,8 @@ function computeGridRequirements(
   const conflicts = logs.flatMap((log) => findFirstConflictIndex(log, reference) ?? []);
   const equal = Math.min(...lengths, ...conflicts.map((index) => index - 1));
 
-  const hasProgress = columns.progress === true;
-  const hasFlow = hasProgress && options.timeline.spec.raft.pipelining;
-  // A narrow table has no space to show the vote twice.
-  const hasDiskVoteOnly = context.showsDiskVote && columns.disk === true && context.width < NARROW_TABLE_WIDTH;
-  const chosen: { [C in SideColumn]?: boolean } = {
-    ...columns,
-    name: true,
-    nextIndex: hasProgress,
-    matchIndex: hasProgress,
-    flow: hasFlow,
-  };
   const commands = measureCommands(logs, options);
-  if (options.prefersRoles === true && commands.letters <= MIN_COMMAND_LETTERS) chosen.role ??= true;
-  // The commit bars show commitIndex too, and a narrow table has no space for three numbers.
-  if (hasProgress && context.width < NARROW_TABLE_WIDTH) chosen.commitIndex = false;
-  if (hasDiskVoteOnly) {
-    chosen.term = false;
-    chosen.votedFor = false;
-  }
+  const chosen = chooseSideColumns(options, commands.letters, context);
 
   return {
     rows: rows.length,
@@ -305,7 +316,7 @@ function computeGridRequirements(
     isWhole: options.isWhole === true,
     digits: String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length,
     ...commands,
-    hasProgress,
+    hasProgress: columns.progress === true,
     needsCountLine: !context.isCommitmentHidden,
     maxCaptionLines: options.omitsKey ? 2 : 3,
     measureColumns: (fontSize) => measureSideColumns(allRows, chosen, fontSize, context),
