@@ -1,13 +1,14 @@
 // Generates the virtual modules that describe the scene library. Each file in src/scenes is a scenario with two extra
 // properties: `library` says where the scene is listed, and `variants` holds the overrides of each variant.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, extname, join } from 'node:path';
 
 /** The folder of the scene files. Subfolders named after a language hold the translations. */
 const SCENES = 'src/scenes';
-const KNOWN_RUNS = 'scripts/known-runs.json';
-/** The members of a scene or figure that present its run, or make it differ from Raft. */
-const NOT_OF_THE_RUN = ['title', 'about', 'library', 'beats', 'view', 'variants', 'figure', 'broken', 'rules'];
+/** Has a folder for each symptom, with a script or a scenario for each broken rule. */
+const DEMONSTRATIONS = `${SCENES}/demonstrations`;
+/** Scripts without a broken rule, on which custom rules are tried. */
+const CUSTOM_RULE_SCRIPTS = 'custom-rules';
 const REQUIRED_LIBRARY_FIELDS = ['chapter', 'place', 'goal', 'minutes'];
 
 /** The generators of the virtual modules, keyed by import name. */
@@ -36,9 +37,18 @@ const MODULES = {
       'export const LIBRARY = CHAPTERS.flatMap(({ scenes }) => scenes);',
       `export const MYTHS = ${JSON.stringify(myths())};`,
     ].join('\n'),
-  /** The runs on which custom rules are tried first. Those of a tool that has been removed are left out. */
-  'virtual:known-runs': () =>
-    `export const RUNS = ${JSON.stringify(readJson(KNOWN_RUNS).filter(existsSync).map(readRunUnderRaft))};`,
+  /** The demonstrations of the broken rules, with their translations. */
+  'virtual:demonstrations': () => {
+    const translations = listTranslatedLanguages().map((language) => [
+      language,
+      readJson(`${SCENES}/${language}/demonstrations/texts.json`),
+    ]);
+    return [
+      `export const DEMONSTRATIONS = ${JSON.stringify(readDemonstrations())};`,
+      `export const DEMONSTRATION_TRANSLATIONS = ${JSON.stringify(Object.fromEntries(translations))};`,
+      `export const CUSTOM_RULE_SCRIPTS = ${JSON.stringify(listDemonstrationFiles(CUSTOM_RULE_SCRIPTS).map(readText))};`,
+    ].join('\n');
+  },
   /**
    * The scenes' translations for each language, keyed by the English text. Texts used only by lessons are in a separate
    * module that loads with them.
@@ -59,12 +69,28 @@ const MODULES = {
   },
 };
 
-function readRunUnderRaft(file) {
-  return Object.fromEntries(Object.entries(readJson(file)).filter(([member]) => !NOT_OF_THE_RUN.includes(member)));
+function readDemonstrations() {
+  const symptoms = listFolders(DEMONSTRATIONS).filter((folder) => folder !== CUSTOM_RULE_SCRIPTS);
+  return symptoms.flatMap((symptom) =>
+    listDemonstrationFiles(symptom).map((file) => {
+      const rule = basename(file, extname(file));
+      if (extname(file) === '.json') return { rule, symptom, script: null, scenario: readJson(file) };
+      return { rule, symptom, script: readText(file), scenario: null };
+    }),
+  );
+}
+
+function listDemonstrationFiles(folder) {
+  const names = readdirSync(join(DEMONSTRATIONS, folder)).filter((name) => /\.(?:raft|json)$/.test(name));
+  return names.sort().map((name) => join(DEMONSTRATIONS, folder, name));
 }
 
 function listTranslatedLanguages() {
-  return readdirSync(SCENES, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
+  return listFolders(SCENES).filter((folder) => folder !== basename(DEMONSTRATIONS));
+}
+
+function listFolders(parent) {
+  return readdirSync(parent, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
 }
 
 /**
@@ -169,8 +195,12 @@ function jsonFiles(folder) {
     .map((name) => join(folder, name));
 }
 
+function readText(file) {
+  return readFileSync(file, 'utf8').replaceAll('\r\n', '\n').trim();
+}
+
 function readJson(file) {
-  return JSON.parse(readFileSync(file, 'utf8'));
+  return JSON.parse(readText(file));
 }
 
 /**
@@ -185,7 +215,7 @@ export function scenes() {
     load: (id) => generateVirtualModule(id.slice(1), (file) => `import(${JSON.stringify(`/${file}`)})`),
     configureServer({ watcher, moduleGraph, ws }) {
       watcher.on('all', (_, file) => {
-        if (!/[\\/]scenes[\\/].+\.json$/.test(file)) return;
+        if (!/[\\/]scenes[\\/].+\.(?:json|raft)$/.test(file)) return;
         for (const name of Object.keys(MODULES)) {
           const module = moduleGraph.getModuleById(own(name));
           if (module) moduleGraph.invalidateModule(module);

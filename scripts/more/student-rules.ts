@@ -1,29 +1,34 @@
 // npm run more -- student-rules [--public] [--seed N]: judges custom rules, and times each verdict. As on the command
-// line, a seed skips the known runs.
+// line, a seed skips the stored scripts.
 import { parseArgs } from 'node:util';
 import { runToCompletion } from '../../src/base/work.ts';
-import { KNOWN_RUNS } from '../../src/run/scenario/known-runs.ts';
 import { judgeRules } from '../../src/run/search/rule-verdict.ts';
+import { tryStoredScripts } from '../../src/run/search/stored-scripts.ts';
+import { writeVerdictScript } from '../../src/run/search/verdict-script.ts';
 import { tellCounterexample } from '../../src/run/story/counterexample-stories.ts';
 import { replayCounterexample } from '../../test/run/search/find-counterexample.ts';
 import { PUBLIC_RULES, STUDENT_RULES } from '../../test/run/search/student-rules.ts';
 
 const { values } = parseArgs({ options: { public: { type: 'boolean' }, seed: { type: 'string' } } });
 const rules = values.public === true ? PUBLIC_RULES : STUDENT_RULES;
-const options = { seed: Number(values.seed ?? 1), knownRuns: values.seed === undefined ? KNOWN_RUNS : [] };
+const seed = Number(values.seed ?? 1);
 const times: number[] = [];
 let accused = 0;
 let replayed = 0;
+let scripts = 0;
 for (const [label, name, source] of rules) {
   const start = process.cpuUsage();
-  const { verdict } = runToCompletion(judgeRules({ [name]: source }, options));
+  const known = values.seed === undefined ? runToCompletion(tryStoredScripts({ [name]: source })) : null;
+  const { verdict } = runToCompletion(judgeRules({ [name]: source }, { seed, known }));
   const seconds = process.cpuUsage(start).user / 1e6;
   let rows = '';
   if ('step' in verdict) {
     if (label === 'correct') accused++;
     else times.push(seconds);
     if (Object.values(await replayCounterexample(verdict)).every(Boolean)) replayed++;
-    rows = `${tellCounterexample(verdict).own.items.length} rows`;
+    const isScript = runToCompletion(writeVerdictScript(verdict)) !== null;
+    if (isScript) scripts++;
+    rows = isScript ? 'script' : `${tellCounterexample(verdict).own.items.length} rows`;
   }
   console.log(
     `${label.padEnd(9)} ${verdict.kind.padEnd(12)} ${rows.padEnd(8)} ${seconds.toFixed(1)} s  ${name}: ${source}`,
@@ -33,4 +38,5 @@ const wrong = rules.filter(([label]) => label !== 'correct').length;
 const median = times.sort((a, b) => a - b)[Math.floor(times.length / 2)];
 console.log(`${times.length} of ${wrong} wrong rules caught, ${accused} correct ones accused`);
 console.log(`${replayed} counterexamples replay from their links and are harmless under Raft`);
+console.log(`${scripts} counterexamples are scripts`);
 console.log(`verdict after a median of ${median?.toFixed(2)} s of processor time`);

@@ -1,3 +1,4 @@
+import { readDemonstrationFile } from '../run/scenario/demonstrations.ts';
 import { formatScenario } from '../run/scenario/format.ts';
 import { decodeFileText } from '../run/scenario/json-text.ts';
 import { loadLesson } from '../run/scenario/lessons.ts';
@@ -67,9 +68,16 @@ export function writeScenario(scenario: Scenario): string {
 }
 
 /**
- * Opens a run at its start. Sources like `scene:first-election` name library scenes. Throws a ScenarioError if invalid.
+ * Opens a run at its start. `scene:first-election` names a scene of the library, and `bug:voteTwice` the demonstration
+ * of a broken rule. Throws a ScenarioError if the source is invalid.
  */
 export async function openRun(source: ScenarioSource): Promise<PlayedRun> {
+  if (typeof source === 'string' && /^bug:\w+$/.test(source)) {
+    const file = readDemonstrationFile(source);
+    if (!file.ok) throw new ScenarioError([{ path: '', message: file.error }]);
+    return openRun(file.value);
+  }
+
   const [, scene, variant = null] =
     (typeof source === 'string' ? /^scene:([^/]*)(?:\/(.*))?$/.exec(source) : null) ?? [];
   if (scene === undefined) return openScenario(parseScenario(source).scenario);

@@ -3,17 +3,20 @@ import { CHAPTERS, LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
 import { useState } from 'react';
 import { openSceneByRef, searchItems, toSearchableScene } from '../../page/api/scene.ts';
 import { titleToFileName } from '../../page/api/sharing.ts';
-import { useSceneTextLocalizer, useToolTexts } from '../../page/api/state.ts';
+import { openRoute, toDemonstrationRoute, useSceneTextLocalizer, useToolTexts } from '../../page/api/state.ts';
 import { Button, RouteLink, RoutePageHeader } from '../../page/api/ui.ts';
+import { DEMONSTRATIONS, type Demonstration } from '../../run/scenario/demonstrations.ts';
+import { DemonstrationList, useSearchableDemonstrations } from './demonstration-list.tsx';
 import { SceneCard } from './scene-card.tsx';
 import { getLearnTexts } from './texts/index.ts';
 
-/** A titled group of scenes and common misconceptions. */
+/** A titled group of scenes, common misconceptions and demonstrations of broken rules. */
 interface Subject {
   readonly title: string;
   readonly about?: string;
   readonly scenes: readonly ListedScene[];
   readonly myths?: typeof MYTHS;
+  readonly demonstrations?: readonly Demonstration[];
 }
 
 const isRaft = ({ isLesson }: ListedScene): boolean => !isLesson;
@@ -52,10 +55,8 @@ export function Library({ route, part }: LibraryProps) {
           value={query}
           onChange={(event) => setQuery(event.target.value)}
           onKeyDown={({ key, nativeEvent }) => {
-            const [first] = query.trim() === '' ? [] : subject.scenes;
             // During IME composition, as for Chinese, Enter only confirms the input.
-            if (key === 'Enter' && !nativeEvent.isComposing && first)
-              void openSceneByRef({ id: first.id, variant: null });
+            if (key === 'Enter' && !nativeEvent.isComposing && results !== null) openFirstResult(results);
           }}
         />
       </RoutePageHeader>
@@ -74,6 +75,14 @@ export function Library({ route, part }: LibraryProps) {
   );
 }
 
+function openFirstResult({ scenes: [scene], demonstrations: [demonstration] = [] }: Subject): void {
+  if (scene !== undefined) return void openSceneByRef({ id: scene.id, variant: null });
+  if (demonstration === undefined) return;
+
+  const { place, part } = toDemonstrationRoute(demonstration.rule);
+  openRoute(place, part);
+}
+
 /** Returns the subjects by URL segment. The part of a chapter title after the colon is its description. */
 function useSubjects(): ReadonlyMap<string, Subject> {
   const { learn: messages } = useToolTexts(getLearnTexts);
@@ -87,6 +96,7 @@ function useSubjects(): ReadonlyMap<string, Subject> {
       scenes: chapter.scenes.filter(isRaft),
     });
   }
+  subjects.set('bugs', { title: messages.bugs, about: messages.aboutBugs, scenes: [], demonstrations: DEMONSTRATIONS });
   subjects.set(OTHER_PROTOCOLS_PART, { title: messages.others, about: messages.aboutOthers, scenes: OTHER_PROTOCOLS });
   return subjects.set('beliefs', { title: messages.myths, about: messages.aboutMyths, scenes: [], myths: MYTHS });
 }
@@ -94,6 +104,7 @@ function useSubjects(): ReadonlyMap<string, Subject> {
 function useSearchResults(query: string): Subject | null {
   const { learn: messages, palette } = useToolTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();
+  const demonstrations = useSearchableDemonstrations();
   if (query.trim() === '') return null;
   const all = [
     ...ALL_SCENES.map((scene) => ({
@@ -101,6 +112,7 @@ function useSearchResults(query: string): Subject | null {
       scene,
     })),
     ...MYTHS.map((myth) => ({ label: '', said: localize(myth.statement), myth })),
+    ...demonstrations,
   ];
   const { found, isNear } = searchItems(all, query);
   return {
@@ -108,6 +120,7 @@ function useSearchResults(query: string): Subject | null {
     about: isNear ? (found.length > 0 ? palette.near : messages.none) : palette.found(found.length),
     scenes: found.flatMap((result) => ('scene' in result ? result.scene : [])),
     myths: found.flatMap((result) => ('myth' in result ? result.myth : [])),
+    demonstrations: found.flatMap((result) => ('demonstration' in result ? result.demonstration : [])),
   };
 }
 
@@ -117,7 +130,7 @@ interface SubjectScenesProps extends Subject {
   readonly isForLecturer: boolean;
 }
 
-function SubjectScenes({ scenes, myths = [], isGrouped, isForLecturer }: SubjectScenesProps) {
+function SubjectScenes({ scenes, myths = [], demonstrations = [], isGrouped, isForLecturer }: SubjectScenesProps) {
   const { learn: messages } = useToolTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();
   const grouped = scenes.filter(({ listedUnder }) => isGrouped && listedUnder !== undefined);
@@ -143,6 +156,7 @@ function SubjectScenes({ scenes, myths = [], isGrouped, isForLecturer }: Subject
           </li>
         ))}
       </ul>
+      <DemonstrationList demonstrations={demonstrations} />
     </>
   );
 }

@@ -23,7 +23,7 @@ export function describeVerdict(
 ): string {
   switch (verdict.kind) {
     case 'unsafe': {
-      const { invariant } = script ?? verdict.violation;
+      const invariant = script?.invariant ?? verdict.violation.invariant;
       const harms: Readonly<Record<string, string | undefined>> = verdicts.harms;
       return verdicts.unsafe(harms[invariant] ?? verdicts.harms.leaderCompleteness);
     }

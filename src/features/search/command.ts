@@ -76,7 +76,7 @@ interface SearchArguments {
   readonly seconds: number;
   readonly seed: number;
   /** Whether custom rules are tried on the scenes and figures first. */
-  readonly triesKnownRuns: boolean;
+  readonly triesStoredScripts: boolean;
   /** The time in the scenario at which the search begins, the end of its script, or null for its start. */
   readonly atUs: number | 'end' | null;
   /** The path to which the found run is saved. */
@@ -126,7 +126,7 @@ export const searchCliCommand: Subcommand = {
       breaking: values.break === undefined ? null : parseBrokenRule(values.break),
       seconds: parseCount('--seconds', seconds, 99_999),
       seed: parseCount('--seed', seed, MAX_SEED),
-      triesKnownRuns: values.seed === undefined,
+      triesStoredScripts: values.seed === undefined,
       atUs: values.at === 'end' ? ('end' as const) : parseTimeOption('--at', values.at, null),
       out,
       json,

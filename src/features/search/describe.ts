@@ -1,3 +1,4 @@
+import { assert } from '../../base/assert.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
 import type { MinimizationTarget } from '../../run/search/minimize-run.ts';
@@ -49,6 +50,7 @@ export function describeFoundScript(
   isContinued: boolean,
   { findRun, invariants }: SearchTexts,
 ): string {
+  assert(script.invariant !== null, 'a search writes no script for a stall');
   const describe = isContinued ? findRun.script.continued : findRun.script.found;
   return describe(countFoundSteps(script), invariants[script.invariant].title);
 }

@@ -1,10 +1,10 @@
 import { joinLines } from '../../base/escape-controls.ts';
+import { omit } from '../../base/omit.ts';
 import { runToCompletion } from '../../base/work.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '../../package/cli/io.ts';
 import { formatUnusedMembers, listUnusedMembers } from '../../package/cli/source.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
-import { KNOWN_RUNS } from '../../run/scenario/known-runs.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '../../run/search/rule-difference.ts';
 import {
@@ -14,6 +14,7 @@ import {
   type RuleVerdict,
   SEARCHED_CLUSTER_SIZES,
 } from '../../run/search/rule-verdict.ts';
+import { tryStoredScripts } from '../../run/search/stored-scripts.ts';
 import { writeVerdictScript } from '../../run/search/verdict-script.ts';
 import { tellCounterexample } from '../../run/story/counterexample-stories.ts';
 import type { RuleSources } from '../../run/story/custom-rules.ts';
@@ -31,7 +32,7 @@ import { englishTexts as en } from './texts/english.ts';
 interface JudgeOptions {
   readonly seconds: number;
   readonly seed: number;
-  readonly triesKnownRuns: boolean;
+  readonly triesStoredScripts: boolean;
   readonly out: string | null;
   readonly json: boolean;
 }
@@ -74,7 +75,7 @@ export function runJudgeCommand(scenario: Scenario, options: JudgeOptions, io: C
   const notes = formatUnusedMembers('search', unused, whyUnused);
   const ending = violation === undefined ? notes : [OWN_RUN, ...notes];
 
-  const { kind, ...details } = verdict;
+  const { kind, ...details } = found === null ? verdict : omit(found, 'stored');
   const report = {
     verdict: kind,
     tried: { events: result.events, timedOut: result.timedOut },
@@ -83,7 +84,7 @@ export function runJudgeCommand(scenario: Scenario, options: JudgeOptions, io: C
     text: [...timed, ...ending],
     script: script?.text ?? null,
   };
-  const lines = [...(script === null ? timed : formatScript(script)), ...ending];
+  const lines = [...(script === null ? timed : formatScript(script, verdict)), ...ending];
   printResult(json ? JSON.stringify(report, null, 2) : joinLines(lines), [out], io);
   return found === null ? ExitCode.ok : ExitCode.unsafe;
 }
@@ -94,14 +95,16 @@ function formatTimedRun(verdict: RuleVerdict): string[] {
   return formatCounterexample(tellCounterexample(verdict), { name: formatAddress, texts: en, rules });
 }
 
-function formatScript(script: ScriptedCounterexample): string[] {
+function formatScript(script: ScriptedCounterexample, verdict: RuleVerdict): string[] {
   const played = runToCompletion(playCounterexample(script));
-  return [`UNSAFE. ${describeFoundScript(script, false, en)}`, ...formatScriptedCounterexample(played, en)];
+  const head = verdict.kind === 'stuck' ? describeStall(verdict) : `UNSAFE. ${describeFoundScript(script, false, en)}`;
+  return [head, ...formatScriptedCounterexample(played, en)];
 }
 
-function judgeWithin(rules: RuleSources, { seed, seconds, triesKnownRuns }: JudgeOptions, io: CliIo): Judgement {
+function judgeWithin(rules: RuleSources, { seed, seconds, triesStoredScripts }: JudgeOptions, io: CliIo): Judgement {
   const startMs = performance.now();
-  const search = judgeRules(rules, { seed, knownRuns: triesKnownRuns ? KNOWN_RUNS : [] });
+  const known = triesStoredScripts ? runToCompletion(tryStoredScripts(rules)) : null;
+  const search = judgeRules(rules, { seed, known });
   for (let next = search.next(); ; next = search.next()) {
     if (next.done === true) return { ...next.value, timedOut: false };
     const spent = (performance.now() - startMs) / 1000;

@@ -17,8 +17,9 @@ import { ScriptSearchSlot } from './view/script-search-slot.tsx';
 
 const loadComponents = () => import('./view/search-slots.tsx');
 const renderNothing = () => null;
+const loadStore = () => import('./state/search-store.ts');
 const requestSearch = (request: SearchPageRequest): void =>
-  void import('./state/search-store.ts').then(({ openSearchPage }) => openSearchPage(request));
+  void loadStore().then(({ openSearchPage }) => openSearchPage(request));
 
 const ShowFoundEventButton = lazyComponent(
   async () => ({ default: (await loadComponents()).ShowFoundEventButton }),
@@ -75,13 +76,13 @@ function searchCommands(target: MenuTarget, { store, why }: CommandContext): rea
   return [item('anyRule'), item('event', atStart), item('state', atStart)];
 }
 
-/** Returns one command per broken rule, which searches for a run in which that rule causes a violation. */
+/** Returns one command per broken rule, which opens its demonstration. */
 function brokenRuleCommands({ text }: CommandContext): readonly UiCommand[] {
   return Object.entries(text.brokenRules).map(([breaking, label]) =>
     createCommand(
       `broken.${breaking}`,
       label,
-      () => requestSearch({ aim: { kind: 'anyRule' }, breaking: breaking as BrokenRuleName }),
+      () => void loadStore().then(({ openDemonstration }) => openDemonstration(breaking as BrokenRuleName)),
       { palette: 'broken', keepsRoute: true },
     ),
   );

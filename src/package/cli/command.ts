@@ -19,7 +19,8 @@ import {
 import { whySubcommand } from './why-command.ts';
 
 const FILE_HELP = `FILE is the path of a scenario, a link in quotes (whole, or from # on), or a scene from the library: scene:first-election,
-or one of its variants, as in scene:figure-8/off. With --strict, warnings about it are errors. A link's moment
+or one of its variants, as in scene:figure-8/off. bug:voteTwice is the demonstration of that broken rule.
+With --strict, warnings about it are errors. A link's moment
 stands in for --at, and run plays at least that far. FILE can also be a script (.raft), with lines such as
 "S1 becomes leader"; run, story and picture then end at its last line.`;
 

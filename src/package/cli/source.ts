@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '../../base/result.ts';
+import { DEMONSTRATION_PREFIX, readDemonstrationFile } from '../../run/scenario/demonstrations.ts';
 import { canonicalScenario } from '../../run/scenario/format.ts';
 import { decodeFileText } from '../../run/scenario/json-text.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
@@ -16,8 +17,8 @@ import { readScriptOnce } from './read-script.ts';
 import type { Subcommand } from './subcommand.ts';
 
 /**
- * Loads the scenario that FILE names: a path, `scene:<id>`, `scene:<id>/<variant>`, or a built-in one such as
- * `network:threeRegions`. The error is a list of lines to print.
+ * Loads the scenario that FILE names: a path, `scene:<id>`, `scene:<id>/<variant>`, `bug:<rule>`, or a built-in one
+ * such as `network:threeRegions`. The error is a list of lines to print.
  */
 export async function loadScenarioArgument(
   file: string,
@@ -40,13 +41,10 @@ export async function loadScenarioArgument(
     return found.ok ? loaded(found.value) : fail([found.error]);
   }
 
-  let bytes: Uint8Array;
-  try {
-    bytes = io.read(file);
-  } catch (error) {
-    return fail([`${file}: ${describeReadError(error)}`, 'expected the path of a scenario file, or scene:<id>']);
-  }
+  const content = readFileArgument(file, io);
+  if (!content.ok) return content;
 
+  const bytes = content.value;
   const decoded = decodeFileText(bytes);
   const { text } = decoded;
   const read = isScript(text, file)
@@ -60,6 +58,19 @@ export async function loadScenarioArgument(
   await loadLesson(scenario);
   const unused = findUnusedInput(scenario).map((input) => `${file}: ${describeUnusedInput(input, texts)}`);
   return loaded(scenario, formatScenarioProblems(file, warnings), [...formatScenarioProblems(file, notes), ...unused]);
+}
+
+function readFileArgument(file: string, io: CliIo): Result<Uint8Array, readonly string[]> {
+  if (file.startsWith(DEMONSTRATION_PREFIX)) {
+    const text = readDemonstrationFile(file);
+    return text.ok ? ok(new TextEncoder().encode(text.value)) : fail([`${file}: ${text.error}`]);
+  }
+
+  try {
+    return ok(io.read(file));
+  } catch (error) {
+    return fail([`${file}: ${describeReadError(error)}`, 'expected the path of a scenario file, or scene:<id>']);
+  }
 }
 
 /** Enough of a file to tell whether it begins with a link. */

@@ -4,6 +4,8 @@ import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { drawCounterexample } from '../../picture/story/draw-counterexample.ts';
 import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import type { CounterexampleStories } from '../../run/story/counterexample-stories.ts';
+import type { StoryItem } from '../../run/story/story.ts';
+import type { StoryItemText } from '../../texts/describe/story/story.ts';
 import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';
 import { useElementSize } from './use-size.ts';
@@ -17,6 +19,8 @@ interface Props {
   readonly first?: number;
   /** Shows Raft's run without a button, which a clicker could not press. */
   readonly isAlwaysCompared?: boolean;
+  /** Gives the rows other words than the story's own. */
+  readonly describe?: (item: StoryItem) => StoryItemText;
 }
 
 /** The size before the first measurement, and where nothing can be measured. */
@@ -26,7 +30,8 @@ export const DEFAULT_SIZE = { width: 800, height: 0 };
 export const SCROLLABLE = { tabIndex: 0 };
 
 /** A counterexample that no script reproduces, and on request the same run under Raft. */
-export function CounterexampleView({ scenario, stories, zoom = 1, first = 0, isAlwaysCompared = false }: Props) {
+export function CounterexampleView(props: Props) {
+  const { scenario, stories, zoom = 1, first = 0, isAlwaysCompared = false, describe } = props;
   const texts = useText();
   const [box, size] = useElementSize<HTMLElement>(DEFAULT_SIZE);
   const [isRaftRequested, setRaftRequested] = useState(false);
@@ -35,8 +40,8 @@ export function CounterexampleView({ scenario, stories, zoom = 1, first = 0, isA
   const width = Math.floor(size.width / zoom);
   const figure = useMemo(() => {
     const name = (address: number): string => getHostLabel(scenario, address);
-    return drawCounterexample(stories, { name, texts, rules: scenario.rules, width }, first, showsRaft);
-  }, [scenario, stories, texts, width, first, showsRaft]);
+    return drawCounterexample(stories, { name, texts, rules: scenario.rules, width, describe }, first, showsRaft);
+  }, [scenario, stories, texts, width, first, showsRaft, describe]);
 
   return (
     <section ref={box} className="counterexample" aria-label={figure.title} {...SCROLLABLE}>

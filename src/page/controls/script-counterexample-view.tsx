@@ -6,7 +6,7 @@ import type { Block } from '../../picture/story/logs.ts';
 import { drawLaneNames } from '../../picture/story/painter.ts';
 import { drawLineEffect } from '../../picture/story/script-line.ts';
 import { getFirstStep } from '../../run/story/rows.ts';
-import type { PlayedCounterexample, ScriptRun } from '../../run/transcription/played-counterexample.ts';
+import type { ComparedScript, ScriptRun } from '../../run/transcription/played-counterexample.ts';
 import type { ExplainedCounterexample, ExplainedLine } from '../../texts/describe/story/scripted-counterexample.ts';
 import { formatLogs } from '../../texts/describe/story/transcript.ts';
 import { getHostNamer } from '../../texts/host-namer.ts';
@@ -16,7 +16,7 @@ import { DEFAULT_SIZE, SCROLLABLE } from './counterexample-view.tsx';
 import { useElementSize } from './use-size.ts';
 
 interface Props {
-  readonly played: PlayedCounterexample;
+  readonly played: ComparedScript;
   readonly explained: ExplainedCounterexample;
   /** Enlarges the lines, for a lecture room. */
   readonly zoom?: number;
@@ -45,7 +45,7 @@ export function ScriptCounterexampleView(props: Props) {
   const [box, size] = useElementSize<HTMLElement>(DEFAULT_SIZE);
   const [isRaftRequested, setRaftRequested] = useState(false);
   const width = Math.floor(size.width / zoom);
-  const { own, comparison, harmLine } = played;
+  const { own, comparison } = played;
   const layout = useMemo(() => computeLanes(own, width), [own, width]);
 
   const { raft } = explained;
@@ -73,10 +73,10 @@ export function ScriptCounterexampleView(props: Props) {
         {explained.lines
           .filter(({ line }) => line >= firstLine)
           .map((line) => (
-            <li key={line.line} data-deciding={line.marks.some(({ kind }) => kind === 'cause')}>
+            <li key={line.line} data-deciding={hasMark(line, 'cause')}>
               <div className="counterexample-row">
                 <LineText {...line} />
-                <LineLogs run={own} line={line.line} layout={layout} labelsAll={line.line === harmLine} />
+                <LineLogs run={own} line={line.line} layout={layout} labelsAll={hasMark(line, 'harm')} />
                 <LineNotes {...line} />
               </div>
               {showsRaft && raft?.line === line.line && comparison !== null && (
@@ -91,6 +91,10 @@ export function ScriptCounterexampleView(props: Props) {
       </ol>
     </section>
   );
+}
+
+function hasMark({ marks }: ExplainedLine, kind: 'cause' | 'harm'): boolean {
+  return marks.some((mark) => mark.kind === kind);
 }
 
 function reveal(element: HTMLElement | null): void {

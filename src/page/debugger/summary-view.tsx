@@ -265,7 +265,12 @@ function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProp
         {from > 0 && <Button onClick={() => setFrom(Math.max(0, from - PAGE_SIZE))}>{labels.earlier}</Button>}
         {to < count && <Button onClick={() => setFrom(from + PAGE_SIZE)}>{labels.later}</Button>}
         {broken !== undefined && (
-          <ToolSlot at="rule" goal={{ kind: 'anyRule' }} what={text.ruleTitle(getBrokenRule(broken).breaks)} />
+          <ToolSlot
+            at="rule"
+            goal={{ kind: 'anyRule' }}
+            breaking={broken}
+            what={text.ruleTitle(getBrokenRule(broken).breaks)}
+          />
         )}
         <ToolSlot at="clause" rules={CLAUSES[clause].rules} />
         <Button onClick={() => openPane('details')}>{labels.toInspector}</Button>

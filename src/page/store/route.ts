@@ -16,6 +16,11 @@ export function formatRouteHash({ place, part }: RouteLocation): string {
   return part === '' ? `#/${place}` : `#/${place}/${part}`;
 }
 
+/** Returns the page that shows the demonstration of a broken rule. */
+export function toDemonstrationRoute(rule: string): RouteLocation {
+  return { place: 'experiment', part: `bug-${rule}` };
+}
+
 export function useRoute(): RouteLocation | null {
   return useAppState((state) => state.route);
 }

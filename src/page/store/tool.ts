@@ -103,7 +103,7 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   decision: { readonly timeline: Timeline; readonly step: number; readonly decision: StepDecision };
   /**
    * Beside the name of an invariant, property or rule, for a button that searches for a run that reaches `goal`.
-   * `breaking` is a rule to break on purpose in that search.
+   * For a rule that is broken on purpose, `breaking`, the button opens its demonstration instead.
    */
   rule: {
     readonly goal: SearchGoal;

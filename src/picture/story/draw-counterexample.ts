@@ -6,7 +6,7 @@ import { drawStory, drawStoryComparison, type StoryFigureOptions } from './story
 /** Draws a counterexample, alone or beside Raft, from the item at `first` on. The deciding rows are framed. */
 export function drawCounterexample(
   { own, raft, deciding }: CounterexampleStories,
-  options: Pick<StoryFigureOptions, 'name' | 'texts' | 'rules' | 'width'>,
+  options: Pick<StoryFigureOptions, 'name' | 'texts' | 'rules' | 'width' | 'describe'>,
   first: number,
   showsRaft: boolean,
 ): Figure {

@@ -38,7 +38,7 @@ export interface StoryPaintOptions extends Pick<StoryTextContext, 'name' | 'text
   /** Returns the height to leave free below the item at a position, or above the first one for -1. */
   readonly getGap?: (position: number) => number;
   /** Gives an item other words than `describeStoryItem` does. */
-  readonly describe?: (item: StoryItem) => StoryItemText;
+  readonly describe?: ((item: StoryItem) => StoryItemText) | undefined;
 }
 
 /** A line above the lanes. A warning is red. */

@@ -59,9 +59,13 @@ declare module 'virtual:library' {
   }[];
 }
 
-declare module 'virtual:known-runs' {
-  /** The scenarios of the files that scripts/known-runs.json lists, without their texts and their changes to Raft. */
-  export const RUNS: readonly unknown[];
+declare module 'virtual:demonstrations' {
+  /** The files of src/scenes/demonstrations. `demonstrations.ts` gives them a type, and a test validates them. */
+  export const DEMONSTRATIONS: readonly unknown[];
+  /** For each language, their titles and sentences, keyed by the English text. */
+  export const DEMONSTRATION_TRANSLATIONS: { readonly [language: string]: Readonly<Record<string, string>> };
+  /** Scripts of plain Raft that expose a wrong custom rule which no broken rule resembles. */
+  export const CUSTOM_RULE_SCRIPTS: readonly string[];
 }
 
 declare module 'virtual:sayings/*' {

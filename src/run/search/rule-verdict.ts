@@ -8,22 +8,27 @@ import type { Scenario } from '../scenario/types.ts';
 import type { Counterexample } from '../story/counterexample-stories.ts';
 import type { RuleSources } from '../story/custom-rules.ts';
 import { breaksGuarantee, isGuaranteeViolation } from '../timeline/guarantees.ts';
-import { type KnownCounterexample, tryKnownRun } from './known-runs.ts';
+import type { ScriptedCounterexample } from '../transcription/counterexample-script.ts';
 import type { ClientVisibleHarm, FoundRun } from './moves.ts';
 import { createCustomRuleSearch } from './random.ts';
 import { measureReadingCost, replaceNoOps } from './readable.ts';
 import { findRuleDifference, type RuleDifference } from './rule-difference.ts';
 import { ClusterStallSearch } from './stall-search.ts';
 
+interface RuleCounterexample extends Counterexample {
+  /** Present if the run is that of a stored script. */
+  readonly stored?: ScriptedCounterexample;
+}
+
 /** What is known about custom rules. `nothingFound` is no proof that they are correct. */
 export type RuleVerdict =
-  | ({ readonly kind: 'unsafe'; readonly violation: Violation } & Counterexample)
+  | ({ readonly kind: 'unsafe'; readonly violation: Violation } & RuleCounterexample)
   /** `crashed`: the servers that stay down. Raft recovers without them. */
   | ({
       readonly kind: 'stuck';
       readonly harm: ClientVisibleHarm;
       readonly crashed: readonly Address[];
-    } & Counterexample)
+    } & RuleCounterexample)
   | { readonly kind: 'sameAsRaft' }
   | { readonly kind: 'nothingFound'; readonly difference: RuleDifference };
 
@@ -35,8 +40,8 @@ export interface RuleSearchProgress {
 
 export interface RuleSearchOptions {
   readonly seed: number;
-  /** Runs of Raft to try before any random one. */
-  readonly knownRuns: readonly Scenario[];
+  /** What `tryStoredScripts` has found. It runs apart, so that the worker does not need the script compiler. */
+  readonly known: RuleVerdict | null;
 }
 
 export const SEARCHED_CLUSTER_SIZES = [3, 4, 5] as const;
@@ -51,27 +56,23 @@ const SAFETY_SHARE = 2;
 type RuleSearch = Work<RuleSearchProgress, () => RuleSearchProgress>;
 
 /** Judges validated custom rules under basic Raft's settings. The same options give the same verdict. */
-export function* judgeRules(rules: RuleSources, { seed, knownRuns }: RuleSearchOptions): RuleSearch {
-  const [difference, ...others] = CUSTOM_RULE_NAMES.flatMap((name) => {
+export function* judgeRules(rules: RuleSources, { seed, known }: RuleSearchOptions): RuleSearch {
+  const [difference] = listRuleDifferences(rules);
+  if (difference === undefined) return { events: 0, verdict: { kind: 'sameAsRaft' } };
+  if (known?.kind === 'unsafe') return { events: known.step, verdict: known };
+  return yield* searchRandomRuns(rules, seed, known ?? { kind: 'nothingFound', difference });
+}
+
+/** Returns an example for each rule that is not the same as Raft's. */
+export function listRuleDifferences(rules: RuleSources): RuleDifference[] {
+  return CUSTOM_RULE_NAMES.flatMap((name) => {
     const source = rules[name];
     return (source === undefined ? null : findRuleDifference(name, source)) ?? [];
   });
-  if (difference === undefined) return { events: 0, verdict: { kind: 'sameAsRaft' } };
-  const nothingFound = { kind: 'nothingFound', difference } as const;
-  let best: KnownCounterexample | null = null;
-  // Known runs begin in states that Raft reaches. Rules that make up for each other, such as a small quorum for votes
-  // and a large one for commits, may never reach them.
-  for (const run of others.length === 0 ? knownRuns : []) {
-    const found = tryKnownRun(run, rules);
-    if (found !== null && (best === null || found.cost < best.cost)) best = found;
-    yield () => ({ events: 0, verdict: nothingFound });
-  }
-  if (best === null) return yield* searchRandomRuns(rules, seed, nothingFound);
-  const { scenario, violation } = best;
-  return { events: violation.step, verdict: { kind: 'unsafe', violation, scenario, step: violation.step } };
 }
 
-function* searchRandomRuns(rules: RuleSources, seed: number, nothingFound: RuleVerdict): RuleSearch {
+/** `known` is the verdict so far. If that is a stall, only a violation is still searched for. */
+function* searchRandomRuns(rules: RuleSources, seed: number, known: RuleVerdict): RuleSearch {
   const base: Scenario = { raftlight: 1, servers: SEARCHED_CLUSTER_SIZES[0], rules };
   const spec = scenarioToSpec(base);
   const safety = createCustomRuleSearch(spec, {
@@ -83,11 +84,11 @@ function* searchRandomRuns(rules: RuleSources, seed: number, nothingFound: RuleV
   const stalls = new ClusterStallSearch(null, spec, seed);
   const report = (): RuleSearchProgress => ({
     events: safety.progress.events + stalls.progress.events,
-    verdict:
-      toUnsafeVerdict(base, safety.progress.foundRun) ?? toStuckVerdict(base, stalls.progress.foundRun) ?? nothingFound,
+    verdict: toUnsafeVerdict(base, safety.progress.foundRun) ?? toStuckVerdict(base, stalls.progress.foundRun) ?? known,
   });
 
-  let limit = RULE_SEARCH_EVENTS;
+  const isKnownStuck = known.kind === 'stuck';
+  let limit = isKnownStuck ? EVENTS_AFTER_STALL : RULE_SEARCH_EVENTS;
   for (;;) {
     const { events, foundRun, isComplete } = safety.progress;
     const stalled = stalls.progress;
@@ -96,7 +97,8 @@ function* searchRandomRuns(rules: RuleSources, seed: number, nothingFound: RuleV
 
     if (foundRun !== null && isComplete) return report();
 
-    const isStallsTurn = foundRun === null && stalled.foundRun === null && SAFETY_SHARE * stalled.events < events;
+    const seeksStall = !isKnownStuck && foundRun === null && stalled.foundRun === null;
+    const isStallsTurn = seeksStall && SAFETY_SHARE * stalled.events < events;
     (isStallsTurn ? stalls : safety).advance(EVENTS_PER_BATCH);
     yield report;
   }

@@ -8,8 +8,9 @@ import { createCustomRuleSearch } from './random.ts';
 import { replaceNoOps } from './readable.ts';
 import { type RuleVerdict, SEARCHED_CLUSTER_SIZES } from './rule-verdict.ts';
 
-/** Writes a script in which an unsafe rule breaks a guarantee. Null for other verdicts, and if none is found. */
+/** Returns the script that shows a verdict: the stored one that led to it, or one written for an unsafe run. */
 export function* writeVerdictScript(verdict: RuleVerdict): Work<ScriptedCounterexample | null> {
+  if ('step' in verdict && verdict.stored !== undefined) return verdict.stored;
   if (verdict.kind !== 'unsafe') return null;
   const { scenario, step, violation } = verdict;
   const script = yield* writeCounterexample({ scenario, step, invariant: violation.invariant });
@@ -20,7 +21,7 @@ const MAX_EVENTS = 60_000;
 const MAX_RUNS = 4;
 const EVENTS_PER_BATCH = 100;
 
-/** No script can begin with messages in flight, as some known runs do. A run from an empty cluster may do better. */
+/** Some runs depend on what no script can say. Those of other seeds may not. */
 function* writeOtherRun(rules: RuleSources): Work<ScriptedCounterexample | null> {
   const base: Scenario = { raftlight: 1, servers: SEARCHED_CLUSTER_SIZES[0], rules };
   let eventsLeft = MAX_EVENTS;

@@ -36,12 +36,17 @@ export interface SceneStop extends RunCursor {
 /** Stops that wait for an event are searched for only up to this step, which is ample for a scene. */
 const MAX_SEARCHED_STEPS = 20_000;
 
+/** Returns the positions of the stops that the timeline has reached so far. */
+export function findStops(timeline: Timeline, stops: readonly StopJson[]): readonly SceneStop[] {
+  return new StopFinder(timeline, stops.map(triggerFromJson)).all();
+}
+
 /**
  * Returns the stops that a run reaches by `step`, to keep in a run that diverges there. Later stops would describe
  * events that do not happen in it.
  */
 export function listStopsReachedBy(timeline: Timeline, stops: readonly StopJson[], step: number): readonly StopJson[] {
-  const reached = new StopFinder(timeline, stops.map(triggerFromJson)).all().filter((stop) => stop.step <= step);
+  const reached = findStops(timeline, stops).filter((stop) => stop.step <= step);
   return stops.filter((_, stopIndex) => reached.some((stop) => stop.stopIndex === stopIndex));
 }
 

@@ -31,13 +31,14 @@ import {
 } from './transcribe.ts';
 import { isWritableKind } from './write-run.ts';
 
-/** A script that violates a safety rule, and from which no single instruction can be deleted. Plain data. */
+/** A short script that violates a safety rule, or after which the cluster is stuck. Plain data. */
 export interface ScriptedCounterexample {
   readonly text: string;
-  readonly invariant: InvariantName;
+  /** Null if the cluster is stuck. */
+  readonly invariant: InvariantName | null;
   /** The first of the instructions that were found. The lines before it are the setup, or the script that they continue. */
   readonly firstLine: number;
-  /** The last instruction, which violates the rule. Only checks follow it. */
+  /** The last instruction, which does the harm. Only checks and questions follow it. */
   readonly harmLine: number;
 }
 

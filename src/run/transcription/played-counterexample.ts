@@ -16,32 +16,45 @@ export interface ScriptRun {
   readonly rows: readonly StoryRow[];
 }
 
-/** All that is needed to show a counterexample and to compare it with Raft. */
-export interface PlayedCounterexample extends ScriptedCounterexample {
+/** A script with wrong rules, and the same lines under Raft. */
+export interface ComparedScript {
+  readonly text: string;
   readonly own: ScriptRun;
-  readonly harm: Violation;
+  readonly comparison: (Omit<RaftDifference, 'raft'> & { readonly raft: ScriptRun }) | null;
+}
+
+/** All that is needed to show a counterexample. */
+export interface PlayedCounterexample extends ScriptedCounterexample, ComparedScript {
+  /** Null if the harm is that nobody can go on. */
+  readonly harm: Violation | null;
   /** The first step that goes against Raft. Null if there is none, as when a disk is lost. */
   readonly decidingStep: number | null;
-  readonly comparison: (Omit<RaftDifference, 'raft'> & { readonly raft: ScriptRun }) | null;
+}
+
+/** Plays a script that is known to be free of mistakes, with its own rules and with Raft's. */
+export function* compareScriptWithRaft(text: string): Work<ComparedScript> {
+  const script = yield* compileIfValid(text);
+  assert(script !== null, 'the script has been played before');
+
+  const own = yield* runScript(script);
+  const difference = yield* findRaftDifference(script);
+  const comparison = difference && { ...difference, raft: yield* runScript(difference.raft) };
+  return { text, own, comparison };
 }
 
 export function* playCounterexample(counterexample: ScriptedCounterexample): Work<PlayedCounterexample> {
   const { text, invariant, harmLine } = counterexample;
-  const script = yield* compileIfValid(text);
-  assert(script !== null, 'the writer has played the script');
+  const compared = yield* compareScriptWithRaft(text);
+  const { timeline, rows } = compared.own;
 
-  const own = yield* runScript(script);
-  const { spec, violations } = own.timeline;
-  const harm = violations.find(
-    (violation) => violation.invariant === invariant && findScriptLine(spec, violation.step) === harmLine,
+  const harm = timeline.violations.find(
+    (violation) => violation.invariant === invariant && findScriptLine(timeline.spec, violation.step) === harmLine,
   );
-  assert(harm !== undefined, 'the writer has seen the violation');
+  assert(harm !== undefined || invariant === null, 'the writer has seen the violation');
 
-  const deviations = own.rows.flatMap(({ steps }) => steps).filter(({ isDeviation }) => isDeviation);
+  const deviations = rows.flatMap(({ steps }) => steps).filter(({ isDeviation }) => isDeviation);
   const decidingStep = deviations.length === 0 ? null : Math.min(...deviations.map(({ step }) => step));
-  const difference = yield* findRaftDifference(script);
-  const comparison = difference && { ...difference, raft: yield* runScript(difference.raft) };
-  return { ...counterexample, own, harm, decidingStep, comparison };
+  return { ...counterexample, ...compared, harm: harm ?? null, decidingStep };
 }
 
 function* runScript(script: CompiledScript): Work<ScriptRun> {

@@ -1,12 +1,12 @@
 import type { Work } from '../../base/work.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import type { World } from '../../engine/cluster/types.ts';
+import type { FinishedOperation, World } from '../../engine/cluster/types.ts';
 import { entriesOf } from '../../raft/log.ts';
 import type { Server } from '../../raft/server.ts';
 import { type CompiledScript, compileDraft, type PlayedLine } from '../script/compile.ts';
 
 /** The parts of a server's state that are compared, the most telling first. */
-const FIELDS = ['log', 'commitIndex', 'role', 'currentTerm', 'votedFor'] as const;
+const FIELDS = ['log', 'commitIndex', 'role', 'currentTerm', 'votedFor', 'leaderId'] as const;
 
 export interface ServerDifference {
   readonly field: (typeof FIELDS)[number];
@@ -20,8 +20,10 @@ export interface RaftDifference {
   readonly line: number;
   /** The same lines under Raft, up to the first that cannot happen there. */
   readonly raft: CompiledScript;
-  /** The most telling difference after the line. Null if only its verdict differs. */
+  /** The most telling difference after the line. Null if no server differs. */
   readonly server: ServerDifference | null;
+  /** What the client has heard under Raft, if that is the only difference. */
+  readonly reply: FinishedOperation['outcome'] | 'none' | null;
 }
 
 /** Plays a script without its broken and custom rules. Null if it has none, or if they change nothing. */
@@ -37,11 +39,14 @@ export function* findRaftDifference(own: CompiledScript): Work<RaftDifference | 
 
   for (const [position, played] of own.lines.entries()) {
     const underRaft = raft.lines[position];
-    if (underRaft === undefined) return { line: played.line, raft, server: null };
+    if (underRaft === undefined) return { line: played.line, raft, server: null, reply: null };
 
     const server = findServerDifference(played.world, underRaft.world);
     if (server !== null || summarizeVerdict(played) !== summarizeVerdict(underRaft))
-      return { line: played.line, raft, server };
+      return { line: played.line, raft, server, reply: null };
+
+    const reply = findReplyDifference(played.world, underRaft.world);
+    if (reply !== null) return { line: played.line, raft, server, reply };
   }
   return null;
 }
@@ -49,6 +54,21 @@ export function* findRaftDifference(own: CompiledScript): Work<RaftDifference | 
 /** A read changes no server, and differs only in its answer. */
 function summarizeVerdict({ status, remarks }: PlayedLine): string {
   return JSON.stringify([status, remarks.map((remark) => ('value' in remark ? remark.value : remark.key))]);
+}
+
+/** Returns Raft's outcome of the first request that has ended differently. */
+function findReplyDifference(world: World, raftWorld: World): RaftDifference['reply'] {
+  const underRaft = listFinishedOperations(raftWorld);
+  for (const { request, outcome } of listFinishedOperations(world)) {
+    const raftOutcome = underRaft.find((other) => other.request === request)?.outcome ?? 'none';
+    if (raftOutcome !== outcome) return raftOutcome;
+  }
+  return null;
+}
+
+/** A script has a single client. */
+function listFinishedOperations({ hosts }: World): FinishedOperation[] {
+  return hosts.flatMap(({ state }) => (state.kind === 'client' ? state.finished.toArray() : []));
 }
 
 function findServerDifference(world: World, raftWorld: World): ServerDifference | null {

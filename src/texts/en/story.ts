@@ -266,6 +266,14 @@ export const story = {
       role: '{who} is a {raft}, not a {own}.',
       currentTerm: '{who} is in term {raft}, not in term {own}.',
       votedFor: '{who}’s votedFor is {raft}, not {own}.',
+      leaderId: '{who}’s leaderId is {raft}, not {own}.',
+    },
+    /** What the client has heard under Raft. */
+    replies: {
+      none: 'The client has no reply yet.',
+      ok: 'The client hears that its command is done.',
+      failed: 'The client hears that its command has failed.',
+      unknown: 'The client hears that the result is unknown.',
     },
   },
 

@@ -246,6 +246,13 @@ export const story = {
       role: '{who} 是{raft}，而不是{own}。',
       currentTerm: '{who} 处于任期 {raft}，而不是任期 {own}。',
       votedFor: '{who} 的 votedFor 是 {raft}，而不是 {own}。',
+      leaderId: '{who} 的 leaderId 是 {raft}，而不是 {own}。',
+    },
+    replies: {
+      none: '客户端还没有收到回复。',
+      ok: '客户端得知命令已完成。',
+      failed: '客户端得知命令已失败。',
+      unknown: '客户端得知结果未知。',
     },
   },
 

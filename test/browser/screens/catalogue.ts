@@ -508,6 +508,17 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: ['smallPhone', 'laptop'],
     isUnsteady: true,
   },
+  demonstration: {
+    open: visit('#/experiment/bug-commitOldTerm'),
+    shows: '.counterexample-cause',
+    sizes: ['smallPhone', 'laptop'],
+  },
+  'demonstration-timed': {
+    open: visit('#/experiment/bug-countUnwritten'),
+    shows: '.counterexample',
+    sizes: ['smallPhone', 'laptop'],
+  },
+  demonstrations: { open: visit('#/learn/bugs'), shows: '.learn-demonstrations', sizes: ['smallPhone', 'laptop'] },
   experiment: {
     open: async (page) => {
       await page.goto('./#/experiment');

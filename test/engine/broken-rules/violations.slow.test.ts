@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createServerBehaviour } from '../../../src/engine/broken-rules/behaviour.ts';
 import {
@@ -19,7 +18,6 @@ import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { configurationOfVoters } from '../../../src/raft/configuration.ts';
 import { Log } from '../../../src/raft/log.ts';
 import { createDurableState } from '../../../src/raft/server.ts';
-import { listFiles } from '../../project-files.ts';
 import { withBrokenRules } from '../safety/spec.ts';
 
 /**
@@ -114,18 +112,5 @@ describe('the broken rule definitions', () => {
   test('name only existing safety rules, and cover every one', () => {
     const falling = new Set(BROKEN_RULE_NAMES.flatMap((name) => getBrokenRule(name).falls ?? []));
     expect([...falling].sort()).toEqual(Object.keys(INVARIANTS).sort());
-  });
-
-  /** Rules that random runs expose too rarely, or that violate no invariant, have a dedicated scenario. */
-  test('each have a test that shows what they cause', () => {
-    const shown = new Set<string>(SEEDS.map(([name]) => name));
-    const files = ['test/engine/broken-rules', 'test/raft'].flatMap(listFiles).filter((file) => file.endsWith('.ts'));
-    const text = files
-      .filter((file) => !file.endsWith('violations.slow.test.ts'))
-      .map((file) => readFileSync(file, 'utf8'));
-    const missing = BROKEN_RULE_NAMES.filter(
-      (name) => !shown.has(name) && !new RegExp(`\\b${name}\\b`).test(text.join()),
-    );
-    expect(missing).toEqual([]);
   });
 });

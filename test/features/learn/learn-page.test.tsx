@@ -27,6 +27,23 @@ it('shows the variants of a search result', async () => {
   expect(screen.getByText(variant?.title ?? '')).toBeVisible();
 });
 
+it.each([
+  ['two leaders', 'forgetVoteOnRestart'],
+  ['lost write', 'commitOldTerm'],
+  ['never catches up', 'sendNoSnapshots'],
+] as const)('finds a broken rule by its symptom: %s', async (symptom, rule) => {
+  await renderRoute('learn', 'scenes');
+  await searchFor(symptom);
+  expect(screen.getByText(en.brokenRules[rule]).closest('a')).toHaveAttribute('href', `#/experiment/bug-${rule}`);
+});
+
+it('opens a broken rule with Enter if no scene matches', async () => {
+  await renderRoute('learn', 'scenes');
+  await searchFor('sendNoSnapshots');
+  await userEvent.keyboard('{Enter}');
+  expect(app().route).toEqual({ place: 'experiment', part: 'bug-sendNoSnapshots' });
+});
+
 it('opens the first search result with Enter', async () => {
   await renderRoute('learn', 'scenes');
   await searchFor('cut off leader commit');

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { anyOf, inOrder, patternOf } from '../../message-patterns.ts';
+import { inOrder } from '../../message-patterns.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const search = (rules: object, options = '') =>
@@ -17,10 +18,12 @@ test('search exits with 0 for the same rule as Raft, and for one that it cannot 
   expect(output).toMatch(/Time ran out after 1 s.*increase --seconds/);
 });
 
-test('search tries the known runs first, unless it is given a seed', async () => {
-  const hasPartition = async (options: string) =>
-    patternOf(en.story.faults.split).test((await search({ win: 'votes >= 2' }, `${options} --json`)).output);
-  expect([await hasPartition(''), await hasPartition(' --seed 1 --seconds 2')]).toEqual([true, false]);
+test('search tries the stored scripts first, unless it is given a seed', async () => {
+  const isStored = async (options: string) => {
+    const { output } = await search({ win: 'votes >= 2' }, `${options} --json`);
+    return (JSON.parse(output) as { scenario: Scenario }).scenario.script !== undefined;
+  };
+  expect([await isStored(''), await isStored(' --seed 1 --seconds 2')]).toEqual([true, false]);
 });
 
 test('search prints an unsafe rule as a script, which the JSON has too', async () => {
@@ -34,21 +37,16 @@ test('search prints an unsafe rule as a script, which the JSON has too', async (
   });
 });
 
-test('a rule that fails in a known run with messages in flight gets a script from an empty cluster', async () => {
+test('a rule that fails only on a late message gets a script that delays one', async () => {
   const { output } = await search({ truncate: 'true' });
   expect(output).toMatch(inOrder('rule truncate: true', 'delayed', en.story.counterexample.marks.harm));
 });
 
-test('search says which server is down while the cluster is stuck, and tells that in a few rows', async () => {
+test('search says which server is down while the cluster is stuck, and shows that as a script', async () => {
   const { output } = await search({ commit: 'copies == servers && entryTerm == currentTerm' });
   expect(output).toMatch(/^STUCK while S\d is down/);
   expect(output).toMatch(
-    inOrder(
-      `${en.story.counterexample.custom}:`,
-      /copies \(\d\) == servers \(\d\)/,
-      `${en.story.counterexample.raft}:`,
-      anyOf(en.story.logs.commits, en.story.logs.copiesAndCommits, en.story.logs.commitsWithCount),
-    ),
+    inOrder('S3 crashes', /copies \(\d\) == servers \(\d\)/, 'will x=1 be committed?', en.story.counterexample.differs),
   );
   expect(output.split('\n').length).toBeLessThan(25);
 });

@@ -1,3 +1,4 @@
+import { labels as searchLabels } from '../../../src/features/search/texts/en/labels.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
@@ -5,7 +6,7 @@ import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from '..
 import { runPaletteCommand } from '../../browser/palette.ts';
 import { getCursorPosition, openMoment } from '../../browser/raftlight.ts';
 import { patternOf } from '../../message-patterns.ts';
-import { startCounterexampleSearch } from './start-search.ts';
+import { showWhatGoesWrong, startCounterexampleSearch } from './start-search.ts';
 import { en } from './texts.ts';
 
 const { findRun: words, menus } = en;
@@ -33,6 +34,30 @@ test('figure 8 is found in the background, and opens as a script that overwrites
   await expect(page.locator('.script-violation').last()).toContainText('committed');
 });
 
+test('a broken rule has a demonstration that needs no search, survives a reload and opens as a script', async ({
+  page,
+}) => {
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
+  await showWhatGoesWrong(page, en.brokenRules.voteTwice);
+  await expect(page.locator('[data-deciding=true]')).toContainText('S2 becomes leader with S3');
+  expect(page.workers()).toEqual([]);
+
+  await page.reload();
+  await page.getByRole('button', { name: en.story.counterexample.showRaft }).click();
+  await expect(page.locator('.counterexample-raft')).toContainText(patternOf(en.story.elections.refuses));
+  expect(await findAxeViolationsInBothThemes(page, 'main')).toEqual([]);
+
+  await page.getByRole('button', { name: en.story.counterexample.openScript }).click();
+  await expect(page.locator('.script-violation').last()).toContainText(en.invariants.electionSafety.title);
+});
+
+test('a timed demonstration plays as a scene with its two stops', async ({ page }) => {
+  await page.goto('./#/experiment/bug-sameTimeoutAgain');
+  await page.getByRole('button', { name: words.demonstration.play }).click();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.locator('.headline').first()).toContainText('S1 and S2 time out together');
+});
+
 test('a broken rule that stalls the cluster: the run opens right before the stall', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await startCounterexampleSearch(page, en.brokenRules.candidateWaits);
@@ -48,7 +73,8 @@ test('a broken rule after which every cluster recovers: the page explains why, a
   page,
 }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
-  await startCounterexampleSearch(page, en.brokenRules.staleTimeoutNow, 'transfers');
+  await runPaletteCommand(page, searchLabels.page);
+  await page.getByLabel(words.breakRule).selectOption('staleTimeoutNow');
   await expect(page.getByRole('main')).toContainText(words.recovers);
   await expect(page.getByRole('main')).toContainText(words.whyRecovers.staleTimeoutNow);
   expect(page.workers()).toEqual([]);

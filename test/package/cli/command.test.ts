@@ -13,6 +13,7 @@ describe('bad input', () => {
     ['run a b', 'expected one FILE, but also found "b"'],
     ['run nothing.json', 'nothing.json: there is no such file'],
     ['run scene:nothing', 'there is no scene "nothing"; there are '],
+    ['run bug:voteTwise', 'there is no broken rule "voteTwise"; did you mean "voteTwice"?'],
     ['run scene:first-election/nothing', 'has no variant "nothing"'],
     ['run a --until 5', '--until: expected a time such as 5s'],
     ['run a --until 1.0001ms', '--until: expected a time such as 5s'],

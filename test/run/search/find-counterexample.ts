@@ -4,7 +4,8 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { encodeRunLink, parseLink } from '../../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { judgeRules, type RuleSearchOptions, type RuleVerdict } from '../../../src/run/search/rule-verdict.ts';
+import { judgeRules, type RuleVerdict } from '../../../src/run/search/rule-verdict.ts';
+import { tryStoredScripts } from '../../../src/run/search/stored-scripts.ts';
 import { tellCounterexample } from '../../../src/run/story/counterexample-stories.ts';
 import type { RuleSources } from '../../../src/run/story/custom-rules.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
@@ -14,8 +15,12 @@ import { en } from '../../../src/texts/en/index.ts';
 
 type Counterexample = Extract<RuleVerdict, { step: number }>;
 
-export function findCounterexample(rules: RuleSources, options: RuleSearchOptions): Counterexample {
-  const { verdict } = runToCompletion(judgeRules(rules, options));
+export function findCounterexample(
+  rules: RuleSources,
+  { seed, triesStoredScripts }: { seed: number; triesStoredScripts: boolean },
+): Counterexample {
+  const known = triesStoredScripts ? runToCompletion(tryStoredScripts(rules)) : null;
+  const { verdict } = runToCompletion(judgeRules(rules, { seed, known }));
   if (!('step' in verdict)) throw new Error(`No counterexample for ${JSON.stringify(rules)}`);
   return verdict;
 }

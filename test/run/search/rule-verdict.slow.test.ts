@@ -1,38 +1,40 @@
 import { describe, expect, test } from 'vitest';
+import { assert } from '../../../src/base/assert.ts';
 import { runToCompletion } from '../../../src/base/work.ts';
-import { KNOWN_RUNS } from '../../../src/run/scenario/known-runs.ts';
-import { tryKnownRun } from '../../../src/run/search/known-runs.ts';
-import { judgeRules } from '../../../src/run/search/rule-verdict.ts';
+import { tryStoredScripts } from '../../../src/run/search/stored-scripts.ts';
 import { writeVerdictScript } from '../../../src/run/search/verdict-script.ts';
+import { playCounterexample } from '../../../src/run/transcription/played-counterexample.ts';
+import { formatScriptedCounterexample } from '../../../src/texts/describe/story/scripted-counterexample.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { anyOf, consecutive, patternOf } from '../../message-patterns.ts';
+import { anyOf } from '../../message-patterns.ts';
 import { findCounterexample, tell } from './find-counterexample.ts';
 
 const LONGER_LOG_WINS = { vote: 'votedFor == none && lastLogIndex >= myLastLogIndex' };
-const KNOWN = { seed: 1, knownRuns: KNOWN_RUNS };
-const RANDOM = { seed: 1, knownRuns: [] };
+const STORED = { seed: 1, triesStoredScripts: true };
+const RANDOM = { seed: 1, triesStoredScripts: false };
 
-describe('the known runs', () => {
-  test('show a longer, older log that wins and overwrites a committed write, beside Raft', () => {
-    const [own, raft] = tell(findCounterexample(LONGER_LOG_WINS, KNOWN)).split(`${en.story.counterexample.raft}:`);
-    expect(own).toContain('lastLogIndex (3) >= myLastLogIndex (2)');
-    expect(own).toContain('S2 and S3 lose x=7, which was committed.');
-    // The rule ignores terms, so they are not the reason for this refusal.
-    expect(own).toContain('S2, S3 and S5 refuse S4.');
-    expect(raft).toMatch(
-      consecutive(
-        patternOf(en.story.elections.refuses, { who: 'S2 and S3', candidate: 'S5' }),
-        /:/,
-        patternOf(en.story.objections.olderLog, { sender: 'S5', theirs: 2, own: 3 }),
-      ),
-    );
+function tellScript(rules: Record<string, string>): string {
+  const verdict = findCounterexample(rules, STORED);
+  const script = runToCompletion(writeVerdictScript(verdict));
+  assert(script !== null, 'a stored script is found');
+  const played = runToCompletion(playCounterexample(script));
+  return [verdict.kind, ...formatScriptedCounterexample(played, en)].join('\n');
+}
+
+describe('the stored scripts', () => {
+  test('show a longer, older log that wins, beside Raft', () => {
+    expect(tellScript(LONGER_LOG_WINS)).toMatchSnapshot();
+  });
+
+  test('show that nobody wins if a vote needs a log that is both as long and as new', () => {
+    const vote = 'votedFor == none && lastLogIndex >= myLastLogIndex && lastLogTerm >= myLastLogTerm';
+    expect(tellScript({ vote })).toMatchSnapshot();
   });
 
   test('do not accuse rules that make up for each other', () => {
     const rules = { commit: 'copies >= 2 && entryTerm == currentTerm', win: 'votes >= max(2, servers - 1)' };
-    expect(KNOWN_RUNS.some((run) => tryKnownRun(run, { commit: rules.commit }) !== null)).toBe(true);
-    const search = judgeRules(rules, KNOWN);
-    for (let turn = 0; turn <= KNOWN_RUNS.length; turn++) expect(search.next().done).toBe(false);
+    expect(runToCompletion(tryStoredScripts({ commit: rules.commit }))).toMatchObject({ kind: 'unsafe' });
+    expect(runToCompletion(tryStoredScripts(rules))).toBeNull();
   });
 });
 

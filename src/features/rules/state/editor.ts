@@ -17,8 +17,8 @@ import {
   updateOverlay,
   withRaftRules,
 } from '../../../page/api/state.ts';
-import { KNOWN_RUNS } from '../../../run/scenario/known-runs.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
+import { tryStoredScripts } from '../../../run/search/stored-scripts.ts';
 import { writeVerdictScript } from '../../../run/search/verdict-script.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../scheduler/background-job.ts';
 import { runWork } from '../../../scheduler/run-work.ts';
@@ -164,9 +164,16 @@ function startSearch(name: CustomRuleName, trial: RuleTrial): void {
   job?.stop();
   appStore.getState().pause();
   update({ trial, layout: 'full' });
-  const loadJob = async () => (await import('./verdict-job.ts')).verdictJob;
-  const task = { rules: { [name]: trial.source }, seed: trial.seed, knownRuns: KNOWN_RUNS };
-  job = startBackgroundJob(import('./worker.ts?worker&inline'), loadJob, task, (news) => receiveUpdate(trial, news));
+
+  const controller = new AbortController();
+  job = { stop: () => controller.abort() };
+  const rules = { [name]: trial.source };
+  void runWork(tryStoredScripts(rules), { signal: controller.signal }).then((known) => {
+    if (known === undefined) return;
+    const loadJob = async () => (await import('./verdict-job.ts')).verdictJob;
+    const task = { rules, seed: trial.seed, known };
+    job = startBackgroundJob(import('./worker.ts?worker&inline'), loadJob, task, (news) => receiveUpdate(trial, news));
+  });
 }
 
 function receiveUpdate(started: RuleTrial, { events, verdict, isDone }: VerdictUpdate): void {
@@ -187,11 +194,11 @@ export function stopTrial(): void {
   if (getEditor()?.trial?.progress === 'running') endSearch('stopped');
 }
 
-/** An unsafe run is written as a script, in time slices, before its verdict is shown. */
+/** A counterexample is written as a script, in time slices, before its verdict is shown. */
 function endSearch(progress: 'stopped' | 'done'): void {
   job?.stop();
   const { verdict, source } = getEditor()?.trial ?? {};
-  if (verdict?.kind !== 'unsafe') return updateTrial({ progress });
+  if (!verdict || !('step' in verdict)) return updateTrial({ progress });
 
   const controller = new AbortController();
   job = { stop: () => controller.abort() };

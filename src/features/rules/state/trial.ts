@@ -61,7 +61,11 @@ function tellScript(written: ScriptedCounterexample): ToldCounterexample {
   const row = own.rows.find(({ steps }) => steps.some(({ step }) => step === decidingStep));
   const deciding = row && decidingStep !== null ? { step: decidingStep, rowStart: getFirstStep(row).step } : null;
   return {
-    counterexample: { scenario: own.script.scenario, step: harm.step },
+    counterexample: {
+      scenario: own.script.scenario,
+      step: harm?.step ?? own.script.world.step,
+      isStuck: harm === null,
+    },
     timeline: own.timeline,
     deciding,
     script,

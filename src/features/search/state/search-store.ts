@@ -9,6 +9,7 @@ import {
   createToolFieldAction,
   currentTimeline,
   openRoute,
+  toDemonstrationRoute,
   toScenarioWithActions,
 } from '../../../page/api/state.ts';
 import type { PlayedCounterexample } from '../../../run/transcription/played-counterexample.ts';
@@ -65,6 +66,12 @@ export function openSearchPage(request: SearchPageRequest): void {
   closeDialog();
   openRoute('experiment', 'search');
   requestSearch(request);
+}
+
+export function openDemonstration(rule: BrokenRuleName): void {
+  const { place, part } = toDemonstrationRoute(rule);
+  closeDialog();
+  openRoute(place, part);
 }
 
 /** The state of the search that runs in the page. */

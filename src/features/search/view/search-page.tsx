@@ -8,11 +8,13 @@ import {
   openQueryList,
   openScriptInEditor,
   type ToolSlotProps,
+  toDemonstrationRoute,
   useAppState,
   useToolTexts,
 } from '../../../page/api/state.ts';
 import { Button, RoutePageHeader, SelectField } from '../../../page/api/ui.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
+import { DEMONSTRATIONS } from '../../../run/scenario/demonstrations.ts';
 import { getHostLabel } from '../../../run/scenario/types.ts';
 import { affectsLivenessOnly } from '../../../run/search/methods.ts';
 import { describeBrokenRuleCost } from '../../../texts/describe/violations.ts';
@@ -45,12 +47,16 @@ import {
 } from '../state/search-store.ts';
 import { type FoundScenario, isMinimizationObjective, type SearchObjective } from '../state/task.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
+import { DemonstrationPage } from './demonstration-page.tsx';
 import { FoundRunStory, FoundScript, openFoundRun } from './found-run.tsx';
 
-/** Shows the search next to the experiments, or on its own page when opened for a specific search. */
+/** Shows the search next to the experiments or on a page of its own, or else the demonstration that `part` names. */
 export default function SearchPage({ part }: ToolSlotProps['experiment']) {
   const { findRun: messages } = useToolTexts(getSearchTexts);
   const request = useAppState((state) => state.searchRequest);
+  const demonstration = DEMONSTRATIONS.find(({ rule }) => toDemonstrationRoute(rule).part === part);
+  if (demonstration !== undefined) return <DemonstrationPage original={demonstration} />;
+
   const search = request !== undefined && <SearchPanel key={JSON.stringify(request)} {...request} />;
 
   return part === '' ? (

@@ -10,16 +10,18 @@ import { Button } from '../../../page/api/ui.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { ClientVisibleHarm } from '../../../run/search/moves.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
-import { openSearchPage } from '../state/search-store.ts';
+import { openDemonstration, openSearchPage } from '../state/search-store.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 
-/** A button next to a rule or property that searches for a matching run. `what` names the rule for screen readers. */
+/** A button next to a rule or property that shows a matching run. `what` names the rule for screen readers. */
 export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlotProps['rule']) {
   const { findRun: messages } = useToolTexts(getSearchTexts);
   const { label, named } = getButtonLabels(goal, messages);
   if (useCurrentTimeline().spec.recorded !== undefined && breaking === undefined) return null;
+
+  const open = (): void => (breaking === undefined ? openSearchPage({ aim: goal }) : openDemonstration(breaking));
   return (
-    <Button className="quiet" aria-label={named(what)} onClick={() => openSearchPage({ aim: goal, breaking })}>
+    <Button className="quiet" aria-label={named(what)} onClick={open}>
       {isShort ? messages.buttonShort : label}
     </Button>
   );

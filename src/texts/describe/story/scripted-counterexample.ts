@@ -1,9 +1,11 @@
+import type { Violation } from '../../../engine/safety/invariants.ts';
 import { isClient } from '../../../engine/simulation/types.ts';
 import { listNotes, type StoryNote } from '../../../run/story/facts/notes.ts';
 import { listRowFacts } from '../../../run/story/facts/row-facts.ts';
 import type { StoryRow } from '../../../run/story/rows.ts';
 import type { StoryStep } from '../../../run/story/story-step.ts';
 import {
+  type ComparedScript,
   listRowsOfLine,
   type PlayedCounterexample,
   type ScriptRun,
@@ -38,20 +40,36 @@ export interface ExplainedCounterexample {
   readonly raft: { readonly line: number; readonly heading: string; readonly text: string } | null;
 }
 
+/** Explains a script that was found, with marks that are derived from its run. */
 export function explainCounterexample(played: PlayedCounterexample, texts: TextTemplates): ExplainedCounterexample {
-  const { own } = played;
+  const { own, harm, harmLine } = played;
   const context = createContext(own, texts);
-  const lines = played.text.split('\n').map((text, index): ExplainedLine => {
-    const line = index + 1;
+
+  return explainScript(played, texts, (line) => {
     const rows = listRowsOfLine(own, line);
+    const marks = describeDeviation(played, rows, context);
+    if (line === harmLine && harm !== null) marks.push({ kind: 'harm', text: describeHarm(harm, rows, context) });
+    return marks;
+  });
+}
+
+/** Gives each line of a script its answer and its marks, and says what Raft does instead. */
+export function explainScript(
+  compared: ComparedScript,
+  texts: TextTemplates,
+  listMarks: (line: number) => readonly LineMark[],
+): ExplainedCounterexample {
+  const { own } = compared;
+  const context = createContext(own, texts);
+  const lines = compared.text.split('\n').map((text, index): ExplainedLine => {
+    const line = index + 1;
     // A check that holds would only repeat itself.
     const isCheck =
-      rows.length === 0 && own.script.lines.some((other) => other.line === line && other.status === 'done');
-    const marks = describeDeviation(played, rows, context);
-    if (line === played.harmLine) marks.push({ kind: 'harm', text: describeHarm(played, rows, context) });
-    return { line, text, answer: isCheck ? '' : describeVerdict(own, line, context), marks };
+      listRowsOfLine(own, line).length === 0 &&
+      own.script.lines.some((other) => other.line === line && other.status === 'done');
+    return { line, text, answer: isCheck ? '' : describeVerdict(own, line, context), marks: listMarks(line) };
   });
-  return { lines: lines.filter(({ text }) => text.trim() !== ''), raft: describeRaft(played, texts) };
+  return { lines: lines.filter(({ text }) => text.trim() !== ''), raft: describeRaft(compared, texts) };
 }
 
 function createContext({ script: { scenario }, timeline }: ScriptRun, texts: TextTemplates): StoryTextContext {
@@ -97,15 +115,15 @@ function describeDeviation(
 }
 
 /** A note on a lost entry names its command, where the violation knows only its index. */
-function describeHarm({ harm }: PlayedCounterexample, rows: readonly StoryRow[], context: StoryTextContext): string {
+function describeHarm(harm: Violation, rows: readonly StoryRow[], context: StoryTextContext): string {
   const losses = rows.flatMap((row) => listRowNotes(row, context)).filter(({ kind }) => kind === 'losesCommitted');
   const isLoss = harm.invariant === 'committedStays' && losses.length > 0;
   return join(isLoss ? describeNotes(losses, context) : describeViolations([harm], context), context);
 }
 
-function describeRaft({ comparison }: PlayedCounterexample, texts: TextTemplates): ExplainedCounterexample['raft'] {
+function describeRaft({ comparison }: ComparedScript, texts: TextTemplates): ExplainedCounterexample['raft'] {
   if (comparison === null) return null;
-  const { line, raft, server } = comparison;
+  const { line, raft, server, reply } = comparison;
   const context = createContext(raft, texts);
   const { counterexample } = texts.story;
 
@@ -115,6 +133,7 @@ function describeRaft({ comparison }: PlayedCounterexample, texts: TextTemplates
   else if (last.status !== 'refused' || last.line > line) {
     sentences.push(describeVerdict(raft, line, context));
     if (server !== null) sentences.push(describeDifference(server, context));
+    if (reply !== null) sentences.push(counterexample.replies[reply]);
   }
   if (last?.status === 'refused')
     sentences.push(fillTemplate(counterexample.impossible, last), describeVerdict(raft, last.line, context));
@@ -131,8 +150,9 @@ function describeDifference({ field, own, raft }: ServerDifference, { name, text
   const format = (server: ServerDifference['own']): string | number => {
     if (field === 'log') return formatLog(server.log, texts, name);
     if (field === 'role') return texts.common.roles[server.role];
-    if (field === 'votedFor') return server.votedFor === null ? 'none' : name(server.votedFor);
-    return server[field];
+    if (field === 'commitIndex' || field === 'currentTerm') return server[field];
+    const other = server[field];
+    return other === null ? 'none' : name(other);
   };
   return fillTemplate(differences[field], { who: name(own.id), own: format(own), raft: format(raft) });
 }

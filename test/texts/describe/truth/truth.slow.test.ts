@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { groupBy } from '../../../../src/base/arrays.ts';
 import { at } from '../../../../src/base/assert.ts';
+import { runToCompletion } from '../../../../src/base/work.ts';
 import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
 import { formatAddress } from '../../../../src/engine/cluster/names.ts';
 import { describeViolation } from '../../../../src/engine/safety/invariants.ts';
@@ -11,10 +12,10 @@ import { TWO_LEADERS_PROPERTY } from '../../../../src/features/search/describe.t
 import { describeSituation } from '../../../../src/page/headline/situation.ts';
 import { createGoalChecker, type SearchGoal } from '../../../../src/run/query/goal.ts';
 import { emptyClusterScenario } from '../../../../src/run/scenario/defaults.ts';
-import { KNOWN_RUNS } from '../../../../src/run/scenario/known-runs.ts';
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import { SEARCH_METHODS } from '../../../../src/run/search/methods.ts';
 import { judgeRules } from '../../../../src/run/search/rule-verdict.ts';
+import { tryStoredScripts } from '../../../../src/run/search/stored-scripts.ts';
 import type { RuleSources } from '../../../../src/run/story/custom-rules.ts';
 import { isGuaranteeViolation } from '../../../../src/run/timeline/guarantees.ts';
 import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
@@ -222,10 +223,9 @@ describe('the verdict is true of the run that it shows', () => {
 
   test('for a custom rule', () => {
     expectTrueForSeeds(SEARCH_SEEDS, (seed) => {
-      const search = judgeRules(at(JUDGED_RULES, seed % JUDGED_RULES.length), {
-        seed,
-        knownRuns: seed % 5 === 0 ? KNOWN_RUNS : [],
-      });
+      const rules = at(JUDGED_RULES, seed % JUDGED_RULES.length);
+      const known = seed % 5 === 0 ? runToCompletion(tryStoredScripts(rules)) : null;
+      const search = judgeRules(rules, { seed, known });
       for (;;) {
         const { done, value } = search.next();
         const { verdict, events } = done === true ? value : value();
@@ -284,7 +284,7 @@ describe('the verdict is true of the run that it shows', () => {
 });
 
 test.each(sampleCases(COMPARED_RULES, 2))('the verdict is true of a rule that no run refutes: %j', (rules) => {
-  const { done, value } = judgeRules(rules, { seed: 1, knownRuns: [] }).next();
+  const { done, value } = judgeRules(rules, { seed: 1, known: null }).next();
   const { verdict, events } = done === true ? value : value();
   const evidence = describeEvidence(verdict, { events, progress: 'stopped' }, RULE_TEXTS);
   expectTrueForSeeds([1], () => [checkComparison(`${describeVerdict(verdict, RULE_TEXTS)} ${evidence}`, rules)]);

@@ -9,6 +9,21 @@ export const learn = {
   related: (count: number) => `${count} more like this`,
   others: 'Other protocols',
   aboutOthers: 'Clocks, peer-to-peer networks, simpler elections and Paxos',
+  bugs: 'Broken rules',
+  aboutBugs: 'Each one shows a mistake in a Raft implementation, and the harm that it does.',
+  /** The harm that a broken rule does, with further words by which the search finds it. */
+  symptoms: {
+    'two-leaders': { title: 'Two leaders in one term', words: 'split brain' },
+    'lost-write': { title: 'A lost write', words: 'data loss, committed entry overwritten' },
+    'different-commands': { title: 'Servers with different data', words: 'logs diverge, inconsistent replicas' },
+    'wrong-answer': { title: 'A wrong answer to a client', words: 'stale read, wrong read, linearizability' },
+    'runs-twice': { title: 'A command runs twice', words: 'duplicate, applied twice, exactly once' },
+    'no-leader': { title: 'No leader is elected', words: 'stuck, stall, livelock, nobody can win' },
+    'never-catches-up': { title: 'A server never catches up', words: 'stuck follower, left behind' },
+    'extra-election': { title: 'Slow or needless elections', words: 'leader deposed, disruption, handover fails' },
+    'wasted-messages': { title: 'Wasted messages', words: 'bandwidth, flood' },
+    'wrong-belief': { title: 'A wrong belief', words: 'harmless' },
+  },
   myths: 'True or false?',
   aboutMyths: 'These are common claims. Each one opens a scene that puts it to the test.',
   goal: (goal: string, minutes: number, slide: string | null) =>

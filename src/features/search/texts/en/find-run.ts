@@ -21,6 +21,13 @@ export const findRun = {
   buttonShow: 'Find a run that shows this',
   buttonShowFor: (what: string) => `Find a run that shows this: ${what}`,
 
+  /** The page that shows the stored run of a broken rule. */
+  demonstration: {
+    mistake: (what: string) => `The mistake: ${what}.`,
+    play: 'Play this run',
+    search: 'Search for another run',
+  },
+
   heading: 'Find a run in which…',
   alone: 'Search many runs',
   examples: 'Try an example: what goes wrong with this mistake?',

@@ -15,6 +15,12 @@ export const findRun: typeof english = {
   buttonShow: '找出它发生的运行',
   buttonShowFor: (what) => `找出它发生的运行：${what}`,
 
+  demonstration: {
+    mistake: (what) => `错误：${what}。`,
+    play: '播放这次运行',
+    search: '搜索另一次运行',
+  },
+
   heading: '寻找这样的运行…',
   alone: '寻找运行',
   examples: '试一个例子：这个错误会导致什么问题？',

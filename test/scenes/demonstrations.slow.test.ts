@@ -1,0 +1,214 @@
+import { CUSTOM_RULE_SCRIPTS, DEMONSTRATION_TRANSLATIONS } from 'virtual:demonstrations';
+import { describe, expect, test } from 'vitest';
+import { assert } from '../../src/base/assert.ts';
+import { isDeepEqual } from '../../src/base/deep-equal.ts';
+import { runToCompletion } from '../../src/base/work.ts';
+import { BROKEN_RULE_NAMES, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
+import { listRaftStates } from '../../src/engine/cluster/hosts.ts';
+import type { InvariantName } from '../../src/engine/safety/invariants.ts';
+import { playDemonstration } from '../../src/features/search/demonstration.ts';
+import {
+  DEMONSTRATIONS,
+  type Demonstration,
+  getDemonstrationTitle,
+  listNarratedLines,
+  SYMPTOMS,
+  type Symptom,
+  translateDemonstration,
+} from '../../src/run/scenario/demonstrations.ts';
+import { parseScenario } from '../../src/run/scenario/parse.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import { getStops, type Scenario } from '../../src/run/scenario/types.ts';
+import { compileScript } from '../../src/run/script/compile.ts';
+import { findStops } from '../../src/run/timeline/stop-finder.ts';
+import { Timeline } from '../../src/run/timeline/timeline.ts';
+import { en } from '../../src/texts/en/index.ts';
+
+/** After its last line or stop, a run goes on for twenty election timeouts. */
+const AFTERMATH_US = 6_000_000;
+const MAX_STEPS_OF_SCRIPT = 12;
+
+/** A demonstration, played to its last line or stop and then left to itself. */
+interface Played {
+  readonly timeline: Timeline;
+  readonly endStep: number;
+  /** Whether every line or stop has happened. */
+  readonly isComplete: boolean;
+}
+
+function playScenario(scenario: Scenario, findEnd: (timeline: Timeline) => number | undefined): Played {
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  timeline.extendTo({ atUs: AFTERMATH_US });
+  const endStep = findEnd(timeline);
+  return { timeline, endStep: endStep ?? timeline.steps, isComplete: endStep !== undefined };
+}
+
+/** Returns null for a script with a mistake, such as one from which a line was deleted. */
+function playScript(text: string): Played | null {
+  const compiled = compileScript(text);
+  if (!compiled.ok) return null;
+  const { scenario, lines, world } = compiled.value;
+  const played = playScenario(scenario, () => world.step);
+  return { ...played, isComplete: lines.every(({ status }) => status !== 'refused') };
+}
+
+function tryToPlay({ script, scenario }: Demonstration, rules: 'broken' | 'raft'): Played | null {
+  if (script !== null) return playScript(rules === 'broken' ? script : script.replace(/^break:.*$/m, ''));
+  const played = rules === 'broken' ? scenario : { ...scenario, broken: [] };
+  return playScenario(played, (timeline) => findStops(timeline, getStops(scenario))[1]?.step);
+}
+
+function play(demonstration: Demonstration, rules: 'broken' | 'raft'): Played {
+  const played = tryToPlay(demonstration, rules);
+  assert(played !== null, 'the script has no mistake');
+  return played;
+}
+
+const violates =
+  (...names: InvariantName[]) =>
+  ({ timeline, endStep }: Played) =>
+    timeline.violations.some(({ invariant, step }) => names.includes(invariant) && step <= endStep);
+
+function listRunning({ timeline }: Played, step = timeline.steps) {
+  const world = timeline.worldAt(step);
+  return listRaftStates(world).filter(({ id }) => world.hosts[id - 1]?.up);
+}
+
+function listOutcomes({ timeline, endStep }: Played) {
+  const clients = timeline.worldAt(endStep).hosts.map(({ state }) => state);
+  return clients.flatMap((state) => (state.kind === 'client' ? state.finished.toArray() : []));
+}
+
+/**
+ * Whether a run shows a symptom. Where no invariant names the harm, the last line or stop states it, so it is enough
+ * that this is reached; the same run under Raft must then not reach it in the same state.
+ */
+const SHOWS: Record<Symptom, (played: Played) => boolean> = {
+  'two-leaders': violates('electionSafety'),
+  'lost-write': violates('acknowledgedStays', 'leaderCompleteness'),
+  'different-commands': violates('stateMachineSafety', 'logMatching', 'exactlyOnce'),
+  'wrong-answer': (played) =>
+    violates('linearizability')(played) || listOutcomes(played).some(({ outcome }) => outcome === 'failed'),
+  'runs-twice': violates('linearizability'),
+  'no-leader': (played) => listRunning(played).every(({ role }) => role !== 'leader'),
+  'never-catches-up': (played) => new Set(listRunning(played).map(({ commitIndex }) => commitIndex)).size > 1,
+  'extra-election': () => true,
+  'wasted-messages': () => true,
+  'wrong-belief': () => true,
+};
+
+const showsHarm = (symptom: Symptom, played: Played): boolean => played.isComplete && SHOWS[symptom](played);
+
+function describeEnd(played: Played) {
+  const { timeline, endStep } = played;
+  const servers = listRunning(played, endStep).map((server) => [server.role, server.currentTerm, server.commitIndex]);
+  return { servers, atUs: timeline.index.atUs(endStep) };
+}
+
+const isUnsafe = ({ rule }: Demonstration): boolean => getBrokenRule(rule).falls !== undefined;
+
+/** Whether the symptom shows with the broken rule, while under Raft it does not, or the run ends differently. */
+function demonstrates(demonstration: Demonstration): boolean {
+  const broken = tryToPlay(demonstration, 'broken');
+  if (broken === null || !showsHarm(demonstration.symptom, broken)) return false;
+
+  const raft = play(demonstration, 'raft');
+  return !showsHarm(demonstration.symptom, raft) || !isDeepEqual(describeEnd(raft), describeEnd(broken));
+}
+
+const NO_STEP = /^(?:#|say:|break:|with:|servers:|expect )|\?$| does not have | is (?:not|a follower|in term|lost)/;
+const FAULT = / (?:crashes|is isolated)$/;
+
+function listSentences({ script, scenario }: Demonstration): string[] {
+  if (script === null) return getStops(scenario).map(({ text }) => text.en);
+  return listNarratedLines(script).flatMap(({ said }) => said ?? []);
+}
+
+test('every broken rule has one demonstration, under a known symptom and a title of its own', () => {
+  expect(DEMONSTRATIONS.map(({ rule }) => rule).toSorted()).toEqual(BROKEN_RULE_NAMES.toSorted());
+  expect(new Set(DEMONSTRATIONS.map(({ symptom }) => symptom))).toEqual(new Set(SYMPTOMS));
+  expect(new Set(DEMONSTRATIONS.map(getDemonstrationTitle)).size).toBe(DEMONSTRATIONS.length);
+});
+
+test('only these unsafe rules need a timed run', () => {
+  const timed = DEMONSTRATIONS.filter((each) => isUnsafe(each) && each.script === null).map(({ rule }) => rule);
+  expect(timed.toSorted()).toMatchInlineSnapshot(`
+    [
+      "countUnwritten",
+      "countUnwrittenVote",
+      "expireByLocalClock",
+      "filterWhenProposed",
+      "ignoreClockDrift",
+      "keepLastResponseOnly",
+      "replayCoveredEntries",
+      "replyBeforeDurable",
+      "trustSupersededWrite",
+    ]
+  `);
+});
+
+describe.each(DEMONSTRATIONS)('$rule', (demonstration) => {
+  const { rule, symptom, script, scenario } = demonstration;
+
+  test('breaks its rule, and tells the mistake and the harm', () => {
+    expect(script === null ? parseScenario(scenario) : compileScript(script)).toMatchObject({ ok: true });
+    expect(play(demonstration, 'broken').timeline.spec.broken).toEqual([rule]);
+    expect(listSentences(demonstration)).toHaveLength(2);
+  });
+
+  test(`shows “${symptom}”, which the same run under Raft does not`, () => {
+    expect(demonstrates(demonstration)).toBe(true);
+    expect(play(demonstration, 'raft').timeline.violations).toEqual([]);
+    if (!isUnsafe(demonstration)) expect(play(demonstration, 'broken').timeline.violations).toEqual([]);
+  });
+
+  test.runIf(script !== null)('has no step that can be deleted', () => {
+    const lines = (script ?? '').split('\n');
+    const steps = [...lines.entries()].filter(([, line]) => !NO_STEP.test(line));
+    // A step after `say:` is there to show what is said, and a fault may explain why a server is silent.
+    const deletable = steps
+      .filter(([index, line]) => !lines[index - 1]?.startsWith('say:') && !FAULT.test(line))
+      .filter(([index]) =>
+        demonstrates({ rule, symptom, script: lines.toSpliced(index, 1).join('\n'), scenario: null }),
+      );
+
+    expect(deletable.map(([, line]) => line)).toEqual([]);
+    expect(steps.length).toBeLessThanOrEqual(MAX_STEPS_OF_SCRIPT);
+  });
+
+  test.each(Object.keys(DEMONSTRATION_TRANSLATIONS))('is translated into %s, and runs the same', (language) => {
+    const texts = [getDemonstrationTitle(demonstration), ...listSentences(demonstration)];
+    expect(texts.filter((text) => DEMONSTRATION_TRANSLATIONS[language]?.[text] === undefined)).toEqual([]);
+
+    const translated = play(translateDemonstration(demonstration, language), 'broken');
+    expect(describeEnd(translated)).toEqual(describeEnd(play(demonstration, 'broken')));
+  });
+});
+
+test('no translation is left over', () => {
+  const used = DEMONSTRATIONS.flatMap((each) => [getDemonstrationTitle(each), ...listSentences(each)]);
+  for (const table of Object.values(DEMONSTRATION_TRANSLATIONS))
+    expect(Object.keys(table).filter((english) => !used.includes(english))).toEqual([]);
+});
+
+test('the story of each timed demonstration, and what Raft does in each script', async () => {
+  const transcripts = DEMONSTRATIONS.map((demonstration) => {
+    const played = runToCompletion(playDemonstration(demonstration, en, 'en'));
+    if (played.kind === 'timed') {
+      expect(played.stories.raft).not.toBeNull();
+      const rows = played.stories.own.items.map(played.describe).flatMap(({ sentence, notes }) => [sentence, ...notes]);
+      return [`=== ${demonstration.rule}`, ...rows].join('\n');
+    }
+
+    const { raft } = played.explained;
+    assert(raft !== null, `${demonstration.rule} differs from Raft`);
+    return [`=== ${demonstration.rule}`, played.compared.text.split('\n')[raft.line - 1], raft.text].join('\n');
+  });
+  await expect(`${transcripts.join('\n\n')}\n`).toMatchFileSnapshot('demonstrations.txt');
+});
+
+test.each(CUSTOM_RULE_SCRIPTS)('Raft plays a script for custom rules safely, and goes on: %s', (text) => {
+  const compiled = compileScript(text);
+  expect(compiled.ok && compiled.value.lines.at(-1)?.answer).not.toBe('no');
+  expect(playScript(text)).toMatchObject({ isComplete: true, timeline: { violations: [] } });
+});
