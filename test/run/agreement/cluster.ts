@@ -133,9 +133,12 @@ export class Cluster {
 
     const isForeign = ({ from, to, message }: ClusterEnvelope): boolean =>
       !message.type.includes('Vote') || (message.type.endsWith('Request') ? from : to) !== id;
+    const isRefusal = ({ message }: ClusterEnvelope): boolean => 'voteGranted' in message && !message.voteGranted;
     for (let round = 0; round < 8; round++) {
       const untilUs = this.run.nowUs + (isImmediate ? 9000 : this.timeoutUs);
-      do this.drop(isForeign);
+      // Under a broken rule, a refusal that arrives first can end every election, so the last rounds lose refusals.
+      const isLost = (envelope: ClusterEnvelope): boolean => isForeign(envelope) || (round >= 6 && isRefusal(envelope));
+      do this.drop(isLost);
       while (this.server(id).role !== 'leader' && this.run.advance(untilUs));
 
       if (this.server(id).role === 'leader') return true;

@@ -49,7 +49,8 @@ function tryElection(driver: ScriptDriver, server: ServerId): TrialElection {
   const trial = driver.fork();
   let defeat = playElection(trial, server);
 
-  const retries = driver.engine.spec.broken.length > 0 && canTimeOut(driver, server) ? RETRIES_WITH_BROKEN_RULE : 0;
+  const canRetry = driver.engine.spec.broken.length > 0 && driver.isRunning(server) && canTimeOut(driver, server);
+  const retries = canRetry ? RETRIES_WITH_BROKEN_RULE : 0;
   for (let count = 0; count < retries && defeat !== null; count++) {
     playAction(trial, { kind: 'campaign', server, term: null, stage: 'candidate' });
     if (trial.state(server).role === 'leader' || playElection(trial, server) === null) defeat = null;
