@@ -27,6 +27,7 @@ export class StepReader {
   /** The messages that the first `scannedActions` applied actions have delayed, held, released or duplicated. */
   private readonly handled: MessageRef[] = [];
   private scannedActions = 0;
+  private scriptedHolds: readonly MessageRef[] | undefined;
   /** The highest ordinal that has arrived on each link, for each type of message. */
   private readonly arrived = new Map<string, number>();
   /** The messages of which a copy has arrived, and those that a frozen server has queued. */
@@ -86,7 +87,7 @@ export class StepReader {
 
     // A script has no time. Its only late messages are those that a line has delayed.
     const tookLong = this.recordArrival(run, envelope);
-    const isLate = isWithinScript(this.timeline.spec, run.step) ? this.wasHandledByUser(envelope, run.step) : tookLong;
+    const isLate = isWithinScript(this.timeline.spec, run.step) ? this.wasHeld(envelope) : tookLong;
     const isRepeat = this.received.has(id);
     this.received.add(id);
     const isByUser = (isLate || isRepeat) && this.wasHandledByUser(envelope, run.record.step);
@@ -106,6 +107,14 @@ export class StepReader {
     const link = run.linkIndex(from, to);
     const former = this.linksByStep.get(sentStep);
     return former?.length === run.links.length && at(former, link).cut && !at(run.links, link).cut;
+  }
+
+  /** The original of a duplicated message is on time. */
+  private wasHeld(envelope: ClusterEnvelope): boolean {
+    this.scriptedHolds ??= this.timeline.spec.actions.flatMap(({ action }) =>
+      action.do === 'hold' ? action.message : [],
+    );
+    return this.scriptedHolds.some((message) => isSameMessage(envelope, message));
   }
 
   private wasHandledByUser(envelope: ClusterEnvelope, currentStep: number): boolean {

@@ -198,3 +198,10 @@ test('why finds an entry that only snapshots hold', async () => {
   expect(exit).toBe(0);
   expect(output).toMatchSnapshot();
 });
+
+test('the story calls neither the original of a duplicate late, nor delayed', async () => {
+  const files = { 'a.raft': toText('A times out / B votes for A, reply duplicated') };
+  const { output } = await runCliInMemory('story a.raft', files);
+  expect(output).toContain('duplicated');
+  expect(output).not.toMatch(/\blate\b|delayed/);
+});

@@ -23,8 +23,10 @@ export function readMishap(step: StoryStep): Statement[] {
     case 'received':
       return [];
     case 'delayed':
+      // A line delays the copy of every message that it duplicates.
+      return step.transit.envelope.copy > 0 ? [] : [{ kind: 'delayed', from, message }];
     case 'duplicated':
-      return [{ kind: step.transit.fate, from, message }];
+      return [{ kind: 'duplicated', from, message }];
     case 'shortened':
       return [{ kind: 'shortened', from, entries: getCarriedEntries(message) }];
     case 'lost':
