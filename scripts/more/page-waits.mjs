@@ -2,7 +2,7 @@
 // asserts nothing. An argument selects one part:
 //
 // - start: a first visit with the CPU throttled four times.
-// - link: the same for two shared links, to a run and to a scene, until the moment is drawn.
+// - link: the same for shared links to a run, a scene and a demonstration, until the moment is drawn.
 // - tasks: the longest main-thread task of each interaction, in five runs of 160,000 events, or in the run of RUN=FILE.
 // - search: the time from the last key to the first hits, and between frames while scrolling, in a million events.
 //
@@ -136,6 +136,7 @@ const SHARED_LINKS = [
     selector: '[data-server="1"][aria-label*="crashed"]',
   },
   { what: 'a scene', hash: '#/scene/old-term-trap', selector: '[data-server="1"]' },
+  { what: 'a demonstration', hash: '#/experiment/bug-commitOldTerm', selector: '.counterexample-cause' },
 ];
 
 async function followLink({ hash, selector }) {
