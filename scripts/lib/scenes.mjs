@@ -184,7 +184,8 @@ function listRaftScenes() {
 }
 
 function collectStrings(json) {
-  if (typeof json === 'string') return [json];
+  // Of a script, the narration is translated.
+  if (typeof json === 'string') return [json, ...(json.match(/(?<=^(?:say|note): ).*/gm) ?? [])];
   return typeof json === 'object' && json !== null ? Object.values(json).flatMap(collectStrings) : [];
 }
 

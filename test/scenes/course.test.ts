@@ -1,6 +1,10 @@
+import { LIBRARY } from 'virtual:library';
 import { describe, expect, it } from 'vitest';
 import { NAMED_PLAYLISTS, restorePlaylist } from '../../src/run/scenario/playlist.ts';
 import { getChoiceText, type StopJson } from '../../src/run/scenario/types.ts';
+import { readScript } from '../../src/texts/describe/script.ts';
+import { listScriptStops } from '../../src/texts/describe/script-stops.ts';
+import { en } from '../../src/texts/en/index.ts';
 import { ALL_SCENES } from './answer-keys.ts';
 import { loadScene, simulateScene } from './support.ts';
 
@@ -76,6 +80,26 @@ it.each(['short-lecture', 'lecture-45', 'lecture'] as const)(
     expect(missing.flat()).toEqual([]);
   },
 );
+
+it('the second lecture has part two of the course, takes 45 minutes, and has a note at every stop', async () => {
+  const { 'course-2': course, 'short-lecture-2': lecture } = NAMED_PLAYLISTS;
+  expect(lecture.filter((scene) => course.some(({ id }) => id === scene.id))).toEqual(course);
+  expect(lecture.reduce((sum, { id }) => sum + (LIBRARY.find((scene) => scene.id === id)?.minutes ?? 0), 0)).toBe(45);
+
+  for (const { id } of lecture) {
+    const { script, beats = [] } = await loadScene(id);
+    const read = script && readScript(script.text, en);
+    const stops = read?.ok === true ? listScriptStops(read.value, en) : beats;
+    expect(
+      stops.filter(({ notes }) => notes === undefined),
+      id,
+    ).toEqual([]);
+    expect(
+      stops.some(({ question }) => question !== undefined),
+      id,
+    ).toBe(true);
+  }
+});
 
 it('outlines only majorities', async () => {
   const shares: number[] = [];

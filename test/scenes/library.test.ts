@@ -21,7 +21,7 @@ const generated = new Map<string, readonly (readonly string[])[]>();
 
 /** In these scenes, sessions or a log scan guarantee more than they can deliver, or values are edited manually. */
 const VIOLATE_WITHOUT_BROKEN_RULE: readonly string[] = [
-  ...['lost-disk/off', 'run-once/compacted', 'one-at-a-time/off', 'old-term-trap/three'],
+  ...['lost-disk/off', 'run-once/compacted', 'one-at-a-time/off', 'rival-changes', 'old-term-trap/three'],
   ...['which-follower/a', 'which-follower/b', 'which-follower/d'],
 ];
 

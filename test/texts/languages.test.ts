@@ -215,6 +215,7 @@ const SHOWN = new Set(['title', 'about', 'en', 'chapter', 'goal', 'slide', 'myth
 function collectTexts(json: unknown): readonly string[] {
   if (typeof json !== 'object' || json === null) return [];
   return Object.entries(json).flatMap(([member, value]) => {
+    if (member === 'script') return (value as { text: string }).text.match(/(?<=^(?:say|note): ).*/gm) ?? [];
     return SHOWN.has(member) ? [value as string | readonly string[]].flat() : collectTexts(value);
   });
 }

@@ -13,6 +13,7 @@ import { buildPlaylistHash, downloadFile, getPageBaseUrl, OpenFileButton } from 
 import { appStore, openDialog, useAppState, useToolTexts } from '../../page/api/state.ts';
 import { Button, copyLinkToClipboard, LazySceneThumbnail, RouteLink, ToolSlot } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
+import { isCoursePlaylist } from '../../run/scenario/course.ts';
 import { isLinkTooLong } from '../../run/scenario/link.ts';
 import {
   formatPlaylist,
@@ -38,10 +39,9 @@ export function PlaylistsSection() {
   const { playlistCards: messages } = useToolTexts(getLearnTexts);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
   const active = useAppState(getActivePlaylist);
-  const { course, 'course-2': courseTwo, lecture, 'short-lecture': shortLecture } = NAMED_PLAYLISTS;
-  const isReceived = ![[], own, course, courseTwo, shortLecture, lecture]
-    .map(formatPlaylist)
-    .includes(formatPlaylist(active));
+  const { lecture, 'short-lecture': shortLecture, 'short-lecture-2': secondLecture } = NAMED_PLAYLISTS;
+  const isKnown = [[], own, shortLecture, secondLecture, lecture].map(formatPlaylist).includes(formatPlaylist(active));
+  const isReceived = !isKnown && !isCoursePlaylist(formatPlaylist(active));
   return (
     <section className="learn-lists" aria-label={messages.heading}>
       <div className="learn-lectures">
@@ -52,6 +52,11 @@ export function PlaylistsSection() {
           pictures={['first-election', 'up-to-date-log']}
         />
         <FixedPlaylistCard name={messages.lecture} list={lecture} pictures={['two-leaders', 'repairing-logs']} />
+        <FixedPlaylistCard
+          name={messages.secondLecture}
+          list={secondLecture}
+          pictures={['too-far-behind', 'old-and-new']}
+        />
       </div>
       <OwnPlaylistCard name={messages.own} list={own} />
     </section>

@@ -1,5 +1,6 @@
 import { startScriptFromLogs, type ToolSlotProps, useToolTexts } from '../../page/api/state.ts';
 import { Button, RouteCard, RoutePageHeader, ToolSlot } from '../../page/api/ui.ts';
+import { COURSE_PARTS } from '../../run/scenario/course.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { Library } from './library.tsx';
 import { PlaylistsSection } from './playlist-cards.tsx';
@@ -22,10 +23,12 @@ export default function TeachPage({ part }: ToolSlotProps['teach']) {
         </RouteCard>
         <ToolSlot at="forLecturers" />
         <RouteCard title={teach.homework} about={teach.aboutHomework}>
-          <ToolSlot at="scenes" name={teach.course} list={NAMED_PLAYLISTS.course} />
-        </RouteCard>
-        <RouteCard title={teach.homeworkTwo} about={teach.aboutHomeworkTwo}>
-          <ToolSlot at="scenes" name={teach.courseTwo} list={NAMED_PLAYLISTS['course-2']} />
+          {COURSE_PARTS.map(({ playlist }) => (
+            <span key={playlist} className="teach-homework">
+              {teach.parts[playlist]}
+              <ToolSlot at="scenes" name={teach.courses[playlist]} list={NAMED_PLAYLISTS[playlist]} />
+            </span>
+          ))}
         </RouteCard>
       </ul>
     </>

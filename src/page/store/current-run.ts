@@ -101,9 +101,9 @@ export function isShownToOthers({ view }: Pick<AppState, 'view'>): boolean {
 
 type ShownRunState = RunState & Pick<AppState, 'view' | 'scriptDraft'>;
 
-/** A script is a scene while it is shown to others, and for whoever gets it by a link or a playlist without its text. */
+/** A script is a scene while it is shown to others, and for whoever gets it by a link, a playlist or the library. */
 function isScriptShownAsScene(state: ShownRunState): boolean {
-  const isReceived = state.source.kind === 'own' || state.source.kind === 'link';
+  const isReceived = ['own', 'link', 'scene'].includes(state.source.kind);
   return isShownToOthers(state) || (isReceived && state.scriptDraft === null);
 }
 

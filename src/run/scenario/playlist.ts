@@ -48,6 +48,17 @@ export const NAMED_PLAYLISTS = {
     'up-to-date-log',
     'last-trap',
   ),
+  /** The second 45-minute lecture, in the order of part two of the course. */
+  'short-lecture-2': toPlaylist(
+    'too-far-behind',
+    'voting-from-a-snapshot',
+    'old-and-new',
+    'removed-but-running',
+    'rival-changes',
+    'asked-twice',
+    'ask-before-reading',
+    'lease',
+  ),
   /** Only links and stored playlists name `path` and `lecture-45`. */
   path: toPlaylist(
     'same-log',

@@ -222,12 +222,12 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     {
       says: 'S3 loses a committed entry, and S2 wins without it',
       at: [275, 999],
-      and: 'Every snapshot',
+      and: 'Any snapshot',
       holds: 'leader(S2) && S2.lastLogIndex == 2 && S3.lastLogIndex == 2 && S3.machine["x"] == 2',
     },
     {
       says: 'A follower ignores a snapshot that ends at or before its `commitIndex`',
-      and: 'Only a newer one',
+      and: 'A newer one',
       holds: `${times('SnapshotIgnored')} == 1 && !leader(S2) && S3.machine["x"] == 7`,
     },
   ],
@@ -273,10 +273,10 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     },
     {
       says: 'its newer terms depose the leaders',
-      at: 'Answers candidates',
+      at: 'Answers',
       holds: `${leaders} == 0 && all(currentTerm == 4)`,
     },
-    { says: 'unless the others ignore it', at: 'Ignores them', holds: 'leader(S1) && count(currentTerm == 1) == 3' },
+    { says: 'unless the others ignore it', at: 'Ignores it', holds: 'leader(S1) && count(currentTerm == 1) == 3' },
   ],
   retry: [
     { says: 'Without sessions, the command runs twice', at: [221, 249], and: 'Only x', holds: 'S2.machine["x"] == 5' },
@@ -323,12 +323,12 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     {
       says: 'S1 trusts its lease after S3 has been elected',
       at: 'Half',
-      and: 'A whole timeout',
+      and: 'A timeout',
       holds: `${isDone('C1')} && C2.last.value == 7`,
     },
-    { says: 'A shorter lease helps', at: 'Half', and: 'Half a timeout', holds: 'C2.finished == 0' },
+    { says: 'A shorter lease helps', at: 'Half', and: 'Half as long', holds: 'C2.finished == 0' },
     { says: 'unless the clock is slower still', at: 'A quarter', holds: `${isDone('C1')} && C2.last.value == 7` },
-    { says: 'they must run at nearly the same speed', at: 'Right', holds: 'C2.finished == 0' },
+    { says: 'they must run at nearly the same speed', at: 'Normal', holds: 'C2.finished == 0' },
   ],
 };
 

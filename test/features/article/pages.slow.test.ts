@@ -1,4 +1,4 @@
-import { LIBRARY } from 'virtual:library';
+import { LIBRARY, type ListedScene } from 'virtual:library';
 import { assert, describe, expect, test } from 'vitest';
 import { createRasterizer } from '../../../scripts/vite/rasterize.ts';
 import { renderDocument, renderSitemap } from '../../../scripts/vite/static-pages.ts';
@@ -67,15 +67,28 @@ test('part two numbers its chapters from 9, and leads into its own playlist', ()
   expect(listLinks(partTwo.body).filter((link) => link.endsWith('?list=course-2'))).toHaveLength(3);
 });
 
-test.each(sampleCases(LIBRARY, 12))(
-  'the page of the scene $id folds away an answer for each question',
+const isScript = ({ id }: ListedScene): boolean => ['voting-from-a-snapshot', 'rival-changes'].includes(id);
+
+test.each(LIBRARY.filter(isScript))(
+  'the page of the script $id has its lines as stops, and their answer',
   async (scene) => {
-    const { body, path } = await renderScenePage(scene);
-    expect(path).toBe(`scene/${scene.id}/`);
-    expect(listLinks(body)).toContain(`../../#/scene/${scene.id}`);
-    expect(body.match(/<details><summary>/g) ?? []).toHaveLength(scene.questions.length);
+    const { body } = await renderScenePage(scene);
+    expect(body.match(/<li>S\d /g)?.length).toBeGreaterThan(4);
+    expect(body.match(/class="scene-answer">(Yes|No)</g)).toHaveLength(1);
   },
 );
+
+test.each(
+  sampleCases(
+    LIBRARY.filter((scene) => !isScript(scene)),
+    12,
+  ),
+)('the page of the scene $id folds away an answer for each question', async (scene) => {
+  const { body, path } = await renderScenePage(scene);
+  expect(path).toBe(`scene/${scene.id}/`);
+  expect(listLinks(body)).toContain(`../../#/scene/${scene.id}`);
+  expect(body.match(/<details><summary>/g) ?? []).toHaveLength(scene.questions.length);
+});
 
 describe('the head', () => {
   const page = { ...article, path: 'scene/a/', title: 'A "<b>" & B', isLive: false };

@@ -5,15 +5,17 @@ import { type Figure, groupAt } from '../../../picture/figure/mark.ts';
 import { createFigureInput, type FigureInput } from '../../../picture/figure/subject.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { buildStoryFigure } from '../../../picture/story/export.ts';
-import { evaluateQuestion } from '../../../run/questions/answer.ts';
+import { type CorrectAnswer, evaluateQuestion, type RunStop } from '../../../run/questions/answer.ts';
 import { findSceneEnd, type StopPositions, simulateToLastStop } from '../../../run/questions/locate-stops.ts';
 import { parseQuestionOfStop } from '../../../run/scenario/question.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
-import { getChoiceText, getStops, type StopJson } from '../../../run/scenario/types.ts';
+import { getChoiceText, getStops, type Scenario, type StopJson } from '../../../run/scenario/types.ts';
 import { listStoryRows } from '../../../run/story/rows.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { formatGuess, toCorrectGuess } from '../../../texts/describe/guess.ts';
+import { readScript } from '../../../texts/describe/script.ts';
+import { listScriptStops } from '../../../texts/describe/script-stops.ts';
 import { en } from '../../../texts/en/index.ts';
 import { drawTablePanel } from '../pictures/moments.ts';
 import { PANEL_WIDTH } from '../pictures/panel.ts';
@@ -22,7 +24,13 @@ import { drawPreview } from './preview.ts';
 
 const ROOT = '../../';
 
-type Stop = StopJson & StopPositions;
+type Stop = RunStop & StopPositions;
+
+/** A scene has stored stops, or is a script whose lines are its stops. */
+function listStops(scenario: Scenario): readonly RunStop[] {
+  const script = scenario.script && readScript(scenario.script.text, en);
+  return script?.ok === true ? listScriptStops(script.value, en) : getStops(scenario);
+}
 
 function drawClusterPanel(input: FigureInput): Figure {
   const { servers } = input.timeline.spec;
@@ -43,10 +51,10 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
   if (!parsed.ok) throw new Error(`The scene "${id}" is invalid: ${parsed.error[0]?.message ?? ''}`);
 
   const { about } = parsed.value;
-  const stopsJson = getStops(parsed.value);
+  const stopsJson = listStops(parsed.value);
   const timeline = Timeline.of(scenarioToSpec(parsed.value));
   const stops = simulateToLastStop(timeline, stopsJson).map(
-    (position, nth): Stop => ({ ...(stopsJson[nth] as StopJson), ...position }),
+    (position, nth): Stop => ({ ...(stopsJson[nth] as RunStop), ...position }),
   );
 
   // The picture shows the moment of the first question, without what would answer it.
@@ -133,12 +141,22 @@ function NeighbourLink({ scene, label }: { readonly scene: ListedScene | undefin
   return scene && <a href={`../${scene.id}/`}>{`${label}: ${scene.title}`}</a>;
 }
 
-function Question({ stop, input: { timeline, name, text } }: { readonly stop: Stop; readonly input: FigureInput }) {
-  const { question, choices = [], because, asked, decided } = stop;
-  const parsed = parseQuestionOfStop(stop, timeline.spec.servers);
-  if (question === undefined || parsed === null || asked === undefined || decided === undefined) return null;
+/** A line of a script has its own answer. */
+function findAnswer(stop: Stop, timeline: FigureInput['timeline']): CorrectAnswer | null {
+  const { key, asked, decided } = stop;
+  if (key !== undefined) return key;
 
-  const right = toCorrectGuess(evaluateQuestion(timeline, parsed, asked.step, decided.step));
+  const parsed = parseQuestionOfStop(stop, timeline.spec.servers);
+  if (parsed === null || asked === undefined || decided === undefined) return null;
+  return evaluateQuestion(timeline, parsed, asked.step, decided.step);
+}
+
+function Question({ stop, input: { timeline, name, text } }: { readonly stop: Stop; readonly input: FigureInput }) {
+  const { question, choices = [], because } = stop;
+  if (question === undefined) return null;
+
+  const answer = findAnswer(stop, timeline);
+  const right = answer === null ? null : toCorrectGuess(answer);
   const words = { text, name, localize: ({ en }: StopJson['text']) => en };
   return (
     <div className="scene-question">

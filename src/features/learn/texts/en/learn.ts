@@ -47,8 +47,6 @@ export const teach = {
   writeScript: 'Write a script',
   homework: 'Homework',
   aboutHomework: 'The course’s scenes as links, a handout or a Moodle quiz.',
-  homeworkTwo: 'Homework, part two',
-  aboutHomeworkTwo: 'The same for snapshots, members and clients.',
-  course: 'Course scenes as homework',
-  courseTwo: 'Scenes of part two as homework',
+  parts: { course: 'Part one:', 'course-2': 'Part two:' },
+  courses: { course: 'Course scenes as homework', 'course-2': 'Scenes of part two as homework' },
 };

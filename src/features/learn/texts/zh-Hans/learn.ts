@@ -44,8 +44,6 @@ export const teach: typeof englishTeach = {
   writeScript: '编写脚本',
   homework: '作业',
   aboutHomework: '把课程的场景做成链接、讲义或 Moodle 测验。',
-  homeworkTwo: '作业：第二部分',
-  aboutHomeworkTwo: '同样的材料，内容是快照、成员与客户端。',
-  courseTwo: '把第二部分的场景布置为作业',
-  course: '课程中的场景，可用作作业',
+  parts: { course: '第一部分：', 'course-2': '第二部分：' },
+  courses: { course: '课程中的场景，可用作作业', 'course-2': '把第二部分的场景布置为作业' },
 };
