@@ -172,11 +172,11 @@ test('Learn and Teach have the main actions that the manual shows', async ({ pag
   const thumbnails = page.locator('.place-picture > svg');
   await page.goto('./#/learn');
   await expect(page.getByText(learnTexts.course.start(1))).toBeVisible();
-  await expect(thumbnails).toHaveCount(8);
+  await expect(thumbnails).toHaveCount(11);
   await savePicture(page, 'learn');
 
   await page.goto('./#/teach');
   await expect(page.getByRole('button', { name: 'Present: A 45-minute lecture' })).toBeVisible();
-  await expect(thumbnails).toHaveCount(4);
+  await expect(thumbnails).toHaveCount(6);
   await savePicture(page, 'teach');
 });

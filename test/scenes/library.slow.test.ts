@@ -13,7 +13,7 @@ describe.each(ALL_SCENES)('$name', ({ id, variant }) => {
     const scenario = await loadScene(id, variant);
     expect(scenario.title).toBeTruthy();
     expect(scenario.about).toBeTruthy();
-    expect(scenario.beats?.length).toBeGreaterThan(0);
+    expect((scenario.beats ?? scenario.script?.lines)?.length).toBeGreaterThan(0);
     const text = formatScenario(scenario);
     const again = parseScenario(text);
     expect(again).toEqual({ ok: true, value: canonicalScenario(scenario) });

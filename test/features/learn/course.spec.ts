@@ -89,3 +89,18 @@ test('T shows the story as the recap of a scene of the lecture, and the clicker 
   await expect(page).toHaveURL(/last-trap/);
   await expect(page.locator('.cluster-drawing')).toBeVisible();
 });
+
+test('the second lecture can be given with the clicker alone, through its scenes and scripts', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#/scene/too-far-behind?list=short-lecture-2&m=stage');
+  const headline = page.locator('.headline');
+  const landmarks = [/Can S3 win an election/, /joint configuration committed/, /Can S1 win an election/, /lease/];
+
+  for (const landmark of landmarks) {
+    await expect(async () => {
+      await page.keyboard.press('ArrowRight');
+      await expect(headline).toContainText(landmark, { timeout: 150 });
+    }).toPass({ intervals: [0], timeout: 120_000 });
+  }
+  await expect(page).toHaveURL(/scene\/lease/);
+});

@@ -72,7 +72,7 @@ Joint Consensus, cont'd: joint-consensus
 Log Compression: snapshot growing-log
 Paxos Algorithm: paxos paxos-and-raft
 Cluster Membership Changes: direct-switch joint-consensus figure-4-3
-Log Compaction: snapshot growing-log
+Log Compaction: snapshot growing-log too-far-behind
 Log Matching Property: log-consistency consistency-check
 Leader Completeness: figure-3-8
 Election Restriction: best-leader who-could-win

@@ -122,6 +122,7 @@ it('formats every action as it is parsed', () => {
     'cut-off-S1-S2@1ms,partition-S1/S2/S3-S4-S5@2ms,cut-S1-S2@3ms,cut-S3-to-S4@3ms,restore-S1-S2@4ms,restore-all@5ms',
     'set-x-5@1ms,get-x-at-S2-by-C2@2ms,add-y-1-at-any@3ms,drop-S1-C1-2@e7,hold-S1-S2-5.1@9ms',
     'shorten-S1-S2-5-to-0@9ms,shorten-S1-S3-2.1-to-12@e8',
+    'snapshot-S2@10ms,add-server-S4@11ms,remove-server-S3-at-S1@e9,add-server-5@12ms',
   ].join(',');
   const actions = acts.split(',').map((act) => parseActionShorthand(act, 5));
   expect(
