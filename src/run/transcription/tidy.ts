@@ -52,7 +52,8 @@ function* mergeNeighbours(
     if (after === null) return [...instructions];
 
     const last = result.at(-1);
-    const merged = last === undefined ? null : combine(last, instruction);
+    const isSeparate = last === undefined || leavesMessage(last) || leavesMessage(instruction);
+    const merged = isSeparate ? null : combine(last, instruction);
     const afterMerged = merged && tryPlaying(beforeLast, [merged]);
     if (merged !== null && afterMerged !== null && summarize(afterMerged) === summarize(after)) {
       result[result.length - 1] = merged;
@@ -89,7 +90,6 @@ function leavesMessage(instruction: PlannedInstruction): boolean {
 
 /** Returns one instruction that may do the work of two. */
 function combine(instruction: PlannedInstruction, next: PlannedInstruction): PlannedInstruction | null {
-  if (leavesMessage(instruction) || leavesMessage(next)) return null;
   if (instruction.kind === 'campaign' && next.kind === 'vote' && next.other === instruction.server)
     return { kind: 'elect', server: instruction.server, others: [next.server], term: instruction.term };
   if (!('server' in instruction && 'server' in next) || instruction.server !== next.server) return null;

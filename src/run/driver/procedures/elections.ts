@@ -412,21 +412,27 @@ export function requestVotes(driver: ScriptDriver, instruction: InstructionArgum
   const term = driver.state(server).currentTerm + Number(isPreVote);
   poll(driver, server, others, isPreVote ? 'grantsFirst' : 'refusalsFirst', fate);
   for (const voter of others) {
-    if (withholds(fate, 'request')) {
-      const unreachable = driver.canSend(server, voter) ? [] : driver.explainUnreachable(server, voter);
-      if (unreachable.length > 0) throw new Refusal(...unreachable);
-      continue;
-    }
-
-    const ballot = driver.findBallot(voter, server);
-    const isOutdated = ballot !== null && ballot.event.step <= driver.since && !isInSameElection(driver, voter, server);
-    if (ballot === null || ballot.isPreVote !== isPreVote || ballot.term !== term || isOutdated)
-      throw new Refusal(...explainMissingRequest(driver, voter, server));
-
-    const grant: Remark = { key: isPreVote ? 'grantsPreVote' : 'votesFor', server: voter, others: [server] };
-    driver.remarks.push(ballot.isGranted ? grant : explainRefusal(driver, ballot.event));
+    if (!withholds(fate, 'request')) driver.remarks.push(explainBallot(driver, voter, server, { term, isPreVote }));
+    else if (!driver.canSend(server, voter)) throw new Refusal(...driver.explainUnreachable(server, voter));
   }
   driver.remarks.push(...explainCutReplies(driver, server));
+}
+
+/** Says how a voter has answered this request, and refuses if it has not. */
+function explainBallot(
+  driver: ScriptDriver,
+  voter: ServerId,
+  candidate: ServerId,
+  { term, isPreVote }: Pick<Ballot, 'term' | 'isPreVote'>,
+): Remark {
+  const ballot = driver.findBallot(voter, candidate);
+  const isOutdated =
+    ballot !== null && ballot.event.step <= driver.since && !isInSameElection(driver, voter, candidate);
+  if (ballot?.isPreVote !== isPreVote || ballot.term !== term || isOutdated)
+    throw new Refusal(...explainMissingRequest(driver, voter, candidate));
+
+  if (!ballot.isGranted) return explainRefusal(driver, ballot.event);
+  return { key: isPreVote ? 'grantsPreVote' : 'votesFor', server: voter, others: [candidate] };
 }
 
 export function areVotesRequested(
