@@ -468,7 +468,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   library: { open: visit('#/learn/scenes'), shows: '.place h1', sizes: COMMON },
   recap: { open: visit('#/learn/recap'), shows: '.place h1', sizes: TOUCH },
   'recap-after-part-one': { open: finishPartOne, shows: '.recap-score', sizes: ['smallPhone', 'laptop'] },
-  'library-of-snapshots': { open: visit('#/learn/snapshots'), shows: '.learn-scenes', sizes: ['smallPhone', 'laptop'] },
+  'library-of-snapshots': { open: visit('#/learn/snapshots'), shows: '.place h1', sizes: ['smallPhone', 'laptop'] },
   'playlist-editor': { open: editPlaylist, shows: '.topbar', sizes: ['smallPhone', 'laptop'] },
   'course-plan': {
     open: planCourse,
