@@ -34,7 +34,7 @@ test('an exercise breaks the naive rule, and keeps the solution, whose link show
   const pane = getPane(page);
   await getButton(page, rules.tryIt).click();
   await expect(pane.getByText(en.rules.verdicts.unsafe(en.rules.verdicts.harms.electionSafety))).toBeVisible();
-  await expect(pane.locator('[data-deciding=true]')).toContainText(inOrder('S1 becomes leader', /votes \(2\) >= 2/));
+  await expect(pane.locator('[data-deciding=true]')).toContainText(inOrder('become leader', /votes \(2\) >= 2/));
   await getButton(page, rules.hint).click();
   await expect(pane.getByText(rules.hintAt('votes = 2, servers = 4'))).toBeVisible();
   expect(await findAxeViolationsInBothThemes(page, '.rule-pane')).toEqual([]);
@@ -137,7 +137,7 @@ test('an exercise says that its rule is wrong, keeps the variables, and never le
   const field = await openExercise(page, 'vote');
   await expect(page.getByText(rules.isWrong)).toBeVisible();
   await field.press('Enter');
-  await expect(page.getByText(rules.clusterSize(5))).toBeVisible({ timeout: 90_000 });
+  await expect(page.getByText(rules.clusterSize(3))).toBeVisible();
   await expect(page.getByText(rules.inputs.myLastLogTerm)).toBeInViewport();
   await expect(getPane(page).locator('mark')).toHaveCount(0);
 

@@ -48,7 +48,7 @@ test('a broken rule has a demonstration that needs no search, survives a reload 
   expect(await findAxeViolationsInBothThemes(page, 'main')).toEqual([]);
 
   await page.getByRole('button', { name: en.story.counterexample.openScript }).click();
-  await expect(page.locator('.script-violation').last()).toContainText(en.invariants.electionSafety.title);
+  await expect(page.locator('.script-violation').last()).toContainText('S3 votes for S2');
 });
 
 test('a timed demonstration plays as a scene with its two stops', async ({ page }) => {
