@@ -72,6 +72,7 @@ const SECTIONS_6_TO_8: RecapMoments = {
   sessionExpire: ['forgotten-session', 2],
 
   readRound: ['ask-before-reading', 2],
+  readServe: ['ask-before-reading', 1],
   readLease: ['lease', 1],
 };
 

@@ -13,20 +13,24 @@ import { getLearnTexts } from './texts/index.ts';
 /** The page at the end of each part of the course. Lists the rules, each linked to the scene stop that motivates it. */
 export function Recap() {
   const { learn, course } = useToolTexts(getLearnTexts);
+  // The part that has just ended comes first.
+  const [partOne, partTwo] = COURSE_PARTS;
+  const hasFinished = findNextOpenStep(partTwo) === undefined;
+  const first = hasFinished ? partTwo : partOne;
+  const second = hasFinished ? partOne : partTwo;
 
   return (
     <>
-      <RoutePageHeader title={learn.recap} about={learn.aboutRecap}>
+      <RoutePageHeader title={learn.recap} about={learn.aboutRecap[first.playlist]}>
         <RecapActions />
       </RoutePageHeader>
-      {COURSE_PARTS.map((part) => (
-        <PartScore key={part.playlist} part={part} />
-      ))}
-      <RecapRules moments={RECAP_MOMENTS.course} />
+      <PartScore part={first} />
+      <RecapRules moments={RECAP_MOMENTS[first.playlist]} />
       <section className="recap-part">
-        <h2>{course.parts['course-2']}</h2>
-        <p>{learn.aboutRecapTwo}</p>
-        <RecapRules moments={RECAP_MOMENTS['course-2']} />
+        <h2>{course.parts[second.playlist]}</h2>
+        <p>{learn.aboutRecap[second.playlist]}</p>
+        <PartScore part={second} />
+        <RecapRules moments={RECAP_MOMENTS[second.playlist]} />
       </section>
     </>
   );

@@ -23,8 +23,8 @@ function joinRun(actions: readonly ClusterAction[]): void {
 
   const state = appStore.getState();
   const isCommand = actions.some((action) => action.do === 'tell' && isClient(action.address));
-  // A scene's what-if has a button of its own for playing on.
-  const hasPlayButton = findOriginalSceneBranch(state) !== null;
+  // A task and a scene's what-if have a button of their own for playing on.
+  const hasPlayButton = state.source.kind === 'task' || findOriginalSceneBranch(state) !== null;
   if (!isCommand || state.playing || hasPlayButton || getLayout(state).isDebugging) return;
 
   const { actionBar, transport } = getMessages(state.language);

@@ -131,7 +131,7 @@ export const menus = {
     task: 'this task does not allow it',
     taskLoading: 'the task is still loading',
     nothingHappened: 'nothing has happened yet',
-    nothingApplied: 'nothing has been applied since its last snapshot',
+    nothingApplied: 'its log has no applied entries',
     down: 'it has crashed',
     paused: 'it is frozen',
     noLeaderToAsk: 'there is no leader to ask',

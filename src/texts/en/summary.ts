@@ -76,7 +76,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 
   snapshotTake: 'When the log has grown to the limit, a server takes a snapshot of what it has applied.',
   snapshotSave:
-    'The server saves the snapshot with the index and term of its last entry, and then discards the log up to that point.',
+    'The server saves the snapshot with the index, term and configuration of its last entry, and then discards the log up to that point.',
   snapshotSend: 'If a follower needs an entry that was removed, the leader sends it the snapshot.',
   snapshotOld: 'A server ignores a snapshot that covers only entries it already knows to be committed.',
   snapshotChunk: 'A server writes the parts of a snapshot in order.',
@@ -85,7 +85,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 
   memberOrder:
     'Before starting a change, a leader waits until both the previous change and an entry from its own term are committed. Without joint consensus, a change adds or removes one voter.',
-  memberCatchUp: 'Before a server becomes a voter, the leader sends it the log, in rounds.',
+  memberCatchUp: 'Before a server becomes a voter, the leader brings its log up to date.',
   memberUse: 'A server uses the newest configuration in its log, whether it is committed or not.',
   memberJoint: 'During joint consensus, a decision needs a majority of the old voters and a majority of the new ones.',
   memberLeave: 'A leader that is removed steps down when its removal is committed.',
@@ -98,7 +98,8 @@ const clauses: { readonly [C in ClauseId]: string } = {
   readRound:
     'ReadIndex: once it has committed an entry in its term, the leader notes its commitIndex, and waits until a majority has acknowledged a request sent after that point.',
   readIndex: 'A follower asks its leader for that index.',
-  readLease: 'Lease: the leader answers on its own, as long as stickiness keeps others from being elected.',
+  readLease:
+    'Lease: the leader answers on its own, as long as stickiness keeps others from being elected. This relies on the clocks.',
   readServe: 'A server answers once it has applied that index and everything that the client has seen.',
 
   transferOrder:

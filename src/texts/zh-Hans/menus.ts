@@ -132,7 +132,7 @@ export const menus: Messages['menus'] = {
     task: '这个任务不允许这样做',
     taskLoading: '任务还在加载',
     nothingHappened: '还没有发生任何事件',
-    nothingApplied: '上次快照之后没有应用过任何条目',
+    nothingApplied: '它的日志中没有已应用的条目',
     down: '它已崩溃',
     paused: '它已暂停',
     noLeaderToAsk: '没有可以询问的领导者',

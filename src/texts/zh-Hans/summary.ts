@@ -70,7 +70,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
   sticky: 'Stickiness：刚收到领导者消息的服务器忽略投票请求及其任期。',
 
   snapshotTake: '日志增长到限度时，服务器为已应用的内容制作快照。',
-  snapshotSave: '它保存快照以及最后一个条目的索引和任期，然后移除到那里为止的日志。',
+  snapshotSave: '它保存快照以及最后一个条目的索引、任期和配置，然后移除到那里为止的日志。',
   snapshotSend: '如果跟随者需要已移除的条目，领导者就把快照发给它。',
   snapshotOld: '如果快照没有超出服务器已知提交的内容，服务器就忽略它。',
   snapshotChunk: '它把快照的每一部分写在前一部分之后。',
@@ -79,7 +79,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 
   memberOrder:
     '上一次变更和领导者本任期的一个条目都已提交后，领导者才开始变更。没有联合共识时，一次变更只增加或移除一个投票者。',
-  memberCatchUp: '将要投票的服务器先分几轮得到日志。',
+  memberCatchUp: '服务器成为投票者之前，领导者先让它的日志追上。',
   memberUse: '服务器使用自己日志中最新的配置，不论它是否已提交。',
   memberJoint: '在联合共识期间，每个决定都需要旧投票者的多数派和新投票者的多数派。',
   memberLeave: '被移除的领导者在移除已提交后退位。',
@@ -91,7 +91,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 
   readRound: 'ReadIndex：领导者在本任期提交过条目之后，记下自己的 commitIndex，并等待多数派应答它之后发送的一个请求。',
   readIndex: '跟随者向它的领导者询问这样的索引。',
-  readLease: '租约：只要 Stickiness 还能阻止别的服务器当选，领导者就不经询问直接应答。',
+  readLease: '租约：只要 Stickiness 还能阻止别的服务器当选，领导者就不经询问直接应答。这依赖于时钟。',
   readServe: '服务器应用了那个索引以及客户端见过的一切之后，才应答。',
 
   transferOrder: '移交领导权的领导者先把缺少的条目都发给目标，然后让它发起选举。',

@@ -286,7 +286,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
       holds: `${times('OperationRetried')} == 1`,
     },
     {
-      says: 'It repeats the stored answer',
+      says: 'it repeats the stored answer',
       and: 'Sessions too',
       holds: `C1.last.value == 3 && all(machine["x"] != 5)`,
     },

@@ -115,6 +115,7 @@ it('ends with a score, and ticks no scene that was skipped or half answered', as
   expect(listDoneSteps()).toEqual([]);
   cleanup();
   expect(await renderRoute('learn', 'recap')).toHaveTextContent(en.course.score(1, 14, 0, 13));
+  expect(document.querySelector('.recap')).toHaveTextContent(en.summary.clauses.snapshotSend);
   expect(screen.getByText(en.course.score(0, 14, 0, 3), { exact: false })).toHaveTextContent(
     en.course.finished['course-2'],
   );

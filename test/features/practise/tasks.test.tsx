@@ -1,6 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { isClient } from '../../../src/engine/simulation/types.ts';
 import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '../../../src/features/practise/model/judge.ts';
 import {
   createTaskStartScenario,
@@ -14,6 +15,7 @@ import { getCurrentTaskAttempt, openTask, openTaskLink } from '../../../src/feat
 import { createTaskLocalizer, getPractiseTexts } from '../../../src/features/practise/texts/index.ts';
 import { practiseTool } from '../../../src/features/practise/tool.tsx';
 import { ActionBar } from '../../../src/page/commands/action-bar.tsx';
+import { performActions } from '../../../src/page/commands/action-command.ts';
 import { Headline } from '../../../src/page/headline/headline.tsx';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
@@ -236,6 +238,15 @@ describe('a task on the page', () => {
     act(() => openTask(task(name), createTaskScenarioWithMoves(task(name), moves)));
     seekToMs(1000);
     expect(getCurrentTaskAttempt(app())?.state).toBe(state);
+  });
+
+  it('puts no notice over its headline when a command is sent while it is paused', () => {
+    act(() => openTask(task('run-it-twice')));
+    const order = { operation: { kind: 'set', key: 'x', value: 1 }, server: 1 } as const;
+    const address = world().hosts.find((host) => isClient(host.address))?.address ?? 0;
+    act(() => performActions({ do: 'tell', address, order }));
+    expect(getCurrentTaskAttempt(app())?.acts).toHaveLength(1);
+    expect(app().notice).toBeNull();
   });
 
   it('does not count a manually edited value', () => {

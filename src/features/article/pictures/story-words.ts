@@ -95,6 +95,8 @@ function describeSimply(
     case 'receives':
       if (fact.message.type === 'InstallSnapshotRequest') return 'The old snapshot arrives.';
       return fact.message.type === 'RequestVoteRequest' ? `The request from ${context.name(fact.from)} arrives.` : null;
+    case 'servesRead':
+      return fact.method === 'local' ? `${who} answers at once.` : null;
     case 'appends':
       if (facts[position + 1]?.kind !== 'commits') return null;
       return `${who} appends ${nameEntries(fact.entries, context)} and commits it at once.`;

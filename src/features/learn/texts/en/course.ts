@@ -60,7 +60,7 @@ export const course = {
     members: {
       title: 'Changing the members',
       about: 'Majorities must still overlap.',
-      task: 'Outlive two of the three members',
+      task: 'Replace a crashed server',
     },
     clients: { title: 'Clients', about: 'Run once, and read nothing old.', task: 'Make one command run twice' },
   },

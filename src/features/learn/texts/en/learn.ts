@@ -29,8 +29,10 @@ export const learn = {
   goal: (goal: string, minutes: number, slide: string | null) =>
     `${goal} ${minutes} min${slide === null ? '' : ` · ${slide}`}`,
   recap: 'The rules of Raft',
-  aboutRecap: 'These rules follow Figure 2 of the Raft paper. Each one links to a moment that shows why it is needed.',
-  aboutRecapTwo: 'These rules follow sections 6 to 8 of the paper, and Ongaro’s dissertation.',
+  aboutRecap: {
+    course: 'These rules follow Figure 2 of the Raft paper. Each one links to a moment that shows why it is needed.',
+    'course-2': 'These rules follow sections 6 to 8 of the paper, and Ongaro’s dissertation.',
+  },
   persistent: 'currentTerm, votedFor and log[] are persistent: they are on disk. A crash erases the rest.',
   askAgain: (count: number) =>
     count === 1 ? 'Retry the question you missed' : `Retry the ${count} questions you missed`,

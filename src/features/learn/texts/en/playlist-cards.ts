@@ -4,7 +4,7 @@ import { fillTemplate } from '../../../../texts/text.ts';
 export const playlistCards = {
   heading: 'Playlists',
   shortLecture: 'A 45-minute lecture',
-  secondLecture: 'Second lecture: snapshots, members and clients',
+  secondLecture: 'A lecture on part two',
   lecture: 'A 90-minute lecture',
   own: 'Your playlist',
   received: 'Shared playlist',

@@ -45,7 +45,7 @@ export const course: typeof english = {
     },
     trap: { title: '最后的陷阱', about: '多数派并不总是足够。', task: '替换多数派上的条目', rule: '何时提交' },
     snapshots: { title: '快照', about: '日志不能无限增长。', task: '让 S3 安装快照' },
-    members: { title: '变更成员', about: '多数派仍然必须相交。', task: '在三个成员失去两个后继续提交' },
+    members: { title: '变更成员', about: '多数派仍然必须相交。', task: '替换一台崩溃的服务器' },
     clients: { title: '客户端', about: '只执行一次，不读到旧值。', task: '让一条命令执行两次' },
   },
 };

@@ -28,8 +28,10 @@ export const learn: typeof english = {
   aboutMyths: '人们常这样说。每句话都会打开检验它的场景。',
   goal: (goal, minutes, slide) => `${goal} ${minutes} 分钟${slide === null ? '' : ` · ${slide}`}`,
   recap: 'Raft 的规则',
-  aboutRecap: '这些规则依照 Raft 论文的图 2。每条规则都会打开需要它的那个时刻。',
-  aboutRecapTwo: '这些规则依照论文的第 6 到 8 节，以及 Ongaro 的博士论文。',
+  aboutRecap: {
+    course: '这些规则依照 Raft 论文的图 2。每条规则都会打开需要它的那个时刻。',
+    'course-2': '这些规则依照论文的第 6 到 8 节，以及 Ongaro 的博士论文。',
+  },
   persistent: 'currentTerm、votedFor 和 log[] 是持久的：它们在磁盘上。其余状态在崩溃时丢失。',
   askAgain: (count) => `重做答错的 ${count} 道题`,
   toPractise: '练习您学到的内容',

@@ -3,7 +3,7 @@ import type { playlistCards as english } from '../en/playlist-cards.ts';
 export const playlistCards: typeof english = {
   heading: '播放列表',
   shortLecture: '45 分钟讲座',
-  secondLecture: '第二讲：快照、成员与客户端',
+  secondLecture: '第二部分的讲座',
   lecture: '90 分钟讲座',
   own: '您的播放列表',
   received: '您打开的播放列表',

@@ -27,7 +27,10 @@ export const tasks = {
     message: 'You may not interfere with a message.',
     command: 'You may not send a command.',
   },
-  allows: { snapshot: 'You may take snapshots.', membership: 'You may add and remove servers.' },
+  allows: {
+    snapshot: 'For a snapshot, select a server, “More…” and “Disk and state”.',
+    membership: 'To add or remove a server, select it, “More…” and “Role in the cluster”.',
+  },
   forbidden: 'This task does not allow one of your moves. Undo it, or start over.',
   notAllowed: 'not allowed',
   tooMany: (used: number, most: number) => `You have used ${acts(used)}, but the task allows only ${most}. Start over.`,

@@ -123,20 +123,20 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'A leader without x=7 was elected, and it erased a committed entry. This is why voters compare the terms of the last entries first.':
     '没有 x=7 的服务器当选了领导者，并抹掉了已提交的条目。因此投票者先比较最后一个条目的任期。',
   'Make S3 install a snapshot': '让 S3 安装快照',
-  'Crash S3, send a command, and let time pass until it is committed. Then select the leader, and choose “Snapshot now” under “More…” and “Disk and state”.':
-    '让 S3 崩溃，发送一条命令，并等它提交。然后选中领导者，在“更多…”的“磁盘与状态”中选择“立即拍摄快照”。',
+  'Crash S3, send a command, and let time pass until it is committed. Then take a snapshot on the leader, and restart S3.':
+    '让 S3 崩溃，发送一条命令，并等它提交。然后在领导者上拍摄快照，并重启 S3。',
   'The leader had deleted an entry that it needed to send to S3, so it sent its snapshot instead.':
     '领导者已删除了需要发给 S3 的条目，所以改为发送快照。',
-  'S3 has crashed. Crash S2 too, and still commit a new entry on S4':
-    'S3 已崩溃。让 S2 也崩溃，并且仍在 S4 上提交一个新条目',
-  'The members are S1, S2 and S3, and S4 is spare. Remove S3 and add S4, and let time pass after each change. Then crash S2, and send a command. To add or remove a server, select it, and look under “More…” and “Role in the cluster”.':
-    '成员是 S1、S2 和 S3，S4 是备用的。移除 S3 并加入 S4，每次变更后都等一会儿。然后让 S2 崩溃，并发送一条命令。要加入或移除服务器，请选中它，查看“更多…”中的“在集群中的角色”。',
-  'Every majority of the first three members includes S2 or S3. You changed the members, so a majority no longer needs them.':
-    '最初三个成员的每个多数派都包含 S2 或 S3。您变更了成员，所以多数派不再需要它们。',
+  'S3 has crashed. Replace it with S4, and commit an entry while S2 is crashed too':
+    'S3 已崩溃。用 S4 取代它，并在 S2 也崩溃时提交一个条目',
+  'The members are S1, S2 and S3, and S4 is spare. Remove S3 and add S4, and let time pass after each change. Then crash S2, and send a command.':
+    '成员是 S1、S2 和 S3，S4 是备用的。移除 S3 并加入 S4，每次变更后都等一会儿。然后让 S2 崩溃，并发送一条命令。',
+  'You changed the members, so a majority no longer needs S2 or S3. With the original three, two crashes would have stopped the service.':
+    '您变更了成员，所以多数派不再需要 S2 或 S3。若还是最初的三个成员，两次崩溃就会使服务停止。',
   'There are no sessions here. Send only one command, and make it run more than once':
     '这里没有会话。只发送一条命令，并让它执行不止一次',
-  'C1 tries again whenever it gets no answer. Crash both followers, send the command, and let time pass until S1 has it twice. Then restart a follower.':
-    'C1 得不到应答就会重试。让两个跟随者都崩溃，发送命令，等到 S1 存有它两次。然后重启一个跟随者。',
-  'Each time the command reached a leader, it got an entry of its own. Without a session, the state machine cannot tell that these entries are the same command.':
-    '这条命令每到达领导者一次，就得到一个条目。没有会话，状态机就无法知道这些条目是同一条命令。',
+  'C1 tries again whenever it gets no answer. Crash S1 just after it has copied the command. Or, without timing: crash both followers, send the command, wait until S1 has it twice, and restart one.':
+    'C1 得不到应答就会重试。在 S1 刚复制完命令时让它崩溃。或者不必掐时间：让两个跟随者都崩溃，发送命令，等到 S1 存有它两次，再重启一个。',
+  'Each time the command reached a leader, it got an entry of its own. Without a session, they all run, so an “add 2” would add 4 or more.':
+    '这条命令每到达领导者一次，就得到一个条目。没有会话，它们都会执行，所以“加 2”会加上 4 或更多。',
 };

@@ -23,7 +23,10 @@ export const tasks: typeof english = {
     message: '不可以干预消息。',
     command: '不可以发送命令。',
   },
-  allows: { snapshot: '您可以拍摄快照。', membership: '您可以加入和移除服务器。' },
+  allows: {
+    snapshot: '要拍摄快照，请依次选择服务器、“更多…”和“磁盘与状态”。',
+    membership: '要加入或移除服务器，请依次选择它、“更多…”和“在集群中的角色”。',
+  },
   forbidden: '您的某次操作在这个任务里不被允许。请撤销它，或重新开始。',
   notAllowed: '不允许',
   tooMany: (used, most) => `您已操作 ${used} 次，而任务只允许 ${most} 次。请重新开始。`,
