@@ -193,10 +193,10 @@ test('no translation is left over', () => {
 
 test('the story of each timed demonstration, and what Raft does in each script', async () => {
   const transcripts = DEMONSTRATIONS.map((demonstration) => {
-    const played = runToCompletion(playDemonstration(demonstration, en, 'en'));
+    const played = runToCompletion(playDemonstration(demonstration, en));
     if (played.kind === 'timed') {
       expect(played.stories.raft).not.toBeNull();
-      const rows = played.stories.own.items.map(played.describe).flatMap(({ sentence, notes }) => [sentence, ...notes]);
+      const rows = played.stories.own.items.map((item) => played.describe(item).sentence);
       return [`=== ${demonstration.rule}`, ...rows].join('\n');
     }
 

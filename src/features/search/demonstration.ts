@@ -24,12 +24,8 @@ export type PlayedDemonstration =
       readonly describe: (item: StoryItem) => StoryItemText;
     };
 
-export function* playDemonstration(
-  demonstration: Demonstration,
-  texts: TextTemplates,
-  language: string,
-): Work<PlayedDemonstration> {
-  if (demonstration.script === null) return playTimed(demonstration.scenario, texts, language);
+export function* playDemonstration(demonstration: Demonstration, texts: TextTemplates): Work<PlayedDemonstration> {
+  if (demonstration.script === null) return playTimed(demonstration.scenario, texts);
 
   const lines = listNarratedLines(demonstration.script);
   const compared = yield* compareScriptWithRaft(lines.map(({ text }) => text).join('\n'));
@@ -45,25 +41,21 @@ export function* playDemonstration(
 /** Every timed demonstration has reached its harm by then. */
 const PLAYED_US = 1_000_000;
 
-function playTimed(scenario: Scenario, texts: TextTemplates, language: string): PlayedDemonstration {
+function playTimed(scenario: Scenario, texts: TextTemplates): PlayedDemonstration {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ atUs: PLAYED_US });
   const stops = findStops(timeline, getStops(scenario));
   const told = tellCounterexample({ scenario, step: at(stops, 1).step });
 
-  const rows = told.own.items.filter((item) => item.kind !== 'fold' && item.kind !== 'quiet');
-  const notes = getStops(scenario).map(({ text }, index) => ({
-    row: findRowOfStep(rows, at(stops, index).step),
-    text: `${texts.story.counterexample.marks[index === 0 ? 'cause' : 'harm']} ${text[language] ?? text.en}`,
-  }));
-
   // The author's two sentences take the place of the notes on every deviation and violation.
   const describe = (item: StoryItem): StoryItemText => {
     const story = told.own.items.includes(item) ? told.own : (told.raft ?? told.own);
     const { sentence } = describeStoryItem(item, { timeline: story.timeline, name: getHostNamer(scenario), texts });
-    return { sentence, notes: notes.filter(({ row }) => row === item).map(({ text }) => text) };
+    return { sentence, notes: [] };
   };
-  const deciding = told.deciding && { ...told.deciding, row: at(notes, 0).row };
+
+  const rows = told.own.items.filter((item) => item.kind !== 'fold' && item.kind !== 'quiet');
+  const deciding = told.deciding && { ...told.deciding, row: findRowOfStep(rows, at(stops, 0).step) };
   return { kind: 'timed', scenario, stories: { ...told, deciding }, describe };
 }
 

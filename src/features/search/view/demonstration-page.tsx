@@ -15,6 +15,7 @@ import {
   getDemonstrationTitle,
   translateDemonstration,
 } from '../../../run/scenario/demonstrations.ts';
+import { getStops } from '../../../run/scenario/types.ts';
 import { compileScript } from '../../../run/script/compile.ts';
 import { runWork } from '../../../scheduler/run-work.ts';
 import { type PlayedDemonstration, playDemonstration } from '../demonstration.ts';
@@ -47,26 +48,42 @@ export function DemonstrationPage({ original }: { readonly original: Demonstrati
         </div>
       </RoutePageHeader>
       {played?.kind === 'script' && <ScriptCounterexampleView played={played.compared} explained={played.explained} />}
-      {played?.kind === 'timed' && (
-        <CounterexampleView scenario={played.scenario} stories={played.stories} describe={played.describe} />
-      )}
+      {played?.kind === 'timed' && <TimedRun {...played} />}
     </section>
   );
 }
 
 function usePlayedDemonstration(demonstration: Demonstration): PlayedDemonstration | null {
   const texts = useToolTexts(getSearchTexts);
-  const language = useAppState((state) => state.language);
   const [played, setPlayed] = useState<PlayedDemonstration | null>(null);
 
   useEffect(() => {
     const controller = new AbortController();
-    void runWork(playDemonstration(demonstration, texts, language), { signal: controller.signal }).then((result) => {
+    void runWork(playDemonstration(demonstration, texts), { signal: controller.signal }).then((result) => {
       if (result !== undefined) setPlayed(result);
     });
     return () => controller.abort();
-  }, [demonstration, texts, language]);
+  }, [demonstration, texts]);
   return played;
+}
+
+/** A story can be longer than the screen, so the mistake and the harm stand above it. */
+function TimedRun({ scenario, stories, describe }: Extract<PlayedDemonstration, { readonly kind: 'timed' }>) {
+  const { marks } = useToolTexts(getSearchTexts).story.counterexample;
+  const language = useAppState((state) => state.language);
+  const [cause, harm] = getStops(scenario).map(({ text }) => text[language]);
+
+  return (
+    <>
+      <p className="counterexample-cause">
+        <b>{marks.cause}</b> {cause}
+      </p>
+      <p className="counterexample-harm">
+        <b>{marks.harm}</b> {harm}
+      </p>
+      <CounterexampleView scenario={scenario} stories={stories} describe={describe} />
+    </>
+  );
 }
 
 /** Opens a script at its end, where every line has its verdict, and a timed run at its start. */
