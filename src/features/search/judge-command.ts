@@ -75,11 +75,10 @@ export function runJudgeCommand(scenario: Scenario, options: JudgeOptions, io: C
   const notes = formatUnusedMembers('search', unused, whyUnused);
   const ending = violation === undefined ? notes : [OWN_RUN, ...notes];
 
-  const { kind, ...details } = found === null ? verdict : omit(found, 'stored');
   const report = {
-    verdict: kind,
+    verdict: verdict.kind,
     tried: { events: result.events, timedOut: result.timedOut },
-    ...details,
+    ...listDetails(verdict),
     unused,
     text: [...timed, ...ending],
     script: script?.text ?? null,
@@ -87,6 +86,11 @@ export function runJudgeCommand(scenario: Scenario, options: JudgeOptions, io: C
   const lines = [...(script === null ? timed : formatScript(script, verdict)), ...ending];
   printResult(json ? JSON.stringify(report, null, 2) : joinLines(lines), [out], io);
   return found === null ? ExitCode.ok : ExitCode.unsafe;
+}
+
+/** Returns the members that a verdict adds to the JSON report. A stored script appears there as `script`. */
+function listDetails(verdict: RuleVerdict): object {
+  return 'step' in verdict ? omit(verdict, 'kind', 'stored') : omit(verdict, 'kind');
 }
 
 function formatTimedRun(verdict: RuleVerdict): string[] {

@@ -30,7 +30,7 @@ export type Demonstration = { readonly rule: BrokenRuleName; readonly symptom: S
 
 export const DEMONSTRATIONS = FILES as readonly Demonstration[];
 
-export function findDemonstration(rule: string): Demonstration | undefined {
+function findDemonstration(rule: string): Demonstration | undefined {
   return DEMONSTRATIONS.find((demonstration) => demonstration.rule === rule);
 }
 
