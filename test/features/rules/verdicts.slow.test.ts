@@ -21,7 +21,7 @@ test('search exits with 0 for the same rule as Raft, and for one that it cannot 
 test('search tries the stored scripts first, unless it is given a seed', async () => {
   const isStored = async (options: string) => {
     const { output } = await search({ win: 'votes >= 2' }, `${options} --json`);
-    return (JSON.parse(output) as { scenario: Scenario }).scenario.script !== undefined;
+    return (JSON.parse(output) as { scenario?: Scenario }).scenario?.script !== undefined;
   };
   expect([await isStored(''), await isStored(' --seed 1 --seconds 2')]).toEqual([true, false]);
 });
