@@ -112,7 +112,8 @@ export async function advanceScene(): Promise<void> {
   if (!state.playing && isAtSceneEnd(state)) return openNextScene();
   const question = getActiveQuestion(state);
   if (state.playing) skipToNextStop();
-  else if (question?.stage === 'asked' || question?.stage === 'running') revealAnswerWithoutGuess(question.stopIndex);
+  else if (question?.stage === 'asked' || question?.stage === 'running')
+    revealAnswerWithoutGuess(question.stopIndex, skipToNextStop);
   else if (question?.stage === 'resolved' && hasUnreadStopText(state, question)) dismissAnswer(question.stopIndex);
   else if (isNextStopImmediate(state)) state.jumpToStop(1);
   else state.play();

@@ -179,12 +179,13 @@ function recordGuess(stopIndex: number, guessed: GuessesByStop[number], answer: 
 /** Stored in place of a guess when the answer was revealed without one, for example to an audience. */
 export const REVEALED_WITHOUT_GUESS = -1;
 
-/** Plays the run to the reveal without requiring a guess. */
-export function revealAnswerWithoutGuess(stopIndex: number): void {
+/** Plays the run to the reveal without requiring a guess. Calls `onUnreached` if the run never gets there. */
+export function revealAnswerWithoutGuess(stopIndex: number, onUnreached?: () => void): void {
   withRevealStop(stopIndex, (stop) => {
     const { guesses } = appStore.getState();
     if (guesses[stopIndex] === undefined) storeGuess(stopIndex, REVEALED_WITHOUT_GUESS);
-    playToReveal(stop);
+    if (stop === null) onUnreached?.();
+    else playToReveal(stop);
   });
 }
 

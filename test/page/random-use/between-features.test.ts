@@ -166,3 +166,12 @@ it.each([`#/run?script=${encodeURIComponent(WRITE)}`, '#/scene/first-election'])
     expect(await finishPresentation(tab)).toBe(work);
   },
 );
+
+it('lets → pass a question whose answer never comes, because the author has changed the run', async () => {
+  await tab.load('#/scene/first-election');
+  await play({ kind: 'addQuestion' }, { kind: 'act', pick: 0 }, { kind: 'present' });
+  expect(app().scenario.beats).toBeDefined();
+
+  await finishPresentation(tab);
+  expect(app().cursor.atUs).toBeGreaterThanOrEqual(400_000);
+});
