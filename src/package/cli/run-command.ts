@@ -24,7 +24,7 @@ import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '.
 import { getHostLabel, getStops, type Scenario } from '../../run/scenario/types.ts';
 import { isActionRefusal } from '../../run/timeline/changes.ts';
 import { isOverruledDecision } from '../../run/timeline/edit.ts';
-import { findLastScriptedStep, isScaffoldingStep } from '../../run/timeline/source-map.ts';
+import { findLastScriptedStep, hasOverruledRaft, isScaffoldingStep } from '../../run/timeline/source-map.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { describeEvent } from '../../texts/describe/events.ts';
@@ -252,8 +252,11 @@ function formatReport(
     lines.push(`NOT RAFT: custom rule ${rule}: ${formatOnOneLine(source)}`);
   }
   const spec = scenarioToSpec(scenario);
-  for (const intervention of interventions.filter(({ event }) => !isScaffoldingStep(spec, event.step)))
-    lines.push(`NOT RAFT: ${formatIntervention(intervention, name)}`);
+  const shown = interventions.filter(({ event }) => !isScaffoldingStep(spec, event.step));
+  for (const intervention of shown) lines.push(`NOT RAFT: ${formatIntervention(intervention, name)}`);
+  // A request that is accepted in spite of its old term leaves no event that names the decision.
+  if (shown.length === 0 && hasOverruledRaft(spec, world.step))
+    lines.push('NOT RAFT: a line with "anyway" overrules Raft');
 
   if (state) {
     for (const line of formatClusterState(scenario, world)) lines.push(line);

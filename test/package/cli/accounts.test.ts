@@ -164,3 +164,9 @@ describe('`why`', () => {
     expect(why).toMatch(/\b1 of 4 /);
   });
 });
+
+test('run says that a script is not Raft if a follower accepts entries from an older term', async () => {
+  const script = ['S1 wins', 'S1 appends k=1', 'S2 wins with S3', 'S1 replicates to S3 anyway'].join('\n');
+  const { output } = await runCliInMemory('run forced.raft', { 'forced.raft': script });
+  expect(output).toContain('NOT RAFT:');
+});

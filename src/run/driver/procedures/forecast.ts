@@ -76,10 +76,12 @@ class GoalObserver implements FreeRunObserver {
 export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): Work<boolean> {
   const start = driver.copy();
   const groups = listGoalGroups(start, line);
-  if (groups === null) return false;
+  const isWholeLine = groups.length === line.length;
+  const hasHappened = groups.every(({ goals }) => goals.every(({ isReached }) => isReached));
+  if (hasHappened && !isWholeLine) return false;
   driver.entries.mentionIfKnown(start.entries.lastMentioned);
 
-  if (groups.every(({ goals }) => goals.every(({ isReached }) => isReached))) {
+  if (hasHappened) {
     driver.remarks.push({ key: 'hasHappened' }, ...start.remarks);
     driver.answers.push('yes');
     return true;
@@ -87,6 +89,9 @@ export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): 
 
   const runs = yield* runFreely(start, OPTIONS, () => new GoalObserver(groups, start.entries));
   const answer = summarizeRuns(runs);
+  // If the first steps never happen, neither does the rest. Otherwise the rest needs a line that asks for it.
+  if (!isWholeLine && answer !== 'no') return false;
+
   const keys = { yes: 'willHappen', no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
   driver.remarks.push({ key: keys[answer] }, ...start.remarks, ...explainAssumptions(driver));
   if (answer === 'no') driver.remarks.push(...explainObstacle(driver, line));
@@ -143,22 +148,24 @@ function explainObstacle(driver: ScriptDriver, line: readonly Clause[]): readonl
   return (resolved === undefined ? null : playAction(trial, resolved)) ?? [];
 }
 
-/** Plays in `start` what the question takes for granted, such as a client's new command. */
-function listGoalGroups(start: ScriptDriver, line: readonly Clause[]): GoalGroup[] | null {
+/**
+ * Lists the goals of the clauses before the first that cannot happen by itself. Plays in `start` what the question takes
+ * for granted, such as a client's new command.
+ */
+function listGoalGroups(start: ScriptDriver, line: readonly Clause[]): GoalGroup[] {
   const groups: GoalGroup[] = [];
   try {
     for (const [position, clause] of line.entries()) {
       const goals: Goal[] = [];
       for (const instruction of clause.instructions) {
         const ofInstruction = listGoals(start, instruction);
-        if (ofInstruction === null) return null;
+        if (ofInstruction === null) return groups;
         goals.push(...ofInstruction);
       }
       groups.push({ goals, isRepeat: clause === line[position - 1] });
     }
   } catch (error) {
-    if (error instanceof Refusal) return null;
-    throw error;
+    if (!(error instanceof Refusal)) throw error;
   }
   return groups;
 }
