@@ -18,7 +18,10 @@ export function tellRow(run: FigureRun, picture: StoryPicture, row: StoryRow): s
 
   const facts = chooseFacts(run, picture, row);
   return describeFacts(facts, context)
-    .map((sentence, position) => describeSimply(facts, position, knowsTerms, context) ?? sentence)
+    .map(
+      (sentence, position) =>
+        describeSimply(facts, position, knowsTerms, context) ?? describeExtension(facts[position], context) ?? sentence,
+    )
     .filter((sentence) => sentence !== '')
     .join(' ');
 }
@@ -90,13 +93,8 @@ function describeSimply(
       if (!knowsTerms) return `${who} has a majority, and leads.`;
       if (fact.outranked.length === 0) return null;
       return `${who} wins term ${fact.term}: its last term, ${fact.lastTerm}, is the newest.`;
-    case 'event':
-      return describeEventSimply(fact.event, who);
     case 'receives':
-      if (fact.message.type === 'InstallSnapshotRequest') return 'The old snapshot arrives.';
       return fact.message.type === 'RequestVoteRequest' ? `The request from ${context.name(fact.from)} arrives.` : null;
-    case 'servesRead':
-      return fact.method === 'local' ? `${who} answers at once.` : null;
     case 'appends':
       if (facts[position + 1]?.kind !== 'commits') return null;
       return `${who} appends ${nameEntries(fact.entries, context)} and commits it at once.`;
@@ -105,6 +103,22 @@ function describeSimply(
     case 'withholdsCommit':
       if (fact.cause !== 'oldTerm' || previous?.kind !== 'stores') return null;
       return `${who} does not commit it: it is from term ${fact.term}.`;
+    default:
+      return null;
+  }
+}
+
+/** The same for the facts of part two. */
+function describeExtension(fact: StoryFact | undefined, context: StoryTextContext): string | null {
+  const { who } = nameHosts(fact?.hosts ?? [], context);
+
+  switch (fact?.kind) {
+    case 'receives':
+      return fact.message.type === 'InstallSnapshotRequest' ? 'The old snapshot arrives.' : null;
+    case 'servesRead':
+      return fact.method === 'local' ? `${who} answers at once.` : null;
+    case 'event':
+      return describeEventSimply(fact.event, who);
     default:
       return null;
   }
