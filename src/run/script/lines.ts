@@ -488,7 +488,7 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
   read: {
     examples: ['A reads x'],
     meaning:
-      'A client asks A, and must get an answer. With `reads=log` the read is committed like a write; otherwise only heartbeats are exchanged.',
+      'A client asks A, and must get an answer. By default (`reads=log`) the read is committed like a write. In the other modes no entry is delivered, and heartbeats are exchanged only if the read needs them.',
     forms: [
       {
         spellings: [
