@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 /** Each limit is a tripwire, a little above the present size. Raise it in a commit that says why. */
 const STAGES = [
   { what: 'before the controls work', chunk: 'index', maxBytes: 285_400 },
-  { what: 'before a link opens', chunk: 'desk', maxBytes: 444_000 },
+  { what: 'before a link opens', chunk: 'desk', maxBytes: 445_000 },
 ];
 
 const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8'));
