@@ -48,7 +48,7 @@ it.each([
     /rules\.vote.*character 1: there is no "lastLogIndx"; did you mean "lastLogIndex"/,
   ],
   ['vote', 'votedFor == 0', /character 1: .*did you mean "none"/],
-  ['vote', 'S2.currentTerm > 1', /character 1: there is no "S2.currentTerm"; this rule can use candidateId/],
+  ['vote', 'S2.commitIndex > 1', /character 1: there is no "S2.commitIndex"; this rule can use candidateId/],
   ['win', 'votes + 1', /character 1: expected a condition, found a number/],
   ['win', 'votes % 3', /character 7: "%" is not an operator/],
   ['win', 'count(up) > 1', /character 1: there is no "count"/],
