@@ -100,7 +100,8 @@ export function findBlockingLeader(driver: ScriptDriver, server: ServerId, trial
   const trial = driver.fork(trials);
   const others = driver.servers.filter((other) => other !== server && driver.reaches(server, other));
   // The first election may only teach the server the newest term.
-  for (let round = 0; round < 2 && trial.state(server).role !== 'leader'; round++) {
+  const rounds = 2 + (driver.engine.spec.broken.length > 0 ? RETRIES_WITH_BROKEN_RULE : 0);
+  for (let round = 0; round < rounds && trial.state(server).role !== 'leader'; round++) {
     if (playAction(trial, { kind: 'campaign', server, term: null, stage: 'requests' }) === null)
       playAction(trial, { kind: 'requestVotes', server, others });
     if (trial.state(server).role === 'candidate')
