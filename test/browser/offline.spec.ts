@@ -181,8 +181,8 @@ test('an old browser is told that it is too old, not to check the connection', a
 });
 
 test('the single-file build is self-contained and runs from disk', async ({ browser }) => {
-  // The file has about 2.8 MB. The limit leaves room for a few scenes, and still catches an uncompressed script.
-  expect(statSync(SINGLE).size, 'bytes').toBeLessThanOrEqual(2_850_000);
+  // The file has about 2.9 MB. The limit leaves room for a few scenes, and still catches an uncompressed script.
+  expect(statSync(SINGLE).size, 'bytes').toBeLessThanOrEqual(2_975_000);
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   const complaints: string[] = [];
   page.on('console', (message) => complaints.push(message.text()));

@@ -58,16 +58,17 @@ test('a lecturer answers “why not let the longer log win?” from the speaker�
     await expect(room.locator('.counterexample')).toBeHidden();
 
     await speaker.keyboard.press('PageDown');
-    await expect(pane(room)).toContainText('Your rule loses a committed entry.');
+    await expect(pane(room)).toContainText(rules.verdicts.unsafe(rules.verdicts.harms.leaderCompleteness));
     await expect(room.locator('.counterexample-names')).toBeInViewport();
-    await expect(room.getByText(/lastLogIndex \(3\) >= myLastLogIndex \(2\)/)).toBeInViewport();
-    await speaker.keyboard.press('PageDown');
+
+    // Each press moves the script up by a line, until its last step stands at the top.
+    for (let press = 0; press < 5; press++) await speaker.keyboard.press('PageDown');
+    await expect(room.getByText(/lastLogIndex \(2\) >= myLastLogIndex \(1\)/)).toBeInViewport();
+    await expect(room.locator('.counterexample-harm')).toBeInViewport();
     await expect(room.locator('.counterexample-raft')).toBeInViewport();
     await expect(room.locator('.counterexample-raft')).toContainText(
-      patternOf(en.story.objections.olderLog, { sender: 'S5', theirs: 2 }),
+      patternOf(en.story.objections.olderLog, { sender: 'S1', theirs: 1 }),
     );
-    await speaker.keyboard.press('PageDown');
-    await expect(room.getByText(patternOf(en.story.logs.committedErased))).toBeInViewport();
 
     // Playing the counterexample replaces the scene in both windows.
     await button(speaker, rules.play).click();
