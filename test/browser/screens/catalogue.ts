@@ -510,15 +510,19 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   },
   demonstration: {
     open: visit('#/experiment/bug-commitOldTerm'),
-    shows: '.counterexample-cause',
+    shows: '.counterexample-names',
     sizes: ['smallPhone', 'laptop'],
   },
   'demonstration-timed': {
     open: visit('#/experiment/bug-countUnwritten'),
-    shows: '.counterexample',
+    shows: '.counterexample-harm',
     sizes: ['smallPhone', 'laptop'],
   },
-  demonstrations: { open: visit('#/learn/bugs'), shows: '.learn-demonstrations', sizes: ['smallPhone', 'laptop'] },
+  demonstrations: {
+    open: visit('#/learn/bugs'),
+    shows: '.learn-demonstrations:first-of-type h2',
+    sizes: ['smallPhone', 'laptop'],
+  },
   experiment: {
     open: async (page) => {
       await page.goto('./#/experiment');
