@@ -33,12 +33,15 @@ export function* playDemonstration(demonstration: Demonstration, texts: TextTemp
 
   const explained = explainScript(compared, texts, (line) => {
     const { said } = at(lines, line - 1);
-    return said === null ? [] : [{ kind: line - 1 === causeIndex ? 'cause' : 'harm', text: said }];
+    if (said === null) return [];
+
+    const kind = line - 1 === causeIndex ? 'cause' : 'harm';
+    return [{ kind, text: said }];
   });
   return { kind: 'script', compared, explained };
 }
 
-/** Every timed demonstration has reached its harm by then. */
+/** How long a timed demonstration is simulated. Both of its stops must come before this time. */
 const PLAYED_US = 1_000_000;
 
 function playTimed(scenario: Scenario, texts: TextTemplates): PlayedDemonstration {

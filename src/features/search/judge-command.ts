@@ -83,7 +83,8 @@ export function runJudgeCommand(scenario: Scenario, options: JudgeOptions, io: C
     text: [...timed, ...ending],
     script: script?.text ?? null,
   };
-  const lines = [...(script === null ? timed : formatScript(script, verdict)), ...ending];
+  const account = script === null ? timed : formatScript(script, verdict);
+  const lines = [...account, ...ending];
   printResult(json ? JSON.stringify(report, null, 2) : joinLines(lines), [out], io);
   return found === null ? ExitCode.ok : ExitCode.unsafe;
 }

@@ -18,7 +18,7 @@ export interface TagOption {
 }
 
 const TAG_PADDING = 3;
-/** A client's box and its tag are both frames, which would read as one shape if they touched. */
+/** Keeps the outlines of a client's box and its tag apart, so that they do not look like one shape. */
 const CLIENT_TAG_GAP = 3;
 /** On the smallest disc, a tag keeps this far from the centre, to leave name and term free. */
 const MIN_RIM_DISTANCE = 22;

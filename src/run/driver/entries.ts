@@ -73,7 +73,7 @@ export class KnownEntries {
     }
   }
 
-  /** Records an entry that has got into a log in an unusual way, for example by hand. */
+  /** Records an entry that no ordinary append has created, such as one written by `set`. */
   addIfNew(log: Log, index: number): void {
     const entry = log.entryAt(index);
     if (entry !== undefined && this.findAt(log, index) === null)

@@ -6,7 +6,7 @@ export type CourseStepKind = (typeof COURSE_STEP_KINDS)[number];
 
 interface Chapter {
   readonly id: string;
-  /** The anchor on its part's page of the article where the reading starts. It ends at the next chapter's anchor. */
+  /** The anchor in the article at which this chapter's reading starts. The reading ends at the next chapter's anchor. */
   readonly article: string;
   readonly scene: string;
   /** The scene of the playlist `path` that teaches the same. Its stored answers count for `scene`. */

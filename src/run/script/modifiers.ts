@@ -14,7 +14,7 @@ function spellFaults(role: MessageRole, faults: readonly NetworkFault[] = ALL_FA
   return `[be|get] (${faults.map((fault) => `${VERBS[fault]} <${toFate(role, fault)}>`).join('|')})`;
 }
 
-/** Without its noun, a modifier needs a comma: "A starts an election but lost" is not about a message. */
+/** A modifier must follow a comma or name its message, so that "but lost" is not read as a lost message. */
 function spellModifier(noun: string, role: MessageRole, faults?: readonly NetworkFault[]): string {
   return `(,|${LINK} ${noun}) ${spellFaults(role, faults)}`;
 }

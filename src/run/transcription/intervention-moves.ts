@@ -11,7 +11,7 @@ import { isTransfer, SEND_OFFSET, writeTransfer } from './log-moves.ts';
 import { createLocalMove, type Move } from './moves.ts';
 import type { RunExcerpt } from './transcribe.ts';
 
-/** Reads what the author of a run has done to its messages and decisions. */
+/** Turns a user's interventions in a run, such as delayed messages and forced decisions, into script moves. */
 
 export interface Interventions {
   readonly moves: readonly Move[];

@@ -141,7 +141,7 @@ function NeighbourLink({ scene, label }: { readonly scene: ListedScene | undefin
   return scene && <a href={`../${scene.id}/`}>{`${label}: ${scene.title}`}</a>;
 }
 
-/** A line of a script has its own answer. */
+/** Returns a stop's answer. A script's stop carries it as `key`; for other stops it is computed from the run. */
 function findAnswer(stop: Stop, timeline: FigureInput['timeline']): CorrectAnswer | null {
   const { key, asked, decided } = stop;
   if (key !== undefined) return key;

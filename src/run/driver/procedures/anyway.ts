@@ -278,7 +278,7 @@ function getAnswersToSnapshot({ message }: ClusterEnvelope): Answers {
   return message.type === 'InstallSnapshotRequest' ? { staleRequestRule: false, oldSnapshotRule: true } : {};
 }
 
-/** The snapshot is the oldest one that is delayed on its way to the server, or else the leader's. */
+/** Forces a server to install the oldest delayed snapshot sent to it. If there is none, the leader sends its own. */
 export function installAnyway(
   driver: ScriptDriver,
   { server, others: [sender] }: InstructionArguments['installAnyway'],

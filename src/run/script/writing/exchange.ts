@@ -175,8 +175,9 @@ export function splitElection(exchange: Exchange, changed: PlannedInstruction): 
     if (isVote && !isPreVote) return instruction.server === peer ? [changed] : null;
     if (!isVote && !['elect', 'requestVotes', 'campaign'].includes(instruction.kind)) return null;
 
-    const requests: PlannedInstruction[] = [{ kind: 'requestVotes', server, others, isPreVote }];
-    return [...startElection(exchange), changed, ...(others.length > 0 ? requests : [])];
+    const instructions: PlannedInstruction[] = [...startElection(exchange), changed];
+    if (others.length > 0) instructions.push({ kind: 'requestVotes', server, others, isPreVote });
+    return instructions;
   };
   return [win, ask];
 }
