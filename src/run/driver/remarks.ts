@@ -137,6 +137,8 @@ type RemarkKey =
   | 'skipsTimeout'
   | 'wouldBeDeposed'
   | 'wouldLead'
+  | 'wouldChangeAgain'
+  | 'wouldDiffer'
   | 'wouldDisrupt'
   | 'unsettled'
   | 'hasHappened'

@@ -266,12 +266,15 @@ function listDifferences(said: Cluster, free: Cluster, remarks: readonly Remark[
   const alternatives = listNamed(remarks, 'couldHaveWon');
   const leaders = free.listLeaders();
   const isPossible = (id: number): boolean => said.listLeaders().includes(id) || alternatives.includes(id);
-  if (leaders.length !== said.listLeaders().length || !leaders.every(isPossible)) return [`leaders ${leaders.join()}`];
+  const hasOtherLeader = !has(remarks, 'wouldChangeAgain') && !leaders.every(isPossible);
+  if (leaders.length !== said.listLeaders().length || hasOtherLeader) return [`leaders ${leaders.join()}`];
   if (has(remarks, 'skipsRequests')) return [];
 
   const leftOut = listNamed(remarks, 'skipsElections', 'keepsAskingPreVotes');
   const differences: string[] = [];
   for (const id of free.ids) {
+    if (listNamed(remarks, 'wouldDiffer').includes(id)) continue;
+
     const expected = said.server(id);
     const { currentTerm, log, commitIndex } = free.server(id);
     // Which term an election ends in depends on the seed, and so do the logs if another server can win.
@@ -327,8 +330,10 @@ function judgeFates(inquiry: Inquiry): void {
 
   for (const { index, term } of entries.filter(() => dice.chance(200 / entries.length))) {
     const name = `entry ${index} of term ${term}`;
-    const fate = ask(`is ${name} safe?`)?.remarks.find((remark) => remark.key === 'fate')?.fate;
-    if (fate === undefined) continue;
+    const [fate, twin] =
+      ask(`is ${name} safe?`)?.remarks.flatMap((each) => (each.key === 'fate' ? each.fate : [])) ?? [];
+    // The judge knows an entry by its index and term, which two entries can share after a `set`.
+    if (fate === undefined || twin !== undefined) continue;
     answers.push({ kind: 'fate', answer: fate.verdict });
     if (fate.verdict === 'open' || fate.verdict === 'unknown') continue;
 

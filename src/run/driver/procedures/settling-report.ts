@@ -25,6 +25,7 @@ class ElectionObserver implements FreeRunObserver {
   /** The servers that win, or that raise the term of a leader or its follower. */
   readonly disruptors = new Set<ServerId>();
   readonly deposed = new Set<ServerId>();
+  electionsWon = 0;
   private readonly led: readonly ServerId[];
 
   constructor(led: readonly ServerId[]) {
@@ -38,7 +39,10 @@ class ElectionObserver implements FreeRunObserver {
 
     const { id, role } = after;
     if (role === 'candidate' && after.currentTerm > before.currentTerm) this.candidates.add(id);
-    if (role === 'leader' && before.role !== 'leader') this.disruptors.add(id);
+    if (role === 'leader' && before.role !== 'leader') {
+      this.disruptors.add(id);
+      this.electionsWon++;
+    }
     if (role !== 'leader' && before.role === 'leader') this.deposed.add(id);
 
     const sender = run.record.envelope?.from;
@@ -109,7 +113,8 @@ function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
   const { id: server, log, commitIndex, currentTerm, configuration } = leader;
   const followers = listFollowers(driver, leader);
   const listeners = listListeners(driver, leader);
-  const upToDate = [...followers, ...listeners].filter((other) => hasAllEntries(driver, other, log));
+  const led = [...followers, ...listeners].sort((a, b) => a - b);
+  const upToDate = led.filter((other) => hasAllEntries(driver, other, log));
   const behind = [...listReachableFollowers(driver, leader), ...listeners].filter((other) => !upToDate.includes(other));
 
   const remarks: Remark[] = [];
@@ -177,14 +182,25 @@ function listLeaderIds(run: ClusterRun): ServerId[] {
   return leaders.map(({ address }) => address);
 }
 
-/** The seed decides in which term an election ends, and how far the term of a server without a leader rises. */
-function endsLike(driver: ScriptDriver, { run }: FreeRun<unknown>): boolean {
+/**
+ * Lists the servers that end a free run with another log or term than the line gives them. The seed decides in which term
+ * an election ends, and how far the term of a server without a leader rises, so those terms do not count.
+ */
+function listDivergentServers(driver: ScriptDriver, runs: readonly FreeRun<unknown>[]): ServerId[] {
   const hasElection = driver.remarks.some(({ key }) => key === 'wins');
-  return listRaftStates(run.world()).every(({ id, log, currentTerm }) => {
+  const endStates = runs.flatMap(({ run }) => listRaftStates(run.world()));
+  const divergent = endStates.filter(({ id, log, currentTerm }) => {
     const settled = driver.state(id);
     const isTermOpen = hasElection || driver.skippedCandidates.has(id);
-    return log.lastIndex === settled.log.lastIndex && (isTermOpen || currentTerm === settled.currentTerm);
+    return log.lastIndex !== settled.log.lastIndex || (!isTermOpen && currentTerm !== settled.currentTerm);
   });
+  return driver.servers.filter((server) => divergent.some(({ id }) => id === server));
+}
+
+/** Whether one of the other possible winners does not last. Servers that catch up under it can then win too. */
+function hasFurtherElections(driver: ScriptDriver, runs: readonly FreeRun<ElectionObserver>[]): boolean {
+  const played = driver.remarks.filter(({ key }) => key === 'wins').length;
+  return runs.some(({ observer }) => observer.electionsWon > played);
 }
 
 /** Says what the line has held back, if the cluster would have had another leader, other logs or other terms without that. */
@@ -205,8 +221,11 @@ function* describeOtherOutcome(before: ScriptDriver, driver: ScriptDriver): Work
   const skipsRequests: Remark = { key: 'skipsRequests', others: requesters };
 
   if (deposed === undefined && unnamed.length === 0 && isReached) {
-    const endsOtherwise = possible.length === 0 && runs.some((run) => !endsLike(driver, run));
-    return endsOtherwise && requesters.length > 0 ? [skipsRequests] : [];
+    if (possible.length > 0) return hasFurtherElections(driver, runs) ? [{ key: 'wouldChangeAgain' }] : [];
+
+    const divergent = listDivergentServers(driver, runs);
+    if (divergent.length === 0) return [];
+    return [requesters.length > 0 ? skipsRequests : { key: 'wouldDiffer', others: divergent }];
   }
 
   const outcome: Remark =

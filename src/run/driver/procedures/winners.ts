@@ -1,4 +1,4 @@
-import { ELECTION_TIMER } from '../../../engine/cluster/types.ts';
+import { type ClusterEnvelope, ELECTION_TIMER } from '../../../engine/cluster/types.ts';
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
 import { type ElectionOutlook, getElectionOutlook } from '../../logs/winners.ts';
 import type { ClusterView } from '../../timeline/cluster-view.ts';
@@ -44,16 +44,40 @@ function canTimeOut(driver: ScriptDriver, server: ServerId): boolean {
 /** Under a broken rule, an election can fail only because of the previous one, or because a refusal arrives first. */
 const RETRIES_WITH_BROKEN_RULE = 2;
 
-/** Plays an election in a copy of the run. */
-function tryElection(driver: ScriptDriver, server: ServerId): TrialElection {
-  const trial = driver.fork();
-  let defeat = playElection(trial, server);
-
-  const canRetry = driver.engine.spec.broken.length > 0 && driver.isRunning(server) && canTimeOut(driver, server);
-  const retries = canRetry ? RETRIES_WITH_BROKEN_RULE : 0;
+/** Returns why the server loses its first election, or null if it wins that or a retry. */
+function playWithRetries(trial: ScriptDriver, server: ServerId, retries: number): readonly Remark[] | null {
+  const defeat = playElection(trial, server);
   for (let count = 0; count < retries && defeat !== null; count++) {
     playAction(trial, { kind: 'campaign', server, term: null, stage: 'candidate' });
-    if (trial.state(server).role === 'leader' || playElection(trial, server) === null) defeat = null;
+    if (trial.state(server).role === 'leader' || playElection(trial, server) === null) return null;
+  }
+  return defeat;
+}
+
+/** Lists the vote requests that are still in flight from an election that the server has left. */
+function listStaleRequests(driver: ScriptDriver, server: ServerId): ClusterEnvelope[] {
+  if (driver.state(server).role === 'candidate') return [];
+  return driver
+    .listDeliverable()
+    .filter(({ from, message }) => from === server && message.type === 'RequestVoteRequest');
+}
+
+/** Plays an election in a copy of the run. */
+function tryElection(driver: ScriptDriver, server: ServerId): TrialElection {
+  const canRetry = driver.engine.spec.broken.length > 0 && driver.isRunning(server) && canTimeOut(driver, server);
+  const retries = canRetry ? RETRIES_WITH_BROKEN_RULE : 0;
+  let trial = driver.fork();
+  let defeat = playWithRetries(trial, server, retries);
+
+  // Under a broken rule, a stale request and its reply can be the only way in which a term still spreads.
+  const staleRequests = canRetry && defeat !== null ? listStaleRequests(driver, server) : [];
+  if (staleRequests.length > 0) {
+    trial = driver.fork();
+    for (const request of staleRequests) {
+      const reply = trial.deliverRequest(request);
+      if (reply !== null) trial.deliver(reply);
+    }
+    if (playWithRetries(trial, server, retries) === null) defeat = null;
   }
 
   const voters = trial.servers.filter((voter) => voter !== server && hasVoted(trial, voter, server));
