@@ -24,7 +24,7 @@ import { loadLessonTexts } from '../../texts/lessons.ts';
 import { storyRowToJson } from '../story-rows.ts';
 import { type CliIo, ExitCode, extendWithProgress, printDiagnostics } from './io.ts';
 import { chooseMoment, DEFAULT_UNTIL_US, type RunLimit } from './link-argument.ts';
-import { findScriptLimit } from './script.ts';
+import { findScriptLimit, listPlayedLines } from './script.ts';
 import { getFileArgument, parseArguments, parseTimeOption, type Subcommand, UsageError } from './subcommand.ts';
 
 interface StoryArguments {
@@ -94,6 +94,14 @@ async function executeStory(scenario: Scenario, args: StoryArguments, io: CliIo)
     return ExitCode.badInput;
   }
   printDiagnostics(listRefusedActions(input, firstStep), io, 'note');
+
+  const lastLine = listPlayedLines(scenario, timeline.steps, io)?.lines.at(-1);
+  if (lastLine?.status === 'refused')
+    printDiagnostics(
+      [`the script stops at line ${lastLine.line}, which Raft refuses: ${lastLine.verdict}`],
+      io,
+      'note',
+    );
 
   const context = { timeline, name: input.name, texts: input.text };
   if (args.json) {

@@ -63,6 +63,11 @@ it('tells every repetition of an action', async () => {
   expect(output).toMatch(/6900 ms .*crashes/);
 });
 
+it('notes the line at which a script stops', async () => {
+  const { errors } = await runCliInMemory('story a.txt', { 'a.txt': 'S1 wins\nS2 commits x=1\nS1 crashes' });
+  expect(errors).toBe('note: the script stops at line 2, which Raft refuses: S2 is not the leader.\n');
+});
+
 it('notes an action without effect in the words of run', async () => {
   const actions = [{ at: 5, do: 'delay', message: 'S1>S2#40', byMs: 10 }];
   const [refusal] = (await runCliInMemory('run a.json', { 'a.json': { actions } })).output.split('\n');
