@@ -110,7 +110,7 @@ export const menus = {
   removeAction: 'Delete this action',
   moveUp: 'Move it up a row',
   moveDown: 'Move it down a row',
-  readByIndex: (key: string) => `Read ${key} here using ReadIndex`,
+  readByIndex: (key: string) => `Read ${key} here, without a log entry`,
   shorten: (keep: number) =>
     keep === 0 ? 'Remove all its entries' : `Shorten it to ${keep} ${keep === 1 ? 'entry' : 'entries'}`,
   leaveRoom: 'Stop presenting',

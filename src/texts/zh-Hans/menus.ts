@@ -112,7 +112,7 @@ export const menus: Messages['menus'] = {
   removeAction: '删除这个操作',
   moveUp: '上移一行',
   moveDown: '下移一行',
-  readByIndex: (key) => `在这里用 ReadIndex 读 ${key}`,
+  readByIndex: (key) => `在这里读 ${key}，不写入日志`,
   shorten: (keep) => (keep === 0 ? '缩短为不带条目' : `缩短为 ${keep} 个条目`),
   leaveRoom: '退出演示',
   nextEvent: '前进一个事件',

@@ -30,7 +30,8 @@ export const learn: typeof english = {
   recap: 'Raft 的规则',
   aboutRecap: {
     course: '这些规则依照 Raft 论文的图 2。每条规则都会打开需要它的那个时刻。',
-    'course-2': '这些规则依照论文的第 6 到 8 节，以及 Ongaro 的博士论文。',
+    'course-2':
+      '这些规则依照论文的第 6 到 8 节，以及 Ongaro 的博士论文。带有 4.4 这类编号的场景演示的是博士论文中的图。',
   },
   persistent: 'currentTerm、votedFor 和 log[] 是持久的：它们在磁盘上。其余状态在崩溃时丢失。',
   askAgain: (count) => `重做答错的 ${count} 道题`,
