@@ -101,7 +101,11 @@ export function isQuestionAhead(state: AppState): boolean {
 
 function getStageAtStop(state: AppState, stopIndex: number): QuestionStage {
   if (state.guesses[stopIndex] === undefined) return 'asked';
-  return getRunStops(state)[stopIndex]?.reveal === undefined ? 'resolved' : 'running';
+  if (getRunStops(state)[stopIndex]?.reveal === undefined) return 'resolved';
+
+  // In a run that its author has changed, the reveal can come before the question.
+  const reveal = findRevealByIndex(state, stopIndex);
+  return reveal !== null && compareCursors(reveal, state.cursor) <= 0 ? 'resolved' : 'running';
 }
 
 /** Returns all stops that a scene's run reaches, in order, extending the run as needed. */

@@ -175,3 +175,12 @@ it('lets → pass a question whose answer never comes, because the author has ch
   await finishPresentation(tab);
   expect(app().cursor.atUs).toBeGreaterThanOrEqual(400_000);
 });
+
+it('lets → pass a question whose answer comes before it, because the author has changed the run', async () => {
+  await tab.load('#/scene/shared-voter');
+  await play({ kind: 'addQuestion' }, { kind: 'act', pick: 170 }, { kind: 'override', pick: 0 });
+  await play({ kind: 'drag', pick: 0 }, { kind: 'present' });
+
+  await finishPresentation(tab);
+  expect(app().playing).toBe(true);
+});

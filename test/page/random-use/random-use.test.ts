@@ -64,9 +64,9 @@ class InputCommand implements fc.AsyncCommand<Model, Tab> {
 
     expectVerdictsOfShownRun();
     const isEdited = EDITS.includes(kind) && (now.work !== before.work || now.text !== before.text);
-    // The scene editor first closes the script editor, and opening or closing a pane is no undo step.
-    const closesEditor = kind === 'addQuestion' && before.text !== null;
-    if (isEdited && !closesEditor) expectUndoRestores(before, now);
+    // The scene editor first closes the script editor or the presentation, and a change of view is no undo step.
+    const changesView = kind === 'addQuestion' && (before.text !== null || before.mode !== now.mode);
+    if (isEdited && !changesView) expectUndoRestores(before, now);
 
     if (!INTERVENTIONS.includes(kind)) model.presented = null;
     if (++model.changes % REPLAY_STRIDE !== 0) return;
