@@ -81,10 +81,12 @@ export const raftEventDescribers = {
       rounds: decision.values.rounds,
       duration: formatDurationMs(tookUs),
     }),
-  ChangeAnswered: ({ status, leaderHint }, { name }) =>
-    status === 'NOT_LEADER' && leaderHint !== null
-      ? chooseEventText('ChangeAnswered', { status, leader: name(leaderHint) }, 'notLeaderButKnown')
-      : chooseEventText('ChangeAnswered', { status }, status),
+  ChangeAnswered: ({ status, leaderHint }, { name }) => {
+    if (status === 'RETRY' || status === 'REFUSED' || status === 'TIMEOUT') return chooseEventText(status, {});
+    if (status === 'NOT_LEADER' && leaderHint !== null)
+      return chooseEventText('ChangeAnswered', { status, leader: name(leaderHint) }, 'notLeaderButKnown');
+    return chooseEventText('ChangeAnswered', { status }, status);
+  },
 
   SnapshotInstalled: ({ lastIndex, retained }) =>
     retained === 0

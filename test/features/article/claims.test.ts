@@ -252,7 +252,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
       holds: 'leader(S2) && S1.log[2].term == 1 && S5.log[2].term == 1 && count(log[2].term == 1) == 2',
     },
     {
-      says: 'S2 commits with two of its three. S1 wins with three of its five',
+      says: 'and then the change. S1 wins with three of its five',
       at: [0, 144],
       and: 'At once',
       holds:

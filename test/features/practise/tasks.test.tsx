@@ -99,6 +99,13 @@ describe('the judge', () => {
     }
   });
 
+  it('accepts the hint of install-a-snapshot, whenever the snapshot is taken', () => {
+    for (let ms = 100; ms < 200; ms += 19) {
+      const acts = `crash-S3@0ms,set-x-1@0ms,snapshot-S1@${ms}ms,restart-S3@${ms + 20}ms`;
+      expect(simulateAndJudgeMoves(task('install-a-snapshot'), acts, 2).state, acts).toBe('solved');
+    }
+  });
+
   it('accepts the hint of run-it-twice, which needs no timing', () => {
     const acts = 'crash-S2@10ms,crash-S3@10ms,set-x-1@20ms,restart-S2@2000ms';
     expect(simulateAndJudgeMoves(task('run-it-twice'), acts, 3).state).toBe('solved');
