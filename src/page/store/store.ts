@@ -369,7 +369,7 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
     return;
   }
   // The story, the timeline and the editor's warnings show the whole script, wherever the cursor is.
-  const scriptEnd = run !== undefined && getCurrentRun(next).base === 'script' ? findLastScriptedStep(run.spec) : 0;
+  const scriptEnd = run !== undefined && next.scenario.script !== undefined ? findLastScriptedStep(run.spec) : 0;
   run?.extendTo({ steps: Math.max(next.cursor.step, scriptEnd) });
   appStore.setState(({ revision, editId }) => ({
     ...next,

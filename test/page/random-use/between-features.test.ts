@@ -184,3 +184,9 @@ it('lets → pass a question whose answer comes before it, because the author ha
   await finishPresentation(tab);
   expect(app().playing).toBe(true);
 });
+
+it('keeps the warning at a later line after a reload, in a scene that was made from a script', async () => {
+  await openScript(STALE_READ);
+  await play({ kind: 'addQuestion' }, { kind: 'press', key: 'J' }, { kind: 'seek', pick: 5 }, { kind: 'reload' });
+  expect(listNoteKinds()).toContain('7 violation');
+});
