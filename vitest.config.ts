@@ -33,10 +33,12 @@ const uncachedFolderImports: Plugin = {
 export default defineConfig(({ mode }) => {
   // An npm script cannot set a variable in a way that works in every shell, so it passes `--mode full` instead.
   const defaultLevel = mode === 'full' ? 'ci' : 'quick';
+  const level = process.env['TEST_LEVEL'] ?? defaultLevel;
 
   const shared = {
-    env: { TEST_LEVEL: process.env['TEST_LEVEL'] ?? defaultLevel }, // read by test/level.ts
-    testTimeout: 120_000, // tests run in virtual time, so a busy machine's speed must not decide their result
+    env: { TEST_LEVEL: level }, // read by test/level.ts
+    // Tests run in virtual time, so a busy machine's speed must not decide their result.
+    testTimeout: level === 'release' ? 1_200_000 : 120_000,
     experimental: { fsModuleCache: true }, // keeps the transformed modules between runs
     isolate: false, // tests share no mutable state, so each worker loads the modules only once
     // The engine allocates many short-lived objects, so a larger young generation avoids most garbage collections.
