@@ -5,4 +5,10 @@ export { OpenFileButton } from '../sharing/open-file-button.tsx';
 export { fitsInQrCode, QrCode } from '../sharing/qr-code.tsx';
 export { buildQuizItems } from '../sharing/quiz-items.ts';
 export { downloadFile, downloadScenario, getCsvSeparator } from '../sharing/save-file.ts';
-export { buildPlaylistHash, buildScenarioLinkHash, seekToLinkPosition, titleToFileName } from '../sharing/share.ts';
+export {
+  buildPlaylistHash,
+  buildScenarioLinkHash,
+  seekToLinkPosition,
+  titleToFileName,
+  waitForSeekToFinish,
+} from '../sharing/share.ts';

@@ -158,12 +158,13 @@ describe('a task on the page', () => {
     act(() => openTask(task('two-leaders')));
     seekToMs(55);
     applyActions({ do: 'delay', message: { from: 1, to: 2, ordinal: 1, copy: 0 }, byUs: 5000 });
-    const { step } = app().cursor;
+    seekToMs(57);
+    const { cursor } = app();
     const hash = await buildLinkHash();
     expect(hash).toMatch(/^#\/run\/v1\./);
     await follow(hash);
     expect(getCurrentTaskAttempt(app())).toMatchObject({ task: { name: 'two-leaders' }, given: 1 });
-    expect(app().cursor.step).toBe(step);
+    expect(app().cursor).toEqual(cursor);
   });
 
   it('says that it has failed when the last act cannot reach the goal, but not while waiting can', async () => {

@@ -1,7 +1,7 @@
 import { usToMs } from '../../../base/time.ts';
 import type { ClusterAction } from '../../../engine/cluster/types.ts';
 import { isCourseActive } from '../../../page/api/scene.ts';
-import { buildScenarioLinkHash, seekToLinkPosition } from '../../../page/api/sharing.ts';
+import { buildScenarioLinkHash, seekToLinkPosition, waitForSeekToFinish } from '../../../page/api/sharing.ts';
 import {
   type AppState,
   appStore,
@@ -153,6 +153,7 @@ export async function openTaskLink(view: LinkViewOptions, request: LinkToolReque
 
   if (request?.kind !== 'task') {
     const { cursor } = appStore.getState();
+    const offsetUs = cursor.atUs - currentTimeline(appStore.getState()).index.atUs(cursor.step);
     const read = createTaskScenarioWithActionsOf(task, scenario);
     if (!read.ok)
       return describeLinkMistakes(
@@ -160,7 +161,10 @@ export async function openTaskLink(view: LinkViewOptions, request: LinkToolReque
         texts,
       );
     openTask(task, read.value);
-    if (cursor.step > 0) await seekToLinkPosition({ event: cursor.step });
+    if (cursor.step > 0 || offsetUs > 0) {
+      appStore.getState().openAt(cursor.step, offsetUs);
+      await waitForSeekToFinish();
+    }
     return hasTaskSettings(scenario, task) ? null : tasks.otherSettings;
   }
 
