@@ -118,16 +118,19 @@ function expectRowsToMatch({ rows, pointers, grid }: LogsDrawing, world: World, 
     const values = ['term', 'commitIndex'].map(
       (id) => head.find(({ className }) => className === `column-${id}`)?.text,
     );
+    // A configuration can need its whole cell for its members, and then only the colour shows its term.
+    const isConfiguration = (index: number): boolean => raft.log.entryAt(index)?.command.kind === 'configuration';
     const looks = cells.map((cell) => {
       const marks = drawLogCell(cell);
       const isDashed = marks.some((mark) => mark.kind === 'rect' && mark.dash !== undefined);
-      return [listTexts(marks)[0], marks[0]?.kind === 'rect' && marks[0].fill, isDashed].join();
+      const digit = isConfiguration(cell.index) ? 'C' : listTexts(marks)[0];
+      return [digit, marks[0]?.kind === 'rect' && marks[0].fill, isDashed].join();
     });
     const expected = [];
     for (let index = Math.max(grid.first, raft.log.baseIndex + 1); index <= grid.last; index++) {
       const term = raft.log.termAt(index) ?? null;
       const look = index <= raft.commitIndex ? `term-${term},false` : `tint-${term},true`;
-      expected.push(term === null ? ',region,false' : `${term},${look}`);
+      expected.push(term === null ? ',region,false' : `${isConfiguration(index) ? 'C' : term},${look}`);
     }
     const barX = pointers.find(({ key }) => key === `commit ${address}`)?.x;
     const beforeBar = cells.filter(({ x }) => x < (barX ?? (raft.commitIndex > grid.last ? Infinity : 0))).length;
