@@ -121,7 +121,10 @@ function expectVerdictsOfShownRun({ lines, scenario }: Awaited<ReturnType<typeof
   );
   const { servers, actions = [] } = compiled.ok ? canonicalScenario(compiled.value.scenario) : { servers: null };
   expect(scenario.servers, 'the servers of the lines with a ✓').toEqual(servers);
-  expect(scenario.actions?.slice(0, actions.length), 'the actions of the lines with a ✓').toEqual(actions);
+
+  // A script ends by letting its timers run, which the longer script on the page does later.
+  const count = actions.findLastIndex((action) => action.do !== 'unfreezeTimer') + 1;
+  expect(scenario.actions?.slice(0, count) ?? [], 'the actions of the lines with a ✓').toEqual(actions.slice(0, count));
 }
 
 const playable = fc.oneof(...INPUTS).filter(({ kind }) => PLAYED_KINDS.includes(kind));
