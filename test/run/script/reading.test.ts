@@ -65,7 +65,7 @@ test('every suggested line parses in its script', () => {
     // A new server may be called A, which would make "a snapshot" ambiguous in a line that does not add it.
     const added = castServers('', names).D;
     // A line with a misspelt server can also add one, under any name.
-    const listed = problem.key === 'unknownServer' ? problem.expected.split(' ') : names;
+    const listed = problem.key === 'unknownServer' ? String(problem.expected).split(' ') : names;
     const known = suggestion.split(/\W+/).includes(added) ? [...new Set([...listed, added])] : listed;
     expect(() => parseLine({ text: suggestion, line: 1, column: 1 }, known), `${line}: ${suggestion}`).not.toThrow();
     suggested++;
