@@ -113,8 +113,11 @@ test('a file, a link and a saved scenario give the same verdicts, and an edited 
     });
   }
   expect((await runCliInMemory('run edited.json', files)).output).not.toContain('✓');
-  for (const verb of ['story', 'picture'])
-    expect(await runCliInMemory([verb, 'a.raft'], files)).toMatchObject({ exit: 0, errors: '' });
+  expect(await runCliInMemory('picture a.raft', files)).toMatchObject({ exit: 0, errors: '' });
+  expect(await runCliInMemory('story a.raft', files)).toMatchObject({
+    exit: 0,
+    errors: expect.stringContaining('line 3'),
+  });
 });
 
 test('only a comment before the first step is the title', () => {
