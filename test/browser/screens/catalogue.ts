@@ -354,7 +354,12 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.script-violation',
     sizes: ['phone', 'laptop'],
   },
-  'typed-logs': { open: visit(toScriptHash(FIGURE_7)), shows: '.log-answer svg', sizes: COMMON },
+  'typed-logs': {
+    // The suggested lines are computed in the background, and the reference includes them.
+    open: inRun(toScriptHash(FIGURE_7), (page) => page.locator('.script-next .way').first().waitFor()),
+    shows: '.log-answer svg',
+    sizes: COMMON,
+  },
   endings: {
     open: inRun(toScriptHash(FIGURE_7), (page) => page.locator('[data-open-entry]').first().click()),
     shows: '.ending-cards > :first-child',
