@@ -103,7 +103,7 @@ function getStageAtStop(state: AppState, stopIndex: number): QuestionStage {
   if (state.guesses[stopIndex] === undefined) return 'asked';
   if (getRunStops(state)[stopIndex]?.reveal === undefined) return 'resolved';
 
-  // In a run that its author has changed, the reveal can come before the question.
+  // Editing a scene's actions can move the reveal before its question. The question is then resolved immediately.
   const reveal = findRevealByIndex(state, stopIndex);
   return reveal !== null && compareCursors(reveal, state.cursor) <= 0 ? 'resolved' : 'running';
 }

@@ -160,7 +160,7 @@ export const scriptTexts = {
     skipsTimeout: 'This leaves out that {server} can time out before it hears from a leader.',
     wouldBeDeposed: 'If the cluster runs by itself instead, {server} can be deposed.',
     wouldLead: 'If the cluster runs by itself instead, {others} can end up leading.',
-    wouldChangeAgain: 'If the cluster runs by itself instead, a new leader can be replaced again.',
+    wouldChangeAgain: 'If the cluster runs by itself instead, the leader can change more than once.',
     wouldDiffer: 'If the cluster runs by itself instead, {others} can end up with a different log or term.',
     wouldDisrupt:
       '“time passes” skipped the elections of {others}. In a real cluster, {others} would return with a higher term and make {server} step down. To see that, write “{value} times out” before this line.',

@@ -92,11 +92,11 @@ const clauses: { readonly [C in ClauseId]: string } = {
 
   sessionOpen: 'A server applies a command only if the client’s session is open.',
   sessionOnce: 'If a command has already been applied, the client gets the stored reply.',
-  sessionExpire: 'When an old session is dropped depends only on the log, so all servers agree on it.',
+  sessionExpire: 'All servers drop an old session at the same point in the log.',
   clientRetry: 'A client that gets no reply asks another server. Its first request may still take effect.',
 
   readRound:
-    'ReadIndex: once it has committed an entry in its term, the leader notes its commitIndex, and waits until a majority has replied to a request sent after that point.',
+    'ReadIndex: the leader must have committed an entry in its term. It notes its commitIndex, sends heartbeats, and waits for a majority to reply.',
   readIndex: 'A follower asks its leader for that index.',
   readLease:
     'Lease: the leader answers on its own, as long as stickiness keeps others from being elected. This relies on the clocks.',

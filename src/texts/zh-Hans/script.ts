@@ -149,7 +149,7 @@ export const scriptTexts = {
     skipsTimeout: '这里略去了 {server} 可能在收到领导者消息之前就超时的情况。',
     wouldBeDeposed: '如果让集群自行运行，{server} 可能会退位。',
     wouldLead: '如果让集群自行运行，最后的领导者可能是 {others}。',
-    wouldChangeAgain: '如果让集群自行运行，新的领导者还可能再被取代。',
+    wouldChangeAgain: '如果让集群自行运行，领导者可能不止更换一次。',
     wouldDiffer: '如果让集群自行运行，{others} 最后的日志或任期可能不同。',
     wouldDisrupt:
       '“time passes”略去了 {others} 的选举。在真实的集群中，{others} 会带着更高的任期回来，使 {server} 退位。要看到这一点，请在这一行之前写“{value} times out”。',

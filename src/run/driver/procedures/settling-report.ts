@@ -197,7 +197,10 @@ function listDivergentServers(driver: ScriptDriver, runs: readonly FreeRun<unkno
   return driver.servers.filter((server) => divergent.some(({ id }) => id === server));
 }
 
-/** Whether one of the other possible winners does not last. Servers that catch up under it can then win too. */
+/**
+ * Whether a free run elects more leaders than the line does. If so, the list of possible winners is incomplete, because
+ * a server can catch up under one leader and then win the next election.
+ */
 function hasFurtherElections(driver: ScriptDriver, runs: readonly FreeRun<ElectionObserver>[]): boolean {
   const played = driver.remarks.filter(({ key }) => key === 'wins').length;
   return runs.some(({ observer }) => observer.electionsWon > played);

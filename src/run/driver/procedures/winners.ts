@@ -44,7 +44,7 @@ function canTimeOut(driver: ScriptDriver, server: ServerId): boolean {
 /** Under a broken rule, an election can fail only because of the previous one, or because a refusal arrives first. */
 const RETRIES_WITH_BROKEN_RULE = 2;
 
-/** Returns why the server loses its first election, or null if it wins that or a retry. */
+/** Plays an election and up to `retries` more. Returns null if the server wins one, or else why it lost the first. */
 function playWithRetries(trial: ScriptDriver, server: ServerId, retries: number): readonly Remark[] | null {
   const defeat = playElection(trial, server);
   for (let count = 0; count < retries && defeat !== null; count++) {
@@ -54,7 +54,7 @@ function playWithRetries(trial: ScriptDriver, server: ServerId, retries: number)
   return defeat;
 }
 
-/** Lists the vote requests that are still in flight from an election that the server has left. */
+/** Lists the server's vote requests that are still in flight although it is no longer a candidate. */
 function listStaleRequests(driver: ScriptDriver, server: ServerId): ClusterEnvelope[] {
   if (driver.state(server).role === 'candidate') return [];
   return driver

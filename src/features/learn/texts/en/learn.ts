@@ -32,7 +32,7 @@ export const learn = {
   aboutRecap: {
     course: 'These rules follow Figure 2 of the Raft paper. Each one links to a moment that shows why it is needed.',
     'course-2':
-      'These rules follow sections 6 to 8 of the paper, and Ongaro’s dissertation. A scene with a number such as 4.4 plays a figure of the dissertation.',
+      'These rules follow sections 6 to 8 of the paper, and Ongaro’s dissertation. Figure numbers such as 4.4 refer to the dissertation.',
   },
   persistent: 'currentTerm, votedFor and log[] are persistent: they are on disk. A crash erases the rest.',
   askAgain: (count: number) =>
