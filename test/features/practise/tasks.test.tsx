@@ -167,6 +167,13 @@ describe('a task on the page', () => {
     expect(app().cursor).toEqual(cursor);
   });
 
+  it('does not call the moves of a link a solution before they have solved the task', async () => {
+    await follow('#/task/outlive-the-majority?do=remove-server-S3@10ms,add-server-S4@11ms&at=12ms');
+    render(<Headline />);
+    expect(getCurrentTaskAttempt(app())).toMatchObject({ state: 'open', given: 2 });
+    expect(screen.getByText(words.watching(2))).not.toHaveTextContent(/solution/i);
+  });
+
   it('says that it has failed when the last act cannot reach the goal, but not while waiting can', async () => {
     act(() => openTask(task('take-over')));
     render(<LivePicture />);

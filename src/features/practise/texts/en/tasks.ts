@@ -44,7 +44,7 @@ export const tasks = {
   again: 'Start over',
   hint: 'Give me a hint',
   showSolution: 'Show a solution',
-  watching: (planned: number) => `This solution takes ${acts(planned)}. Watch it, then try to find your own.`,
+  watching: (planned: number) => `This replay has ${acts(planned)}. Watch it, then try it yourself.`,
   tryYourself: 'Try it yourself',
   solved: (used: number) => `Solved in ${acts(used)}`,
   solvedBefore: (used: number) => `solved in ${acts(used)}`,

@@ -40,7 +40,7 @@ export const tasks: typeof english = {
   again: '重新开始',
   hint: '给我提示',
   showSolution: '演示一种解法',
-  watching: (planned) => `这是一种用 ${planned} 次操作的解法。看完后请试着找出您自己的解法。`,
+  watching: (planned) => `这段回放有 ${planned} 次操作。看完后请自己试一试。`,
   tryYourself: '自己试一试',
   solved: (used) => `用 ${used} 次操作完成`,
   solvedBefore: (used) => `已用 ${used} 次操作完成`,
