@@ -1,7 +1,7 @@
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { LEASE_ARC_STYLE } from '../../picture/figure/annotations.ts';
+import { drawConfigurationBadge, LEASE_ARC_STYLE } from '../../picture/figure/annotations.ts';
 import { drawCutSign, PARTITION_LINE_STYLE } from '../../picture/figure/connections.ts';
 import { drawEntryCell, type EntryLook } from '../../picture/figure/entry-cell.ts';
 import {
@@ -14,10 +14,10 @@ import {
   TIMER_ARC_RADIUS,
 } from '../../picture/figure/hosts.ts';
 import { drawLock } from '../../picture/figure/log-counts.ts';
-import { drawCommitBarSymbol } from '../../picture/figure/log-row.ts';
+import { drawCommitBarSymbol, drawSnapshotSymbol } from '../../picture/figure/log-row.ts';
 import { type FigureMark, groupAt, labelAt, type ShapeStyle } from '../../picture/figure/mark.ts';
 import { DEFAULT_MESSAGE_APPEARANCE, type MessageAppearance } from '../../picture/figure/message-appearance.ts';
-import { drawMessageGlyph, drawMessagePointer } from '../../picture/figure/message-glyph.ts';
+import { drawMessageGlyph, drawMessagePointer, type MessagePointerKind } from '../../picture/figure/message-glyph.ts';
 import { boxAround, ORIGIN } from '../../picture/layout/point.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -95,6 +95,7 @@ function listServerItems(view: LegendView, term: number): LegendItem[] {
     ...includeIf(usesPreVote(view), ['preCandidate', drawDisc('pre-candidate', term)]),
     ...includeIf(discs.includes('learner'), ['learner', drawDisc('learner', term)]),
     ...includeIf(discs.includes('outside'), ['outside', drawDisc('outside', term)]),
+    ...includeIf(spec.raft.membership !== 'off', ['members', drawConfigurationBadge('123', true).marks]),
     ['crashed', drawDisc('down', term)],
     ...includeIf(spec.raft.reads === 'lease', [
       'lease',
@@ -106,6 +107,10 @@ function listServerItems(view: LegendView, term: number): LegendItem[] {
 
 function usesPreVote({ spec: { raft, serverFlags = [] } }: LegendView): boolean {
   return raft.preVote || serverFlags.some((flags) => flags?.preVote === true);
+}
+
+function hasSnapshot(world: World): boolean {
+  return listRaftStates(world).some(({ log }) => log.baseIndex > 0);
 }
 
 function listProcessItems(view: LegendView): LegendItem[] {
@@ -124,48 +129,64 @@ function listMessageItems(view: LegendView, term: number): LegendItem[] {
     drawMessageGlyph({ ...DEFAULT_MESSAGE_APPEARANCE, term, ...look });
 
   const inFlight = messagesInFlight(world);
-  const held = includeIf(
-    inFlight.some((envelope) => envelope.held),
-    ['held', [...draw({ term: 0 }), drawMessagePointer(DEFAULT_MESSAGE_APPEARANCE, 0, 'held')]],
-  );
+  const drawWithPointer = (pointer: MessagePointerKind): FigureMark[] => [
+    ...draw({ term: 0 }),
+    drawMessagePointer(DEFAULT_MESSAGE_APPEARANCE, 0, pointer),
+  ];
+  const hasHeld = inFlight.some((envelope) => envelope.held);
+  const hasCut = world.links.some(({ cut }) => cut);
+  const pointers = [
+    ...includeIf(hasHeld, ['held', drawWithPointer('held')]),
+    ...includeIf(hasCut, ['stopped', drawWithPointer('stopped')]),
+  ];
+
   if (spec.lesson !== undefined) {
     const hasQuiet = inFlight.some(({ message }) => message.type === 'Telling' && message.isQuiet);
     return [
       ['named', draw({ term: 0, label: 'm1' })],
       ...includeIf(hasQuiet, ['quiet', draw({ term: 0, kind: 'heartbeat', reply: true })]),
-      ...held,
+      ...pointers,
     ];
   }
 
-  const hasSnapshot = listRaftStates(world).some(({ log }) => log.baseIndex > 0);
   return [
     ['append', draw({ kind: 'append', label: 'x=7' })],
     ['heartbeat', draw({ kind: 'heartbeat' })],
     ['vote', draw({ kind: 'vote' })],
     ...includeIf(usesPreVote(view), ['preVote', draw({ kind: 'prevote' })]),
-    ...includeIf(hasSnapshot, ['snapshot', draw({ kind: 'snapshot', progress: 0.6 })]),
+    ...includeIf(hasSnapshot(world), ['snapshot', draw({ kind: 'snapshot', progress: 0.6 })]),
     ...includeIf(spec.raft.leadershipTransfer, ['timeoutNow', draw({ kind: 'timeoutNow' })]),
     ['yes', draw({ kind: 'append', reply: true, answer: 'yes' })],
     ['no', draw({ kind: 'append', reply: true, answer: 'no' })],
     ...includeIf(
       world.hosts.some(({ state }) => state.kind === 'client'),
       ['request', draw({ term: 0, label: 'x=7' })],
+      ['redirect', draw({ term: 0, reply: true, answer: 'elsewhere' })],
     ),
-    ...held,
+    ...pointers,
   ];
 }
 
-function listTableItems({ spec, text, hidesCommitment, isCommitFinal }: LegendView, term: number): LegendItem[] {
+function listTableItems(view: LegendView, term: number): LegendItem[] {
+  const { world, spec, text, hidesCommitment, isCommitFinal } = view;
   const box = boxAround(ORIGIN, { width: 24, height: 13 });
   const drawCell = (look: EntryLook, command = 'x=7'): FigureMark[] => [
     groupAt(box, drawEntryCell({ ...box, term, command, look })),
   ];
 
-  if (hidesCommitment) return [['neutral', drawCell('neutral')]];
+  const extensions = [
+    ...includeIf(hasSnapshot(world), ['compacted', drawSnapshotSymbol(box, text.logs.snapshotShort(4))]),
+    ...includeIf(spec.raft.membership !== 'off', [
+      'configuration',
+      drawCell(hidesCommitment ? 'neutral' : 'committed', 'C 123'),
+    ]),
+  ];
+
+  if (hidesCommitment) return [['neutral', drawCell('neutral')], ...extensions];
   return [
     ['committed', drawCell('committed')],
     ['uncommitted', drawCell('uncommitted')],
-    ...includeIf(spec.raft.membership !== 'off', ['configuration', drawCell('committed', 'C 123')]),
+    ...extensions,
     ['commitBar', [drawCommitBarSymbol(26)]],
     ['count', [labelAt(ORIGIN, text.table.count(3, 5), 12)]],
     [isCommitFinal ? 'lock' : 'lockNotRaft', [drawLock(0, 0)]],

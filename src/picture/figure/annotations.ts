@@ -242,7 +242,8 @@ function describeClientStatus(client: ClientMember, { text, hidesCommitment }: C
 
   const { operation, outcome, result } = last;
   const isSet = operation.kind === 'set';
-  const command = isSet ? formatCommandLabel({ kind: 'client', operation }) : formatOperation(operation);
+  const command =
+    isSet || operation.kind === 'add' ? formatCommandLabel({ kind: 'client', operation }) : formatOperation(operation);
   const hasResult = outcome === 'ok' && result !== null && !(isSet && result.ok);
   const isEmpty = operation.kind === 'get' && result?.ok === true && result.value === null;
   const answer =
@@ -284,8 +285,12 @@ export function buildConfigurationBadge(
   name: HostNamer,
 ): Annotation {
   const label = formatConfigurationLabel(configuration, name).replace('C ', '');
+  return drawConfigurationBadge(label, configurationIndex <= commitIndex);
+}
+
+export function drawConfigurationBadge(label: string, isCommitted: boolean): Annotation {
   const box = boxAround(ORIGIN, { width: estimateTextWidth(label, FontSize.caption) / 2 + 6, height: 9 });
-  const line = configurationIndex > commitIndex ? { dash: [3, 2.5] } : ({ stroke: 'line-strong' } as const);
+  const line = isCommitted ? ({ stroke: 'line-strong' } as const) : { dash: [3, 2.5] };
   const frame = { kind: 'rect', ...box, radius: 9, ...OUTLINE_STYLE, ...line, className: 'configuration' } as const;
   return { ...box, marks: [frame, labelAt(ORIGIN, label, FontSize.caption)] };
 }

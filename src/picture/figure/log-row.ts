@@ -81,6 +81,10 @@ function drawCard(box: Box, titles: readonly string[], hatchedShare = 0): Figure
   return [frame, hatching, background, titleMark];
 }
 
+export function drawSnapshotSymbol(box: Box, title: string): FigureMark[] {
+  return drawCard(box, [title], 1);
+}
+
 export function drawCommitBarSymbol(height: number): FigureMark {
   return { kind: 'rect', x: -1.5, y: -height / 2, width: 3, height, fill: 'text' };
 }

@@ -34,6 +34,19 @@ it('explains the marks of extensions that are on, and no table that is not shown
   expect(shown).not.toContain(items.committed);
 });
 
+it('explains snapshots and configurations where a run has them', () => {
+  const actions = [
+    { at: 200, do: 'submit', client: 'C1', command: 'set x 1' },
+    { at: 350, do: 'snapshot', server: 'S1' },
+  ] as const;
+  const shown = readLegend({ raft: { membership: 'joint' }, actions: [...actions] });
+  expect(shown).toEqual(expect.arrayContaining([items.compacted, items.members, items.configuration]));
+});
+
+it('explains the cross ahead of a message while a connection is cut', () => {
+  expect(readLegend({ actions: [{ at: 200, do: 'cut', from: 'S1', to: 'S2' }] })).toContain(items.stopped);
+});
+
 it('does not promise that a committed entry stays if a rule is broken', () => {
   const shown = readLegend({ broken: ['voteTwice'] });
   expect(shown).toContain(items.lockNotRaft);

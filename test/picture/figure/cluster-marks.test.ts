@@ -120,6 +120,10 @@ describe('servers', () => {
   });
 });
 
+it('writes a client’s addition as its entry does', () => {
+  expect(readAt(runWith({ ...COMMAND, command: 'add x 2' }), 400, 'client-words')).toEqual(['x+2: 2']);
+});
+
 describe('messages', () => {
   it('carry their entry, or the number of their entries', () => {
     expect(readAt(runWith(COMMAND), 222, 'entry-command')).toEqual(Array<string>(4).fill('x=7'));
