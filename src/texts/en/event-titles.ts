@@ -155,7 +155,7 @@ export const eventTitles = {
   CatchUpStarted: '{who} brings {servers} up to date',
   CatchUpRoundEnded: '{who} ends catch-up round {round}',
   ChangeAnswered: '{who} replies {status}',
-  RETRY: '{who} refuses the change for now',
+  RETRY: '{who} is not ready for a change, and refuses it',
   REFUSED: '{who} refuses the change',
   TIMEOUT: '{who} gives up on the new server',
 } as const;

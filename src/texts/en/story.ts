@@ -308,6 +308,7 @@ export const story = {
     oldTermReason: 'The entry is from an older term.',
     cannotCommit: '{who} cannot commit {entries}.',
     tooFewReason: 'It cannot reach a majority.',
+    sendsAgain: '{who} sends {command} again.',
     old: 'The old {entries}',
     overwritten: '{removed} {size:is|are} overwritten.',
     erased: '{removed} {size:is|are} erased.',

@@ -155,7 +155,7 @@ export const eventTitles = {
   CatchUpStarted: '{who} 让 {servers} 追上',
   CatchUpRoundEnded: '{who} 结束第 {round} 轮追赶',
   ChangeAnswered: '{who} 应答 {status}',
-  RETRY: '{who} 暂时拒绝这项变更',
+  RETRY: '{who} 还不能开始变更，所以拒绝',
   REFUSED: '{who} 拒绝这项变更',
   TIMEOUT: '{who} 放弃加入新服务器',
 } as const;

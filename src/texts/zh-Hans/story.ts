@@ -286,6 +286,7 @@ export const story = {
     oldTermReason: '该条目属于较旧的任期。',
     cannotCommit: '{who} 无法提交 {entries}。',
     tooFewReason: '它联系不到多数派。',
+    sendsAgain: '{who} 再次发送 {command}。',
     old: '原来的 {entries}',
     overwritten: '{removed} 被覆盖。',
     erased: '{removed} 被移除。',

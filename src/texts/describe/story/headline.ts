@@ -11,6 +11,7 @@ import {
   nameEntries,
   nameHosts,
   nameIndexes,
+  nameOperations,
   nameRemovedEntries,
   type StoryTextContext,
 } from './context.ts';
@@ -150,6 +151,12 @@ function shortenOtherFact(fact: StoryFact, context: StoryTextContext): HeadlineT
     case 'rejects': {
       const main = describeFact({ ...fact, objection: null }, context);
       return withObjection(main, fact.objection, { ...subjects, sender: name(fact.leader) }, context);
+    }
+    case 'sends': {
+      if (!fact.isRetry) return { main: describeFact(fact, context) };
+      // The headline stands through later retries, which go to other servers, so it names none.
+      const command = nameOperations(fact.operations, context);
+      return { main: fillTemplate(texts.story.headlines.sendsAgain, { ...subjects, command }) };
     }
     case 'edited':
       return { main: fillTemplate(texts.story.headlines.edited, subjects), reason: describeFact(fact, context) };
