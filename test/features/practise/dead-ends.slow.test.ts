@@ -71,7 +71,8 @@ it.each([
   ['split-vote', 'crash-S1@10ms,crash-S2@10ms,crash-S3@10ms'],
   ['replace-a-majority', 'crash-S5@5ms,set-x-1@10ms'],
   ['forgotten-vote', ''],
-  ['run-it-twice', 'set-x-1@10ms,set-x-2@200ms'],
+  ['run-it-twice', 'set-x-1@10ms'],
+  ['run-it-twice', 'set-x-1@10ms,set-x-2@20ms'],
 ])('%s is out of reach after "%s" and a wait, although moves are left', (name, moves) => {
   const task = findTaskByNameOrNumber(name);
   assert(task !== undefined);
