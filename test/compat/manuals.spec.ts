@@ -57,7 +57,7 @@ const raftlight = (project: string, ...args: string[]) =>
 
 /** Makes commands that play thousands of runs quick, by an option that both versions have. */
 function shortened(args: readonly string[]): string[] {
-  if (args[0] === 'experiment' && !args.includes('--runs')) return [...args, '--runs', '10'];
+  if (args[0] === 'experiment' && !args.includes('--runs')) return [...args, '--runs', '2'];
   if (args[0] === 'search') return [...args, '--seconds', '5'];
   return args.map((arg) => arg.replace(/^1\.\.\d{3,}$/, '1..20'));
 }

@@ -69,31 +69,36 @@ const HARMLESS_SCENARIOS = [
 ];
 const HARMLESS_LINKS = ['#/scene/split-vote?s=3&stop=1', '#/scene/lease?name=split-vote', '#/scene/split-vote?u=500'];
 
-for (const release of COMPARED_RELEASES) {
-  for (const { line, ignored = [], ignoresTimes = false, corrected = {} } of COMPARISONS) {
-    test(`${line} --json has the values of ${release}`, () => {
+for (const { line, ignored = [], ignoresTimes = false, corrected = {} } of COMPARISONS) {
+  test(`${line} --json has the values of the releases`, () => {
+    const run = (folder: string): string => {
+      const { stdout } = raftlight(folder, [...line.split(' '), '--json']);
+      return ignoresTimes ? stdout.replace(/"[\d.]+ ms {2}/g, '"0 ms  ') : stdout;
+    };
+
+    const current = run(CURRENT);
+    for (const release of COMPARED_RELEASES) {
       const skipped = [...ignored, ...(corrected[release] ?? [])];
-      const run = (folder: string) => {
-        const { stdout } = raftlight(folder, [...line.split(' '), '--json']);
-        return parseComparable(ignoresTimes ? stdout.replace(/"[\d.]+ ms {2}/g, '"0 ms  ') : stdout, skipped);
-      };
-      expect(run(CURRENT)).toMatchObject(run(releaseFolder(release)));
-    });
-  }
-
-  test(`what passes --strict in ${release} still does`, () => {
-    const files = HARMLESS_SCENARIOS.map((members, index) => {
-      const file = test.info().outputPath(`${index}.json`);
-      writeFileSync(file, JSON.stringify({ raftlight: 1, servers: 3, ...members }));
-      return file;
-    });
-    const run = (folder: string, input: string) => raftlight(folder, ['run', input, '--strict']);
-
-    const accepted = [...files, ...HARMLESS_LINKS].filter((input) => run(releaseFolder(release), input).status === 0);
-    expect(accepted.length).toBeGreaterThan(3);
-    for (const input of accepted) {
-      const { status, stderr } = run(CURRENT, input);
-      expect(status, stderr).toBe(0);
+      const released = parseComparable(run(releaseFolder(release)), skipped);
+      expect.soft(parseComparable(current, skipped), release).toMatchObject(released);
     }
   });
 }
+
+test('what passes --strict in a release still does', () => {
+  const files = HARMLESS_SCENARIOS.map((members, index) => {
+    const file = test.info().outputPath(`${index}.json`);
+    writeFileSync(file, JSON.stringify({ raftlight: 1, servers: 3, ...members }));
+    return file;
+  });
+  const inputs = [...files, ...HARMLESS_LINKS];
+  const run = (folder: string, input: string) => raftlight(folder, ['run', input, '--strict']);
+
+  // The releases need to be asked only about what the current build refuses.
+  const refused = inputs.map((input) => ({ input, ...run(CURRENT, input) })).filter(({ status }) => status !== 0);
+  expect(inputs.length - refused.length).toBeGreaterThan(3);
+  for (const { input, stderr } of refused) {
+    const accepting = COMPARED_RELEASES.filter((release) => run(releaseFolder(release), input).status === 0);
+    expect.soft(accepting, stderr).toEqual([]);
+  }
+});

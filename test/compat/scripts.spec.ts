@@ -54,21 +54,25 @@ async function play({ parseScenario, openRun, ScenarioError }: typeof Raftlight,
   }
 }
 
-for (const release of SCRIPT_RELEASES) {
-  test(`scripts have the terms and logs of ${release}`, async () => {
-    const released = (await importFile(releaseFolder(release), 'lib/index.js')) as typeof Raftlight;
-    const current = (await importFile(CURRENT, 'lib/index.js')) as typeof Raftlight;
+test('scripts have the terms and logs of the releases', async () => {
+  test.slow();
+  const current = (await importFile(CURRENT, 'lib/index.js')) as typeof Raftlight;
+  // The releases share most scripts, so the current build plays each once.
+  const played = new Map<string, Awaited<ReturnType<typeof play>>>();
 
+  for (const release of SCRIPT_RELEASES) {
+    const released = (await importFile(releaseFolder(release), 'lib/index.js')) as typeof Raftlight;
     let compared = 0;
     for (const script of listScripts(release)) {
       const before = await play(released, script);
       if (before === null) continue;
-      expect.soft((await play(current, script))?.slice(0, before.length), script).toEqual(before);
+      if (!played.has(script)) played.set(script, await play(current, script));
+      expect.soft(played.get(script)?.slice(0, before.length), `${release}:\n${script}`).toEqual(before);
       compared++;
     }
-    expect(compared).toBeGreaterThan(200);
-  });
-}
+    expect(compared, release).toBeGreaterThan(200);
+  }
+});
 
 /** Returns the status of each line that is not refused. Null for a script that the version does not accept. */
 function listMarks(compile: typeof compileScript, script: string): string[] | null {

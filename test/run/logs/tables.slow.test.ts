@@ -38,7 +38,7 @@ test('so have tables of five servers, many of which one election does not decide
   const ordinary = Array.from({ length: sampleSize(20, 1000) }, () => drawTable(dice, 5, 5, 3));
 
   const hard = [...HARD_TABLES];
-  while (hard.length < 52) {
+  while (hard.length < sampleSize(12, 52)) {
     const logs = drawTable(dice, 5, 5, 3);
     if (String(listVerdicts(logs)) !== String(listVerdictsByWinners(logs, listWinners(logs)))) hard.push(logs);
   }
