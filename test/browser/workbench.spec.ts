@@ -57,6 +57,8 @@ async function openInWorkbench(page: Page, scenario: Scenario, atMs: number): Pr
   await openMoment(page, await createMomentLink(scenario, atMs));
   await page.keyboard.press('p');
   await page.locator('.handler').waitFor({ state: 'attached' });
+  // The story loads separately from the event pane.
+  await page.locator('.story-row').first().waitFor({ state: 'attached' });
 }
 
 const OLD_LEADER: Scenario = {
