@@ -107,8 +107,8 @@ function drawEntryLabels(
   const maxLetters = (isBelow ? textWidth - 2 : textWidth - 8 - digits * MONO_LETTER_WIDTH) / MONO_LETTER_WIDTH;
   const shown = abbreviateCommand(command, maxLetters);
 
-  // The servers of a configuration matter more than the number of its term, which the colour shows too. Without the C
-  // between them, the two would also read as one number.
+  // If the full label does not fit, show only the members. The colour still gives the term, and "1 1234" would read as
+  // one number.
   const members = command.slice(2);
   if (isConfiguration(command) && shown !== command && countDisplayColumns(members) * MONO_LETTER_WIDTH <= textWidth)
     return [captionAt(width / 2, height / 2, members, { ...code, anchor: 'middle' })];

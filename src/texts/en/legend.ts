@@ -14,11 +14,12 @@ export const legend = {
   items: {
     leader: 'Leader. Each term has its own colour.',
     follower: 'Follower. It starts an election when its election timer (the grey arc) runs out.',
-    candidate: 'Candidate. It asks for votes. 1/3 means that it has one and needs three.',
+    candidate: 'Candidate. It asks for votes. 1/3 means that it has one of the three that it needs.',
     preCandidate: 'Pre-candidate. It asks whether it could win.',
     learner: 'Learner. It copies the log, but does not vote.',
     outside: 'This server is not a member of the cluster.',
-    members: 'The members as this server knows them. Dashed until it knows that they are committed.',
+    members:
+      'The server’s configuration: here S1, S2 and S3. It is dashed until the server knows that it is committed.',
     crashed: 'Crashed. It keeps what is on its disk.',
     lease: 'Time left on the leader’s lease.',
     process: 'A process.',
@@ -27,7 +28,7 @@ export const legend = {
     partition: 'Partition. Messages cannot cross this line.',
     cut: 'This connection is cut.',
 
-    append: 'AppendEntries carrying an entry. It can shrink to a small square.',
+    append: 'AppendEntries carrying an entry. A small square means the same.',
     heartbeat: 'Heartbeat: an AppendEntries without entries.',
     vote: 'RequestVote.',
     preVote: 'PreVote.',
@@ -35,7 +36,7 @@ export const legend = {
     timeoutNow: 'TimeoutNow: start an election at once.',
     yes: 'A positive reply.',
     no: 'A negative reply.',
-    request: 'A client’s request. It can shrink to a small ring.',
+    request: 'A client’s request. A small ring means the same.',
     redirect: 'A server redirects the client to the leader.',
     named: 'A message, with its name.',
     quiet: 'A routine message, such as a heartbeat.',

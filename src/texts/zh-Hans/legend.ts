@@ -20,7 +20,7 @@ export const legend: Messages['legend'] = {
     preCandidate: '预候选人。它先询问自己能否当选。',
     learner: '学习者。它复制日志，但不投票。',
     outside: '这台服务器不是集群的成员。',
-    members: '这台服务器所知的成员。在它得知该配置已提交之前为虚线。',
+    members: '这台服务器的配置，此处是 S1、S2 和 S3。在它得知该配置已提交之前为虚线。',
     crashed: '已崩溃。磁盘上的内容仍在。',
     lease: '领导者的租约还剩的时间。',
     process: '一个进程。',
