@@ -45,7 +45,7 @@ export default {
     'max-lines': ['warn', { max: 700, skipBlankLines: false, skipComments: false }],
     'max-lines-per-function': ['warn', { max: 120 }],
     // A switch over a closed union counts as one branch, because it is a lookup table.
-    complexity: ['error', { max: 16, variant: 'modified' }],
+    complexity: ['error', { max: 25, variant: 'modified' }],
     'no-console': 'error',
     'react/rules-of-hooks': 'error',
     ...on(

@@ -133,6 +133,9 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
     if (finding.type === 'leaderChange')
       return main === undefined && !isPlannedOutage({ finding }) && finding.cause.kind !== 'handOver';
     if (['neverSeen', 'cutOff'].includes(finding.type)) return main === undefined && finding.toUs === null;
+    // An outage that has not ended names the sealed servers itself.
+    if (finding.type === 'sealed') return finding.toUs === null && main?.finding.toUs !== null;
+    if (finding.type === 'candidacy' || finding.type === 'silentPeer') return true;
     if (finding.type === 'slow')
       return isOpen && finding.what !== 'apply' && (finding.worstUs ?? Infinity) > report.timeoutUs / 2;
     if (['failed', 'diskFull', 'clockMeasured'].includes(finding.type)) return main === undefined;
@@ -142,16 +145,11 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
     return finding.type === 'counted' || (finding.type === 'outsider' && report.leaderPeriods.length === 0);
   };
 
-  // An outage that has not ended names the sealed servers itself.
-  const isStillSealed = ({ type, toUs }: LogFinding): boolean =>
-    type === 'sealed' && toUs === null && main?.finding.toUs !== null;
   const ranks: Partial<Record<LogFinding['type'], number>> = { counted: -1, complaint: 0, candidacy: 2 };
   const getRank = ({ type }: LogFinding): number => ranks[type] ?? 1;
 
   return report.findings
-    .filter(
-      (finding) => isAlarm(finding) || isStillSealed(finding) || ['candidacy', 'silentPeer'].includes(finding.type),
-    )
+    .filter(isAlarm)
     .sort((a, b) => getRank(a) - getRank(b))
     .slice(0, 3);
 }

@@ -18,10 +18,7 @@ export function tellRow(run: FigureRun, picture: StoryPicture, row: StoryRow): s
 
   const facts = chooseFacts(run, picture, row);
   return describeFacts(facts, context)
-    .map(
-      (sentence, position) =>
-        describeSimply(facts, position, knowsTerms, context) ?? describeExtension(facts[position], context) ?? sentence,
-    )
+    .map((sentence, position) => describeSimply(facts, position, knowsTerms, context) ?? sentence)
     .filter((sentence) => sentence !== '')
     .join(' ');
 }
@@ -94,6 +91,7 @@ function describeSimply(
       if (fact.outranked.length === 0) return null;
       return `${who} wins term ${fact.term}: its last term, ${fact.lastTerm}, is the newest.`;
     case 'receives':
+      if (fact.message.type === 'InstallSnapshotRequest') return 'The old snapshot arrives.';
       return fact.message.type === 'RequestVoteRequest' ? `The request from ${context.name(fact.from)} arrives.` : null;
     case 'appends':
       if (facts[position + 1]?.kind !== 'commits') return null;
@@ -103,18 +101,6 @@ function describeSimply(
     case 'withholdsCommit':
       if (fact.cause !== 'oldTerm' || previous?.kind !== 'stores') return null;
       return `${who} does not commit it: it is from term ${fact.term}.`;
-    default:
-      return null;
-  }
-}
-
-/** The same for the facts of part two. */
-function describeExtension(fact: StoryFact | undefined, context: StoryTextContext): string | null {
-  const { who } = nameHosts(fact?.hosts ?? [], context);
-
-  switch (fact?.kind) {
-    case 'receives':
-      return fact.message.type === 'InstallSnapshotRequest' ? 'The old snapshot arrives.' : null;
     case 'servesRead':
       return fact.method === 'local' ? `${who} answers at once.` : null;
     case 'event':
