@@ -35,7 +35,7 @@ const page = await browser.newPage({
 });
 await page.goto(`${server.resolvedUrls.local[0]}#/scene/leader-changes?s=80&m=embed`);
 await page.locator('.frame-bar').waitFor();
-await page.waitForFunction(() => 'raftlight' in window && !document.querySelector('[data-coming]'));
+await page.waitForFunction(() => !document.documentElement.hasAttribute('data-busy'));
 await page.waitForFunction(() => window.raftlight.position().step === 80);
 await page.evaluate(() => document.fonts.ready);
 await page.screenshot({ path: 'public/preview.png', animations: 'disabled' });

@@ -201,7 +201,7 @@ export function firstFramePlugin(createPlugins: () => PluginOption[]): Plugin {
       this.emitFile({ type: 'asset', fileName: 'early.js', source: `${BROWSER_CHECK}\n${EARLY_SCRIPT}` });
     },
     async transformIndexHtml(html) {
-      const frame = `<div id="first-frame" inert aria-hidden="true" data-coming>${await renderFrames(createPlugins())}</div>`;
+      const frame = `<div id="first-frame" inert aria-hidden="true">${await renderFrames(createPlugins())}</div>`;
       return {
         html: html.replace('<noscript>', (tag) => frame + tag),
         tags: [

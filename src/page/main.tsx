@@ -2,6 +2,7 @@ import './shell/next-download.ts';
 import './controls/base.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { whileBusy } from '../scheduler/busy.ts';
 import { loadMessages } from '../texts/index.ts';
 import { ErrorBoundary } from './controls/error-boundary.tsx';
 import { preloadAll } from './controls/lazy-component.ts';
@@ -9,6 +10,7 @@ import { dismissPopovers } from './controls/light-dismiss.ts';
 import { measureViewport } from './layout/use-layout.ts';
 import { openFirstVisitRun } from './scene/first-run.ts';
 import { narrator } from './scene/narration.ts';
+import { startBusySignal } from './shell/busy-signal.ts';
 import { isFirstVisitUrl, removeFirstFrame, waitForCompletePicture } from './shell/first-frame.ts';
 import { startFrameLoop } from './shell/frame-loop.ts';
 import { AppShell } from './shell/shell.tsx';
@@ -21,6 +23,7 @@ import { registerTools } from './store/tool.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
+startBusySignal();
 retryFailedStylesheets();
 applyPreferencesToDocument();
 startFrameLoop();
@@ -89,4 +92,4 @@ async function start(container: HTMLElement): Promise<void> {
   await loadDeferredModules(isHome, hash);
 }
 
-void start(root);
+void whileBusy(start(root));

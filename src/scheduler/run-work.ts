@@ -1,4 +1,5 @@
 import type { AsyncWork, Work } from '../base/work.ts';
+import { markBusy } from './busy.ts';
 
 /** How long work may block rendering and input, in wall-clock milliseconds. */
 export const SLICE_MS = 10;
@@ -49,21 +50,26 @@ export async function runWork<Result, Progress>(
 
   let sliceStartMs = performance.now();
   let reportedMs = -Infinity;
-  while (!isAborted()) {
-    const next = Symbol.asyncIterator in work ? await work.next() : runSlice(work, sliceMs);
-    if (isAborted()) break;
-    if (next.done === true) return next.value;
+  const endBusy = markBusy();
+  try {
+    while (!isAborted()) {
+      const next = Symbol.asyncIterator in work ? await work.next() : runSlice(work, sliceMs);
+      if (isAborted()) break;
+      if (next.done === true) return next.value;
 
-    const nowMs = performance.now();
-    if (nowMs < sliceStartMs + sliceMs) continue;
-    if (nowMs - reportedMs >= progressIntervalMs) {
-      reportedMs = nowMs;
-      onProgress?.(next.value);
+      const nowMs = performance.now();
+      if (nowMs < sliceStartMs + sliceMs) continue;
+      if (nowMs - reportedMs >= progressIntervalMs) {
+        reportedMs = nowMs;
+        onProgress?.(next.value);
+      }
+
+      if (isAborted()) break;
+      await pause();
+      sliceStartMs = performance.now();
     }
-
-    if (isAborted()) break;
-    await pause();
-    sliceStartMs = performance.now();
+    return undefined;
+  } finally {
+    endBusy();
   }
-  return undefined;
 }

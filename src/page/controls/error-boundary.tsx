@@ -1,5 +1,6 @@
-import { Component, type ReactNode } from 'react';
+import { Component, type ReactNode, useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
+import { markBusy } from '../../scheduler/busy.ts';
 import { type LoadableResource, reloadPage, retryFailedLoads, useLoadFailures } from '../store/resource-loading.ts';
 import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';
@@ -60,7 +61,8 @@ export function LoadErrorNotice({
   );
 }
 
-/** Invisible marker for content that is still loading. Query `[data-coming]` to see if the page is fully loaded. */
+/** Stands for content that is still loading. The static first frame stays until the picture has none left. */
 export function LoadingPlaceholder() {
+  useLayoutEffect(() => markBusy(), []);
   return <span hidden data-coming="" />;
 }

@@ -1,3 +1,4 @@
+import { whileBusy } from '../../scheduler/busy.ts';
 import { refreshViews } from '../store/page-actions.ts';
 
 interface LazyModule<Module> {
@@ -12,7 +13,7 @@ export function lazyModule<Module>(importModule: () => Promise<Module>): LazyMod
   return {
     load: async () => {
       if (loaded === null) {
-        loaded = await importModule();
+        loaded = await whileBusy(importModule());
         refreshViews();
       }
       return loaded;

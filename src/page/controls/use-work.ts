@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useReducer } from 'react';
 import type { Work } from '../../base/work.ts';
+import { whileBusy } from '../../scheduler/busy.ts';
 import { delay, runSlice, runWork, SLICE_MS } from '../../scheduler/run-work.ts';
 import { appStore } from '../store/store.ts';
 
@@ -36,7 +37,7 @@ export function useWork<Result>(
       return delay(appStore.getState().playing ? PLAYING_PAUSE_MS : PAUSE_MS);
     };
     const options = { signal, pause, onProgress: forceRender, progressIntervalMs: PROGRESS_RENDER_INTERVAL_MS };
-    void pause()
+    void whileBusy(pause())
       .then(() => runWork(job.work, options))
       .then(() => signal.aborted || forceRender());
     return () => controller.abort();

@@ -11,6 +11,7 @@ import { Icon } from '../../picture/marks/icons.tsx';
 import { listLineExamples } from '../../run/script/writing/completion.ts';
 import { EMPTY_SCRIPT, EXAMPLE_SCRIPTS, type ExampleName } from '../../run/script/writing/examples.ts';
 import { listPossibleLines } from '../../run/script/writing/next-lines.ts';
+import { whileBusy } from '../../scheduler/busy.ts';
 import { runWork } from '../../scheduler/run-work.ts';
 import { Button } from '../controls/button.tsx';
 import { ToolSlot } from '../controls/tool-slot.tsx';
@@ -201,7 +202,7 @@ function usePossibleLines(text: string, position: number, isUrgent: boolean): re
       const found = await runWork(work, { signal: controller.signal });
       if (found !== undefined) setLines(found);
     };
-    void search();
+    void whileBusy(search());
     return () => controller.abort();
   }, [text, position, isUrgent]);
 

@@ -4,7 +4,8 @@ import { checkStateReachability, type ReachabilityResult } from '../../run/reach
 import { splitLines } from '../../run/script/source-lines.ts';
 import { type ChangedScript, findAllowingRule, findForcedLine } from '../../run/script/writing/allow-line.ts';
 import { writeTermPlans } from '../../run/script/writing/from-plan.ts';
-import { runWork } from '../../scheduler/run-work.ts';
+import { whileBusy } from '../../scheduler/busy.ts';
+import { delay, runWork } from '../../scheduler/run-work.ts';
 import { type DescribedLine, type DescribedScript, VERDICT_MARKS } from '../../texts/describe/script.ts';
 import { describeLineViolations } from '../../texts/describe/script-draft.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -125,14 +126,12 @@ function useOverrides(text: string): readonly Override[] {
 
     const controller = new AbortController();
     const search = async (): Promise<void> => {
+      await delay(SEARCH_DELAY_MS);
       const overrides = await runWork(findOverrides(text, script), { signal: controller.signal });
       if (overrides !== undefined) setFound({ text, overrides });
     };
-    const timer = setTimeout(() => void search(), SEARCH_DELAY_MS);
-    return () => {
-      clearTimeout(timer);
-      controller.abort();
-    };
+    void whileBusy(search());
+    return () => controller.abort();
   }, [text]);
 
   return found?.text === text ? found.overrides : [];

@@ -14,6 +14,7 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getStops } from '../../run/scenario/types.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
+import { markBusy } from '../../scheduler/busy.ts';
 import type { Messages } from '../../texts/index.ts';
 import { useText } from '../store/text.ts';
 
@@ -31,7 +32,8 @@ export default function SceneThumbnail({ scene }: { readonly scene: string }) {
     queue = queue
       .then(() => new Promise((resolve) => setTimeout(resolve)))
       .then(() => (isWanted ? buildThumbnailMarks(scene, text) : null))
-      .then(setMarks, () => undefined);
+      .then(setMarks, () => undefined)
+      .finally(markBusy());
     return () => {
       isWanted = false;
     };

@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { whileBusy } from '../../scheduler/busy.ts';
 import type { Messages } from '../../texts/index.ts';
 
 /** The kinds of resource for which the page can report a load failure. */
@@ -42,7 +43,7 @@ export async function loadWithRetry<T>(resource: LoadableResource, load: () => P
   for (let backoffMs = INITIAL_BACKOFF_MS; ; backoffMs = Math.min(backoffMs * 2, MAX_BACKOFF_MS)) {
     const slow = setTimeout(reportFailure, SLOW_LOAD_MS);
     try {
-      const loaded = await load();
+      const loaded = await whileBusy(load());
       const resources = new Map(loadFailures.getState().resources);
       if (resources.delete(load)) loadFailures.setState({ resources });
       return loaded;
@@ -51,7 +52,7 @@ export async function loadWithRetry<T>(resource: LoadableResource, load: () => P
     } finally {
       clearTimeout(slow);
     }
-    await waitForRetry(backoffMs);
+    await whileBusy(waitForRetry(backoffMs));
   }
 }
 
@@ -115,7 +116,7 @@ export function withProgressBar<T>(loading: Promise<T>): Promise<T> {
     document.documentElement.toggleAttribute('data-awaited', pendingLoads > 0);
   };
   count(1);
-  return loading.finally(() => count(-1));
+  return whileBusy(loading).finally(() => count(-1));
 }
 
 /**

@@ -1,0 +1,23 @@
+import { expect, it, onTestFinished } from 'vitest';
+import type { Work } from '../../src/base/work.ts';
+import { onBusyChange, whileBusy } from '../../src/scheduler/busy.ts';
+import { runWork } from '../../src/scheduler/run-work.ts';
+
+function* workForever(): Work {
+  for (;;) yield;
+}
+
+it('is busy until the last operation has ended, even if it fails or is aborted', async () => {
+  const changes: boolean[] = [];
+  onBusyChange((isBusy) => changes.push(isBusy));
+  onTestFinished(() => onBusyChange(null));
+
+  const controller = new AbortController();
+  const working = runWork(workForever(), { signal: controller.signal, sliceMs: 0 });
+  await expect(whileBusy(Promise.reject(new Error('offline')))).rejects.toThrow('offline');
+  expect(changes).toEqual([true]);
+
+  controller.abort();
+  await working;
+  expect(changes).toEqual([true, false]);
+});
