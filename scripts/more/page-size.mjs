@@ -1,36 +1,36 @@
-// Prints the gzipped size of the JavaScript that the page waits for, from the static imports in Vite's manifest. Fails
-// above the recorded sizes.
-import { readFileSync } from 'node:fs';
+// Prints the size of what the page waits for, and its change since the last release. Fails above a ceiling.
+import { readFileSync, statSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 
-/** Each limit is a tripwire, a little above the present size. Raise it in a commit that says why. */
-const STAGES = [
-  { what: 'before the controls work', chunk: 'index', maxBytes: 285_400 },
-  { what: 'before a link opens', chunk: 'desk', maxBytes: 445_000 },
-];
-
 const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8'));
-const counted = new Set();
-const print = (bytes, what) => console.log(`${(bytes / 1000).toFixed(1).padStart(7)} kB ${what}`);
 
-/** Returns the size of a chunk and its imports, without those that are already counted. */
-function measure(chunk) {
-  if (counted.has(chunk)) return 0;
-  counted.add(chunk);
+/** Returns the gzipped size in kB of the named chunks and their static imports. */
+function measureChunks(...names) {
+  const scripts = Object.values(manifest).filter(({ file }) => file.endsWith('.js'));
+  const chunks = new Set(names.map((name) => scripts.find((chunk) => chunk.name === name)));
 
-  const bytes = gzipSync(readFileSync(`dist/${chunk.file}`), { level: 9 }).length;
-  print(bytes, ` ${chunk.file}`);
-  return (chunk.imports ?? []).reduce((sum, name) => sum + measure(manifest[name]), bytes);
+  // The loop also visits the chunks that it adds.
+  let bytes = 0;
+  for (const { file, imports = [] } of chunks) {
+    bytes += gzipSync(readFileSync(`dist/${file}`), { level: 9 }).length;
+    for (const key of imports) chunks.add(manifest[key]);
+  }
+  return bytes / 1000;
 }
 
-let total = 0;
-for (const { what, chunk, maxBytes } of STAGES) {
-  total += measure(Object.values(manifest).find(({ name, file }) => name === chunk && file.endsWith('.js')));
-  print(total, what);
-  if (total > maxBytes) {
-    console.error(
-      `That is more than ${maxBytes / 1000} kB. Load the new code later, or raise the limit in scripts/more/page-size.mjs.`,
-    );
+/** In kB. A ceiling is a budget with room for a release's growth. Update `released` with each release. */
+const BUDGETS = [
+  { what: 'before the controls work', size: measureChunks('index'), released: 282.9, ceiling: 292 },
+  { what: 'before a link opens', size: measureChunks('index', 'desk'), released: 444.2, ceiling: 480 },
+  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 2913.3, ceiling: 3300 },
+];
+
+for (const { what, size, released, ceiling } of BUDGETS) {
+  const change = (size - released).toLocaleString('en', { signDisplay: 'exceptZero', maximumFractionDigits: 1 });
+  console.log(`${size.toFixed(1).padStart(7)} kB ${what}: ${change} kB since the last release, ceiling ${ceiling} kB`);
+
+  if (size > ceiling) {
+    console.error('That is above the ceiling. Load the new code later, or remove some.');
     process.exitCode = 1;
   }
 }
