@@ -13,14 +13,17 @@ interface Browsers {
   readonly firefox: { readonly executablePath: string; readonly channel?: string } | null;
 }
 
-const MAIN_FLOWS = 'main.spec.ts';
 /**
  * The tests of full screen, cross-origin frames, local files and installed apps, which the headless shell does not
  * support.
  */
-const NEEDS_FULL_BROWSER = ['embed.spec.ts', 'offline.spec.ts', 'smoke.spec.ts', 'whole-lecture.spec.ts'];
-/** The current build against the released versions. */
-const COMPAT = 'compat/*.spec.ts';
+const NEEDS_FULL_BROWSER = [
+  'embed.spec.ts',
+  'main.spec.ts',
+  'offline.spec.ts',
+  'smoke.spec.ts',
+  'whole-lecture.spec.ts',
+];
 
 const chromium = (browser: Browsers['chromium'] | undefined) => ({
   ...devices['Desktop Chrome'],
@@ -42,6 +45,7 @@ const firefox = browsers?.firefox && {
   ...(browsers.firefox.channel !== undefined && { channel: browsers.firefox.channel }),
   launchOptions: { executablePath: browsers.firefox.executablePath },
 };
+const firefoxTests = firefox && atLevel('release') ? ['main.spec.ts', 'picture-texts.spec.ts'] : [];
 
 const port = process.env['TEST_PORT'] ?? '4183';
 const baseURL = `http://127.0.0.1:${port}/`;
@@ -80,17 +84,15 @@ export default defineConfig({
     navigationTimeout: 90_000,
   },
   projects: [
-    { name: 'main', testMatch: MAIN_FLOWS, use: chromium(browsers?.chromium) },
     { name: 'window', testMatch: NEEDS_FULL_BROWSER, use: chromium(browsers?.chromium) },
     // Motion is reduced, because animating takes a third of the work of a step. Tests of motion turn it back on.
     {
-      name: 'rest',
-      testIgnore: [MAIN_FLOWS, ...NEEDS_FULL_BROWSER, COMPAT],
+      name: 'headless',
+      testIgnore: [...NEEDS_FULL_BROWSER, 'compat/*.spec.ts'],
       use: { ...headless, contextOptions: { reducedMotion: 'reduce' } },
     },
     { name: 'releases', testMatch: 'compat/build.setup.ts' },
-    { name: 'compat', testMatch: COMPAT, dependencies: ['releases'], use: headless },
-    // Without Firefox the project exists but has no tests, so that it can always be selected by name.
-    { name: 'firefox', testMatch: firefox ? [MAIN_FLOWS, 'picture-texts.spec.ts'] : [], use: firefox ?? {} },
+    { name: 'compat', testMatch: 'compat/*.spec.ts', dependencies: ['releases'], use: headless },
+    { name: 'firefox', testMatch: firefoxTests, use: firefox ?? {} },
   ],
 });

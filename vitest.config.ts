@@ -1,10 +1,7 @@
 import { defineConfig, type Plugin } from 'vitest/config';
 import { scenes } from './scripts/lib/scenes.mjs';
 
-/** The component tests of the visualizer's main job, which are part of `npm test`. */
-const MAIN_JOB_TESTS = ['test/page/main-job.test.tsx', 'test/page/random-use/random-use.test.ts'];
 const DOM_TESTS = ['test/page/**/*.test.ts', '{test,plugins}/**/*.test.tsx'];
-const SLOW_TESTS = ['test/**/*.slow.test.ts'];
 
 const inDom = {
   environment: 'jsdom',
@@ -12,13 +9,15 @@ const inDom = {
   setupFiles: ['test/setup.ts'],
 };
 
-/** `npm test` runs the first two. */
-const PROJECTS = [
-  { name: 'node', include: ['test/**/*.test.ts'], exclude: [...DOM_TESTS, ...SLOW_TESTS] },
-  { name: 'main-job', include: MAIN_JOB_TESTS, ...inDom },
-  { name: 'slow', include: SLOW_TESTS },
-  { name: 'plugins', include: ['plugins/**/*.test.ts'] },
-  { name: 'dom', include: DOM_TESTS, exclude: MAIN_JOB_TESTS, ...inDom },
+const ALL_TESTS = [
+  { name: 'node', include: ['{test,plugins}/**/*.test.ts'], exclude: DOM_TESTS },
+  { name: 'dom', include: DOM_TESTS, ...inDom },
+];
+
+/** The part that `npm test` selects with `--mode quick`. */
+const QUICK_TESTS = [
+  { name: 'node', include: ['test/**/*.test.ts'], exclude: [...DOM_TESTS, '**/*.slow.test.ts'] },
+  { name: 'dom', include: ['test/page/main-job.test.tsx', 'test/page/random-use/random-use.test.ts'], ...inDom },
 ];
 
 /** Vite expands an import of a computed path to the files that exist, so a cached module would miss a new language. */
@@ -34,6 +33,7 @@ export default defineConfig(({ mode }) => {
   // An npm script cannot set a variable in a way that works in every shell, so it passes `--mode full` instead.
   const defaultLevel = mode === 'full' ? 'ci' : 'quick';
   const level = process.env['TEST_LEVEL'] ?? defaultLevel;
+  const projects = mode === 'quick' ? QUICK_TESTS : ALL_TESTS;
 
   const shared = {
     env: { TEST_LEVEL: level }, // read by test/level.ts
@@ -48,7 +48,7 @@ export default defineConfig(({ mode }) => {
   return {
     test: {
       maxWorkers: '100%', // by default one core is left free, which is half of a small machine
-      projects: PROJECTS.map((project) => ({
+      projects: projects.map((project) => ({
         plugins: [scenes(), uncachedFolderImports],
         test: { ...shared, ...project },
       })),

@@ -1,4 +1,5 @@
-/** The environment variable TEST_LEVEL chooses how thorough the tests are: see docs/contributing/contributing.md. */
+/** The environment variables that steer the tests: see docs/contributing/contributing.md. */
+
 const LEVELS = ['quick', 'ci', 'release'] as const;
 type TestLevel = (typeof LEVELS)[number];
 
@@ -14,15 +15,29 @@ export function atLevel(level: TestLevel): boolean {
   return currentRank >= LEVELS.indexOf(level);
 }
 
-/** Returns the size of a random sample, given its sizes at the lowest and the highest level. */
-export function sampleSize(quick: number, release: number): number {
-  if (atLevel('release')) return release;
-  return atLevel('ci') ? Math.max(quick, Math.ceil(release * CI_SHARE)) : quick;
+function readInteger(name: string): number | undefined {
+  const text = process.env[name];
+  if (text === undefined) return undefined;
+  if (!/^\d+$/.test(text)) throw new Error(`${name}: expected a whole number; found "${text}"`);
+  return Number(text);
 }
 
-/** Returns the `pinned` seeds, which are known to trigger the behaviour, and a sample of the seeds 1 to `count`. */
+/** Returns the seed at which a random sample starts. SEED overrides it. */
+export function firstSeed(usual = 1): number {
+  return readInteger('SEED') ?? usual;
+}
+
+/** Returns the size of a random sample, given its size at each level. SAMPLES overrides it. */
+export function sampleSize(quick: number, release: number, ci = Math.ceil(release * CI_SHARE)): number {
+  const override = readInteger('SAMPLES');
+  if (override !== undefined) return override;
+  if (atLevel('release')) return release;
+  return atLevel('ci') ? Math.max(quick, ci) : quick;
+}
+
+/** Returns the `pinned` seeds, which are known to trigger the behaviour, and up to `count` consecutive ones. */
 export function sampleSeeds(pinned: readonly number[], count: number): readonly number[] {
-  const sample = Array.from({ length: sampleSize(0, count) }, (_, index) => index + 1);
+  const sample = Array.from({ length: sampleSize(0, count) }, (_, index) => firstSeed() + index);
   return [...new Set([...pinned, ...sample])];
 }
 

@@ -6,7 +6,7 @@
 // Most tests need no window, and use Chromium's headless shell where Debian's package is there. With --headless-shell,
 // apt installs it. Without the shell, or with CHROMIUM_PATH, Chromium does everything.
 // apt also installs the fonts for symbols such as ✓, which the page does not ship.
-// EXTRA_ENGINES=1 also installs what the comparison of JavaScript engines can use, where apt can.
+// At the release level it also installs Firefox, two more JavaScript engines and a reader for QR codes.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { chromium, firefox } from '@playwright/test';
@@ -26,7 +26,12 @@ const symbolFonts = {
   'fonts-dejavu-core': '/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf',
   'fonts-noto-color-emoji': '/usr/share/fonts/truetype/noto/NotoColorEmoji.ttf',
 };
-const aptEngines = ['firefox-esr', 'gjs', 'libjavascriptcoregtk-4.0-bin'];
+const releaseTools = {
+  'firefox-esr': '/usr/bin/firefox-esr',
+  gjs: '/usr/bin/gjs',
+  'libjavascriptcoregtk-4.0-bin': '/usr/bin/jsc',
+  'zbar-tools': '/usr/bin/zbarimg',
+};
 
 const firstExisting = (paths) => paths.find((path) => path && existsSync(path));
 
@@ -76,12 +81,12 @@ function aptInstall(groups) {
 }
 
 const canApt = process.platform === 'linux' && existsSync('/usr/bin/apt-get') && process.getuid?.() === 0;
-const enginesMissing = !findFirefox() || !existsSync('/usr/bin/gjs') || !existsSync('/usr/bin/jsc');
+const listMissing = (packages) => Object.keys(packages).filter((name) => !existsSync(packages[name]));
 const missing = [
   findChromium() ? [] : ['chromium'],
-  Object.keys(symbolFonts).filter((name) => !existsSync(symbolFonts[name])),
+  listMissing(symbolFonts),
   process.argv.includes('--headless-shell') && !existsSync(headlessShell) ? ['chromium-headless-shell'] : [],
-  process.env.EXTRA_ENGINES && enginesMissing ? aptEngines : [],
+  process.env.TEST_LEVEL === 'release' ? listMissing(releaseTools) : [],
 ].filter((packages) => packages.length > 0);
 if (canApt && missing.length > 0) aptInstall(missing);
 if (!findChromium()) run(process.execPath, ['node_modules/@playwright/test/cli.js', 'install', 'chromium'], 10);

@@ -2,15 +2,16 @@
 //
 // scripts/lib/engine-report.ts exports `report(count): string`, a text that must be the same everywhere, one line a scenario.
 // It is bundled into one file and run in V8 (Node, Chromium), SpiderMonkey (Firefox, gjs) and JavaScriptCore (jsc).
-// Node and Chromium must be there; the others are skipped where they are not installed.
+// Node and Chromium must be there. The others run at the release level, where they are installed.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { chromium, firefox } from '@playwright/test';
 import { bundleForAnyEngine } from '../lib/bundle.mjs';
 
+const IS_RELEASE_LEVEL = process.env.TEST_LEVEL === 'release';
 /** The number of random clusters. Every small protocol runs as well. */
-const COUNT = process.env.TEST_LEVEL === 'release' ? 50 : 8;
+const COUNT = IS_RELEASE_LEVEL ? 50 : 8;
 
 const bundle = await bundleForAnyEngine('scripts/lib/engine-report.ts');
 const browsers = JSON.parse(readFileSync('.cache/browsers.json', 'utf8'));
@@ -45,13 +46,16 @@ async function inBrowser(type, options) {
   }
 }
 
-const engines = [
+const requiredEngines = [
   { name: 'node', isThere: true, run: () => inShell(process.execPath, [], 'console.log') },
   { name: 'chromium', isThere: true, run: () => inBrowser(chromium, browsers.chromium) },
+];
+const furtherEngines = [
   { name: 'firefox', isThere: browsers.firefox !== null, run: () => inBrowser(firefox, browsers.firefox) },
   { name: 'gjs', isThere: existsSync('/usr/bin/gjs'), run: () => inShell('/usr/bin/gjs', ['-m'], 'print') },
   { name: 'jsc', isThere: existsSync('/usr/bin/jsc'), run: () => inShell('/usr/bin/jsc', ['-m'], 'print') },
 ];
+const engines = IS_RELEASE_LEVEL ? [...requiredEngines, ...furtherEngines] : requiredEngines;
 
 /** Describes the first line in which two reports differ. Returns undefined if they are equal. */
 function difference(expected, actual) {

@@ -40,7 +40,7 @@ const checks = [
   // The remaining files are unchanged, so the slow type-aware rules would find nothing new.
   ['oxlint/bin/oxlint', '-c', 'oxlint.config.mjs', '--report-unused-disable-directives-severity=off'],
   ['vite/bin/vite.js', 'build', '--logLevel', 'warn'],
-  ...(values.tests ? [['vitest/vitest.mjs', 'run', '--reporter=dot', '--project=node', '--project=main-job']] : []),
+  ...(values.tests ? [['vitest/vitest.mjs', 'run', '--reporter=dot', '--mode=quick']] : []),
 ];
 
 /** The existing files that git tracks or would add. */

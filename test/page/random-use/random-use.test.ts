@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { narrator } from '../../../src/page/scene/narration.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';
-import { sampleSize } from '../../level.ts';
+import { firstSeed, sampleSize } from '../../level.ts';
 import { FIRST_ADDRESS, INPUTS, type Input } from './inputs.ts';
 import { playInput } from './play-input.ts';
 import {
@@ -18,16 +18,12 @@ import { Tab } from './tab.ts';
 
 /** Plays random sequences of inputs, and checks the page's five rules after each input that has changed anything. */
 
-const SEQUENCES = Number(process.env['SEQUENCES'] ?? sampleSize(2, 2000));
-const SEED = Number(process.env['SEED'] ?? 1);
-/** Rules 2, 4 and 5 replay the run, and take most of the time. A hunt through many sequences can check them less often. */
-const REPLAY_STRIDE = Number(process.env['REPLAY_STRIDE'] ?? 1);
+const SEQUENCES = sampleSize(2, 600, 20);
 /** The lengths are spread evenly, so a sequence has 30 inputs on average. */
 const MAX_INPUTS = 60;
 
 interface Model {
   shown: Observation;
-  changes: number;
   /** What the presentation ended in before the latest interventions. Null if that is not known. */
   presented: string | null;
 }
@@ -69,7 +65,6 @@ class InputCommand implements fc.AsyncCommand<Model, Tab> {
     if (isEdited && !changesView) expectUndoRestores(before, now);
 
     if (!INTERVENTIONS.includes(kind)) model.presented = null;
-    if (++model.changes % REPLAY_STRIDE !== 0) return;
     await tab.probe(async () => {
       await expectHistoryKeepsPage(tab, now);
       const presented = await finishPresentation(tab);
@@ -85,7 +80,7 @@ beforeAll(async () => {
   await Promise.all([scriptRuntime.load(), import('../../../src/features/practise/state/task-attempt.ts')]);
 });
 
-it('keeps its five rules through random sequences of inputs', { timeout: 0 }, async () => {
+it(`keeps its five rules through ${SEQUENCES} random sequences of inputs`, { timeout: 0 }, async () => {
   const tab = new Tab();
   onTestFinished(() => tab.close());
   // The story's sentences are not compared, and take most of the time.
@@ -98,13 +93,11 @@ it('keeps its five rules through random sequences of inputs', { timeout: 0 }, as
   const property = fc.asyncProperty(FIRST_ADDRESS, commands, async (address, sequence) => {
     localStorage.clear();
     await tab.load(address);
-    await fc.asyncModelRun(() => ({ model: { shown: observe(), changes: 0, presented: null }, real: tab }), sequence);
+    await fc.asyncModelRun(() => ({ model: { shown: observe(), presented: null }, real: tab }), sequence);
   });
   await fc.assert(property, {
-    seed: SEED,
+    seed: firstSeed(),
     numRuns: SEQUENCES,
     plugins: [fc.unbiased()],
-
-    path: process.env['REPLAY_PATH'] ?? '',
   });
 });

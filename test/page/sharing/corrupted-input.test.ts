@@ -5,8 +5,8 @@ import { sampleSize } from '../../level.ts';
 import { resetAppStore } from '../reset-store.ts';
 import { createMutatedInput, type FuzzInput } from './mutations.ts';
 
-/** `MUTATIONS=100000 npx vitest run test/page/sharing/corrupted-input.test.ts` takes ten minutes. */
-const CASES = Number(process.env['MUTATIONS'] ?? sampleSize(500, 5_000));
+/** `SAMPLES=100000 npx vitest run test/page/sharing/corrupted-input.test.ts` takes ten minutes. */
+const CASES = sampleSize(500, 5_000);
 const PARTS = 10;
 /**
  * With the fake clock, a frame ends after two clock reads, by which time at most this many steps have been simulated.
