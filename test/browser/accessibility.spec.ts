@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
+import { sampleCases } from '../level.ts';
 import { findAxeViolations, findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
@@ -56,7 +57,7 @@ test.describe('the page', () => {
       await expectAccessibleInDark(page, name);
     }
     const hand = createInputMethod('pointer', page);
-    for (const [what, atMs, thing] of TARGETS) {
+    for (const [what, atMs, thing] of sampleCases(TARGETS, 5, 'release')) {
       await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), atMs));
       await hand.select(thing);
       // The menu lies over the picture, and is checked below.
@@ -75,7 +76,7 @@ test.describe('the page', () => {
 test.describe('dialogs', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
-  test('axe finds nothing serious in the dialogs', async ({ page }) => {
+  test('axe finds nothing serious in the dialogs', { tag: '@release' }, async ({ page }) => {
     await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS));
     const hand = createInputMethod('pointer', page);
     for (const [what, item] of DIALOGS) {
@@ -99,7 +100,9 @@ test.describe('dialogs', () => {
 test.describe('phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('axe finds nothing serious on a phone, nor where a safety rule is broken', async ({ page }) => {
+  test('axe finds nothing serious on a phone, nor where a safety rule is broken', { tag: '@release' }, async ({
+    page,
+  }) => {
     await openFirstVisit(page);
     await expectAccessible(page, 'the first visit');
     await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));

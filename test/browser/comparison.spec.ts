@@ -54,7 +54,7 @@ test('a link to a comparison shows the same runs, moment, panes and selection in
   await profile.close();
 });
 
-test('both runs move when the comparison plays', async ({ page }) => {
+test('both runs move when the comparison plays', { tag: '@release' }, async ({ page }) => {
   await compareWithPreVote(page);
   await page.getByRole('button', { name: startingWith(en.branches.side.part(ANY, ANY)) }).click();
   const side = page.getByRole('region', { name: en.shell.mainBranch, exact: true });

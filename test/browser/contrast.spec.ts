@@ -1,5 +1,7 @@
 import type { Page } from '@playwright/test';
+import { sampleCases } from '../level.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { findLowContrastText } from './low-contrast.ts';
 import { openScenePage, setTheme } from './raftlight.ts';
 
@@ -26,12 +28,12 @@ async function goTo(page: Page, hash: string, stops: number, hasPanels: boolean)
   await openScenePage(page, hash);
   for (let nth = 0; nth < stops; nth++) await page.keyboard.press('PageDown');
   if (hasPanels) await page.keyboard.press('p');
-  await expect(page.locator('[data-coming]')).toHaveCount(0);
+  await waitUntilIdle(page);
   await page.mouse.move(0, 0);
 }
 
 test('all visible text has enough contrast, in every mode and theme', async ({ page }) => {
-  for (const [what, hash, stops, least] of MODES) {
+  for (const [what, hash, stops, least] of sampleCases(MODES, 4, 'release')) {
     await goTo(page, hash, stops, what === 'the debugger');
     for (const theme of ['light', 'dark'] as const) {
       await setTheme(page, theme);

@@ -9,9 +9,10 @@ import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { ScheduledActionJson } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { sampleCases } from '../level.ts';
+import { atLevel, firstSeed, sampleCases, sampleSize } from '../level.ts';
 import { findClusterDrawingProblems, findIllegibleLabels } from './covered.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
 import { getStateHash, openPage } from './raftlight.ts';
 import { simulateSceneToLastStop } from './stops.ts';
@@ -32,13 +33,18 @@ const SCREENS: readonly (readonly [name: string, width: number, height: number, 
   ['1366x768 at 150 percent', 911, 512, {}],
 ];
 
-const isAll = process.env['EVERY_STOP'] !== undefined;
-const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 0);
-/** The sample includes every nth scene, with a different offset for each screen. */
-const SCENE_STRIDE = isAll ? 1 : 43;
+/** For each screen. */
+const SCENE_COUNT = sampleSize(2, 13);
+const VARIANT_COUNT = sampleSize(1, 2);
 /** Splits the full check, so that it reports as it goes and can use several workers. */
 const SCENES_PER_TEST = 25;
-const RANDOM = isAll ? 200 : 7;
+const RANDOM = sampleSize(7, 20);
+
+/** Returns up to `count` evenly spaced cases, with a different offset for each screen. */
+function sampleForScreen<Case>(cases: readonly Case[], count: number, screenIndex: number): Case[] {
+  const stride = Math.ceil(cases.length / count);
+  return cases.filter((_, index) => index % stride === screenIndex % stride);
+}
 
 interface Moment {
   readonly said: string;
@@ -115,31 +121,32 @@ async function findProblemsAt(
   for (const { said, hash, world } of moments) {
     await page.evaluate((to) => location.assign(to), hash);
     await expect.poll(() => getStateHash(page), { message: said, intervals: [10] }).toBe(stateHash(world));
-    await page.evaluate(waitUntilSettled);
+    await waitUntilIdle(page);
+    await page.evaluate(waitUntilSized);
     if (isStrict) problems.push(...(await findIllegibleLabels(page)).map((problem) => `${said}: ${problem}`));
     if (!(await page.locator('.cluster-drawing').isVisible())) {
       // On a phone the cluster may be behind a tab. Where the logs or a diagram need all the space, it is not shown.
       const tab = page.getByRole('tab', { name: en.shell.cluster });
       if (!(await tab.isVisible())) continue;
       await tab.click();
-      await page.evaluate(waitUntilSettled);
+      await waitUntilIdle(page);
+      await page.evaluate(waitUntilSized);
     }
     looked++;
     problems.push(...(await findClusterDrawingProblems(page, world)).map((problem) => `${said}: ${problem}`));
   }
   expect(looked, 'moments with a cluster on show').toBeGreaterThan(0);
-  if (isAll) process.stdout.write(`${looked} of ${moments.length} moments show a cluster\n`);
   return problems;
 }
 
-/** Runs in the page. Waits until everything has loaded and the cluster has been sized to its container. */
-async function waitUntilSettled(): Promise<void> {
+/** Runs in the page. Waits until the cluster has been sized to its container. */
+async function waitUntilSized(): Promise<void> {
   for (let calm = 0; calm < 2; ) {
     await new Promise(requestAnimationFrame);
     const svg = document.querySelector('.cluster-drawing');
     const lag = (side: 'clientWidth' | 'clientHeight') =>
       Math.abs((svg?.[side] ?? 0) - (svg?.parentElement?.[side] ?? 0));
-    calm = document.querySelector('[data-coming]') || lag('clientWidth') + lag('clientHeight') > 2 ? 0 : calm + 1;
+    calm = lag('clientWidth') + lag('clientHeight') > 2 ? 0 : calm + 1;
   }
 }
 
@@ -170,7 +177,7 @@ for (const { where, viewport, opensDebugger } of SMALL_PICTURES) {
   test.describe(`a small picture can be read ${where}`, () => {
     test.use({ viewport, hasTouch: !opensDebugger });
 
-    const scenes = isAll ? TEACHING_SCENES : ['two-leaders', 'joint-consensus'];
+    const scenes = atLevel('release') ? TEACHING_SCENES : ['two-leaders', 'joint-consensus'];
     test('at every stop of the scenes that teach', async ({ page }) => {
       const stops = (await Promise.all(scenes.map((id) => stopsOf(id, null, {})))).flat();
       expect(await findProblemsAt(page, stops, { opensDebugger, isStrict: true })).toEqual([]);
@@ -178,12 +185,12 @@ for (const { where, viewport, opensDebugger } of SMALL_PICTURES) {
   });
 }
 
-for (const [nth, [screen, width, height, view]] of sampleCases([...SCREENS.entries()], isAll ? 1 : 2, 'release')) {
+for (const [nth, [screen, width, height, view]] of sampleCases([...SCREENS.entries()], 4, 'release')) {
   test.describe(`${screen}: nothing in the cluster is covered`, () => {
     test.use({ viewport: { width, height } });
-    if (isAll) test.describe.configure({ timeout: 900_000 });
+    if (atLevel('release')) test.describe.configure({ timeout: 900_000 });
 
-    const scenes = SCENES.filter((_, scene) => scene % SCENE_STRIDE === nth % SCENE_STRIDE);
+    const scenes = sampleForScreen(SCENES, SCENE_COUNT, nth);
     for (let first = 0; first < scenes.length; first += SCENES_PER_TEST) {
       const some = scenes.slice(first, first + SCENES_PER_TEST);
       test(`at the stops of scenes, from ${some[0]?.id}`, async ({ page }) => {
@@ -194,14 +201,14 @@ for (const [nth, [screen, width, height, view]] of sampleCases([...SCREENS.entri
 
     test('at the stops of variants', { tag: '@release' }, async ({ page }) => {
       const all = SCENES.flatMap(({ id, variants = [] }) => variants.map((variant) => ({ id, variant })));
-      const some = isAll ? all : all.slice(-1 - nth).slice(0, 1);
+      const some = sampleForScreen(all, VARIANT_COUNT, nth);
       const stops = await Promise.all(some.map(({ id, variant }) => stopsOf(id, variant, view)));
       expect(await findProblemsAt(page, stops.flat())).toEqual([]);
     });
 
     test('at random moments', async ({ page }) => {
       const moments = Array.from({ length: RANDOM }, (_, index) =>
-        randomMoment(FIRST_SEED + nth * RANDOM + index, view),
+        randomMoment(firstSeed(0) + nth * RANDOM + index, view),
       );
       expect(await findProblemsAt(page, await Promise.all(moments))).toEqual([]);
     });

@@ -244,7 +244,7 @@ function findMisdirectedArrows({ arrows, hosts }: DrawnCluster): string[] {
 /** Runs in the page. */
 function measureCluster(): DrawnCluster | null {
   const svg = document.querySelector<SVGSVGElement>('.cluster-drawing');
-  if (!svg?.querySelector('.server-node') || svg.querySelector('[data-coming]')) return null;
+  if (!svg?.querySelector('.server-node')) return null;
   const zoom = svg.getScreenCTM()?.a ?? 1;
   const boxOf = (element: Element): DOMRect => {
     const { x, y, width, height } = element.getBoundingClientRect();

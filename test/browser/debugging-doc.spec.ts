@@ -37,7 +37,7 @@ async function command(page: Page, words: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('the bug hunt in docs/guides/debugging.md works as documented', async ({ page }) => {
+test('the bug hunt in docs/guides/debugging.md works as documented', { tag: '@release' }, async ({ page }) => {
   await openPage(page, quotedInDoc('#/scene/old-term-trap/off'));
   while ((await page.locator('.notice').count()) === 0) {
     const before = await getCursorStep(page);

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { atLevel } from '../level.ts';
+import { firstSeed, sampleCases, sampleSize } from '../level.ts';
 import { ANY, anyOf, exactly, patternOf, startingWith } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
@@ -114,11 +114,12 @@ function measureReadingMs(frames: readonly Frame[], step: number, words: RegExp)
 }
 
 /** Seed 10 is that of a new cluster. With 109, the old leader's last heartbeat arrives after the erasure. */
-const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? (atLevel('release') ? 100 : 109));
-const SEEDS = [10, ...Array.from({ length: atLevel('release') ? 20 : 1 }, (_, nth) => FIRST_SEED + nth)];
+const SEEDS = new Set([10, 109, ...Array.from({ length: sampleSize(0, 10) }, (_, nth) => firstSeed(100) + nth)]);
 
 for (const seed of SEEDS) {
-  test(`with seed ${seed}, consequences come within six seconds and outcomes stay for two`, async ({ page }) => {
+  test(`with seed ${seed}, consequences come within six seconds and outcomes stay for two`, {
+    tag: '@release',
+  }, async ({ page }) => {
     await page.addInitScript(installVirtualClock, FRAME_MS);
     await openMoment(page, await createMomentLink(defaultScenarioWith([], { seed }), 0));
     const bar = page.getByRole('group', { name: en.actionBar.region });
@@ -159,13 +160,11 @@ for (const seed of SEEDS) {
     const step = await getCursorStep(page);
     const outcomes = listOutcomes(await getEventsBetween(page, 0, step));
     const times = outcomes.map(([at, words]) => ({ at, words, ms: measureReadingMs(frames, at, words) }));
-    if (atLevel('release')) {
-      const shortest = Math.min(...times.map(({ ms }) => ms));
-      const splits = outcomes.filter(([, words]) => words.test('Split vote')).length;
-      process.stdout.write(
-        `seed ${seed}: longest wait ${Math.max(...waits)} ms, shortest reading ${shortest} ms, ${splits} split votes\n`,
-      );
-    }
+    const shortest = Math.min(...times.map(({ ms }) => ms));
+    const splits = outcomes.filter(([, words]) => words.test('Split vote')).length;
+    process.stdout.write(
+      `seed ${seed}: longest wait ${Math.max(...waits)} ms, shortest reading ${shortest} ms, ${splits} split votes\n`,
+    );
     expect(outcomes.length, 'two commits, a step-down and an erasure').toBeGreaterThanOrEqual(4);
     expect(new Set(frames.map(({ top }) => top)).size, 'positions of the picture').toBe(1);
     expect(frames.filter(({ step, main }) => step > 0 && main.split(' ').length > 14)).toEqual([]);
@@ -179,11 +178,15 @@ for (const seed of SEEDS) {
   });
 }
 
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 390, height: 844 },
-  { width: 844, height: 390 },
-]) {
+for (const viewport of sampleCases(
+  [
+    { width: 390, height: 844 },
+    { width: 1366, height: 768 },
+    { width: 844, height: 390 },
+  ],
+  3,
+  'release',
+)) {
   test(`the headline of a first visit keeps its height at a width of ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.addInitScript(installVirtualClock, 4 * FRAME_MS);

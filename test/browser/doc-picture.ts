@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 
-/** `npm run more -- manual-pictures` regenerates the screenshots in the docs. */
+/** Set by the commands that save screenshots, such as `npm run more -- manual-pictures`. */
 export const MAKES_PICTURES = process.env['PICTURES'] !== undefined;
 
 /** Saves a screenshot if PICTURES is set. The browser encodes it as WebP, at a third of the size of a PNG. */

@@ -31,7 +31,7 @@ async function openHost(page: Page, url: string): Promise<string[]> {
   return errors;
 }
 
-test('an iframe is dark on a dark slide until the reader switches the theme', async ({ page }) => {
+test('an iframe is dark on a dark slide until the reader switches the theme', { tag: '@release' }, async ({ page }) => {
   await page.goto(`./${SCENE}&t=dark`);
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await page.goto('about:blank');
@@ -212,7 +212,9 @@ test('two views requested by the link appear side by side or as tabs', async ({ 
   await expect(page.getByRole('tabpanel')).toBeVisible();
 });
 
-test('the single-file build works in an iframe of a deck opened from disk', async ({ browser }) => {
+test('the single-file build works in an iframe of a deck opened from disk', { tag: '@release' }, async ({
+  browser,
+}) => {
   const page = await browser.newPage();
   const single = pathToFileURL('dist/raftlight.html').href;
   const errors = await openHost(page, pathToFileURL('docs/guides/embedding.md').href);
@@ -230,7 +232,7 @@ test('the single-file build works in an iframe of a deck opened from disk', asyn
   await page.close();
 });
 
-test('a link gets a QR code that encodes it, or a message if it is too long', async ({ page }) => {
+test('a link gets a QR code that encodes it, or a message if it is too long', { tag: '@release' }, async ({ page }) => {
   await page.goto('./#/scene/figure-3-8');
   await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
   const url = page.url();

@@ -1,6 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
+import { atLevel } from '../level.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { getCursorPosition, getPageScenario, openFirstVisit } from './raftlight.ts';
 import { findClickPoint, messageTarget } from './targets.ts';
 
@@ -73,7 +75,7 @@ function readTextsBelow(title: Element): string[] {
     .map(({ text }) => text);
 }
 
-for (const viewport of [PHONE, LAPTOP, WIDE]) {
+for (const viewport of atLevel('release') ? [PHONE, LAPTOP, WIDE] : [PHONE, LAPTOP]) {
   test.describe(`at ${viewport.width}x${viewport.height}`, () => {
     test.use({ viewport, hasTouch: viewport === PHONE, isMobile: viewport === PHONE });
 
@@ -117,7 +119,7 @@ for (const [where, key, sign] of [
     await openFirstVisit(page);
     await page.keyboard.press(key);
     await expect(page.locator(sign)).toBeVisible();
-    await expect(page.locator('[data-coming]')).toHaveCount(0);
+    await waitUntilIdle(page);
     await expectRaftInPlainSight(page);
   });
 }

@@ -67,7 +67,7 @@ function drawCallout(element: Element, number: number): void {
   document.body.append(outline);
 }
 
-test('the tutorial works as documented', async ({ page, context }) => {
+test('the tutorial works as documented', { tag: '@release' }, async ({ page, context }) => {
   test.slow();
   const leaders = page.locator('.cluster-drawing .leader-disc');
   const committedAt = (index: number) => page.locator(`.log-cell.committed[data-entry^="${index} "]`);
@@ -145,7 +145,7 @@ test('the README and the guide show the script that is in the picture', () => {
     expect(readScript(readFileSync(file, 'utf8'))).toBe(readScript(TUTORIAL));
 });
 
-test('the page has the legend and the areas that the manual shows', async ({ page }) => {
+test('the page has the legend and the areas that the manual shows', { tag: '@release' }, async ({ page }) => {
   await openPage(page, PARTITIONED_RUN);
   await page.getByRole('button', { name: marks.legend }).click();
   const legend = page.getByRole('region', { name: marks.legend });
@@ -168,7 +168,7 @@ test('the page has the legend and the areas that the manual shows', async ({ pag
   await savePicture(page, 'page');
 });
 
-test('Learn and Teach have the main actions that the manual shows', async ({ page }) => {
+test('Learn and Teach have the main actions that the manual shows', { tag: '@release' }, async ({ page }) => {
   const thumbnails = page.locator('.place-picture > svg');
   await page.goto('./#/learn');
   await expect(page.getByText(learnTexts.course.start(1))).toBeVisible();

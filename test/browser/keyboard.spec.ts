@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { LECTURE_PLAYLIST } from '../../src/run/scenario/playlist.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
+import { pressUntil } from './idle.ts';
 import { createInputMethod } from './input-methods.ts';
 import { openScenePage } from './raftlight.ts';
 import { entryTarget, serverTarget } from './targets.ts';
@@ -13,7 +14,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 /** Advances from stop to stop until a question is asked. */
 async function toQuestion(page: Page, key: string): Promise<void> {
   const isAsking = () => page.evaluate(() => document.documentElement.hasAttribute('data-asking'));
-  for (let nth = 0; nth < 30 && !(await isAsking()); nth++) await page.keyboard.press(key);
+  await pressUntil(page, key, isAsking);
 }
 
 /** A key press must never move the focus out of the picture. */
@@ -46,7 +47,7 @@ test('a lecture can be presented by keyboard alone: answers, blank screen, point
   await expect(page.locator('.answer.right')).toContainText('No, because S5 could still win');
   const isLast = async () =>
     (await page.locator('.headline').innerText()).includes('All servers now have the entry from term 3');
-  for (let nth = 0; nth < 20 && !(await isLast()); nth++) await page.keyboard.press('PageDown');
+  await pressUntil(page, 'PageDown', isLast);
   await page.keyboard.press('PageDown');
   await expect.poll(() => page.url()).toContain(next?.id);
   await expect(heading).toHaveText(/What is the last index on S1 that can never be replaced/);
@@ -79,7 +80,9 @@ test('a scene can be followed by keyboard alone: answers by number or Tab and En
   await expect(way).toBeFocused();
 });
 
-test('a question that is answered in the picture can be answered by keyboard', async ({ page }) => {
+test('a question that is answered in the picture can be answered by keyboard', { tag: '@release' }, async ({
+  page,
+}) => {
   const hand = createInputMethod('keys', page);
   const picture = page.locator('.live');
   await openScenePage(page, '#/scene/who-could-win');

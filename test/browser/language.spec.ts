@@ -5,6 +5,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { getCursorStep, getStateHash } from './raftlight.ts';
 
 const SCENE = '#/scene/old-term-trap?s=75';
@@ -13,8 +14,7 @@ const TITLE = 'The old-term trap';
 /** Opens the page in whichever language it picks, and waits until it has fully loaded. */
 async function open(page: Page, hash: string): Promise<void> {
   await page.goto(`./${hash}`);
-  await page.waitForFunction(() => 'raftlight' in window);
-  await expect(page.locator('[data-coming]')).toHaveCount(0);
+  await waitUntilIdle(page);
 }
 
 function learnLink(page: Page, messages: typeof en): Locator {
@@ -49,14 +49,14 @@ test.describe('a browser that prefers Chinese', () => {
     expect(english).toEqual([]);
   });
 
-  test('gets a scene in Chinese, and axe finds nothing serious', async ({ page }) => {
+  test('gets a scene in Chinese, and axe finds nothing serious', { tag: '@release' }, async ({ page }) => {
     await open(page, SCENE);
     await expect(page.getByText(scenes[TITLE] ?? '')).toBeVisible();
     await expect(page.locator('.headline-main')).toHaveCSS('opacity', '1'); // Wait for the fade-in.
     expect(await findAxeViolations(page)).toEqual([]);
   });
 
-  test('shows no English sentence in any kind of scene', async ({ page }) => {
+  test('shows no English sentence in any kind of scene', { tag: '@release' }, async ({ page }) => {
     for (const scene of ['old-term-trap?s=75', 'state-transfer?s=7', 'snapshot?s=1']) {
       await open(page, `#/scene/${scene}`);
       await expect(page.locator('.headline-main')).toBeVisible();

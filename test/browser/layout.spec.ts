@@ -5,6 +5,7 @@ import { deflateCompression } from '../../src/scheduler/compression.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { sampleCases } from '../level.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
 import { getCursorStep, getPageScenario, openPage } from './raftlight.ts';
 
@@ -50,11 +51,10 @@ for (const { width, height, touch } of sampleCases(SIZES, 3, 'release')) {
       await expect(page.locator('.cluster-drawing [data-server]')).toHaveCount(5);
       await requested;
       // On a phone, that panel is behind a tab.
-      if (width > 1000) await expect(page.locator('[data-coming]'), 'what has not come yet').not.toHaveCount(0);
+      if (width > 1000) await expect(page.locator('html')).toHaveAttribute('data-busy');
       const before = await getServerCentres(page);
       release();
-      await page.waitForLoadState('networkidle');
-      await expect(page.locator('[data-coming]')).toHaveCount(0);
+      await waitUntilIdle(page);
       await expect(page.locator('.headline')).toBeVisible();
       expect(await getServerCentres(page)).toEqual(before);
     });
@@ -70,7 +70,7 @@ test.describe('scenes', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
   // presentation.spec.ts opens every scene in presentation mode, and the engine tests simulate them all.
-  test('a variant of a scene opens by its short link and plays', async ({ page }) => {
+  test('a variant of a scene opens by its short link and plays', { tag: '@release' }, async ({ page }) => {
     const all = SCENES.flatMap(({ id, variants = [] }) => variants.map((variant) => `${id}/${variant}`));
     const links = all.filter((link, nth) => !SAME.includes(link) && nth % VARIANT_STRIDE === 0);
     await openPage(page, '');

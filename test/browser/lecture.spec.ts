@@ -5,6 +5,7 @@ import { randomQuestions } from '../../src/features/practise/texts/en/random-que
 import { en } from '../../src/texts/en/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { advanceToQuestion, getCursorPosition, getStateHash } from './raftlight.ts';
 
 const { presentation } = en;
@@ -12,12 +13,12 @@ const { presentation } = en;
 async function openStage(page: Page, scene: string): Promise<void> {
   await page.goto(`/#/scene/${scene}?m=stage`);
   await expect(page.locator('.presentation-box .headline-main')).toBeVisible();
-  await expect(page.locator('[data-coming]')).toHaveCount(0);
+  await waitUntilIdle(page);
 }
 
 const asking = (page: Page) => page.evaluate(() => document.documentElement.hasAttribute('data-asking'));
 
-test('three clicks lead from the start page to a chosen prediction', async ({ page }) => {
+test('three clicks lead from the start page to a chosen prediction', { tag: '@release' }, async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: en.topbar.places.teach }).click();
   await page.getByRole('link', { name: labels.sheets }).click();
@@ -61,7 +62,7 @@ test('the audience window follows the speaker window, and can be frozen', async 
   await page.getByRole('button', { name: speaker.open }).click();
   const room = await opening;
   await expect(room.locator('.presentation-box .headline-main')).toBeVisible();
-  await room.waitForFunction(() => 'raftlight' in window);
+  await waitUntilIdle(room);
   const go = page.getByRole('button', { name: speaker.next, exact: true });
   await go.click();
   await go.click();
@@ -76,7 +77,7 @@ test('the audience window follows the speaker window, and can be frozen', async 
   expect(await step(room)).toBe(frozen);
   await expect(room.locator('main')).toHaveAttribute('inert');
   await room.reload();
-  await room.waitForFunction(() => 'raftlight' in window);
+  await waitUntilIdle(room);
   await page.getByRole('button', { name: speaker.unhold }).click();
   await expect.poll(() => step(room)).toBe(await step(page));
   await test.step('a click in the audience window takes effect in both windows', async () => {
@@ -91,7 +92,7 @@ test('the audience window follows the speaker window, and can be frozen', async 
   await expect(room.getByLabel(en.shell.blank)).toBeVisible();
 });
 
-test('on a phone, without a keyboard or fullscreen, the presenter can advance and exit', async ({
+test('on a phone, without a keyboard or fullscreen, the presenter can advance and exit', { tag: '@release' }, async ({
   browser,
   baseURL,
 }) => {

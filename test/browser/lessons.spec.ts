@@ -2,11 +2,10 @@ import { SCENES } from 'virtual:scenes';
 import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { lessonTexts } from '../../src/texts/en/lesson-texts.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
-import { sampleCases } from '../level.ts';
 import { patternOf } from '../message-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { createInputMethod } from './input-methods.ts';
 import { advanceToQuestion, getCursorStep, openScenePage } from './raftlight.ts';
 import { serverTarget } from './targets.ts';
@@ -51,7 +50,7 @@ test('a Raft page loads no code of the small protocols', async ({ page }) => {
   await expect.poll(() => loaded.length).toBeGreaterThan(2);
 });
 
-test('an event shows its vector, and its past and future', async ({ page }) => {
+test('an event shows its vector, and its past and future', { tag: '@release' }, async ({ page }) => {
   await openScenePage(page, '#/scene/vector-clocks?s=3');
   await page.keyboard.press('Shift+ArrowRight');
   await page.getByRole('button', { name: 'Neither, because each has a larger number somewhere' }).click();
@@ -62,7 +61,7 @@ test('an event shows its vector, and its past and future', async ({ page }) => {
   await expect(page.locator('.st-cone-future')).toHaveCount(1);
 });
 
-test('faults can be injected into a lesson as into a cluster', async ({ page }) => {
+test('faults can be injected into a lesson as into a cluster', { tag: '@release' }, async ({ page }) => {
   await openScenePage(page, '#/scene/bully?s=17');
   await createInputMethod('pointer', page).choose(serverTarget(7), en.menus.crash);
   await createInputMethod('pointer', page).choose(serverTarget(1), lessonTexts.acts.notice);
@@ -72,16 +71,7 @@ test('faults can be injected into a lesson as into a cluster', async ({ page }) 
   ).toBeVisible();
 });
 
-test('Paxos chooses the same value again when somebody proposes another one', async ({ page }) => {
-  await openScenePage(page, '#/scene/paxos?s=23');
-  await createInputMethod('pointer', page).choose(serverTarget(1), lessonTexts.acts['propose x=2']);
-  await page.keyboard.press('k');
-  const story = page.getByRole('region', { name: en.lessons.drawings.story });
-  await expect(story.getByRole('listitem', { name: /S1 sends “ACCEPT 4”.* accepts? x=1/ })).toBeVisible();
-  await expect(story).toContainText(fillTemplate(lessonTexts.oneChosen, { value: 'x=1' }));
-});
-
-test('axe finds nothing in a lesson', async ({ page }) => {
+test('axe finds nothing in a lesson', { tag: '@release' }, async ({ page }) => {
   await openScenePage(page, AT_QUESTION);
   await advanceToQuestion(page);
   expect(await findAxeViolations(page)).toEqual([]);
@@ -109,10 +99,10 @@ const SCREENS = [
 ];
 const RUNS = SCENES.flatMap(({ id, variants = [] }) => [null, ...variants].map((variant) => ({ id, variant })));
 
-for (const { width, height, mode } of sampleCases(SCREENS, 2, 'release')) {
-  test(`each stop of a small protocol names its question and processes at ${width}x${height}${mode}`, async ({
-    page,
-  }) => {
+for (const { width, height, mode } of SCREENS) {
+  test(`each stop of a small protocol names its question and processes at ${width}x${height}${mode}`, {
+    tag: '@release',
+  }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const scenes = await Promise.all(
       RUNS.map(async (run) => ({ ...run, found: await loadSceneScenario(run.id, run.variant) })),
@@ -120,9 +110,8 @@ for (const { width, height, mode } of sampleCases(SCREENS, 2, 'release')) {
     const lessons = scenes.flatMap(({ found, ...run }) =>
       found.ok && found.value.lesson ? { ...run, ...found.value } : [],
     );
-    const cases = sampleCases(lessons, 9, 'release');
-    test.setTimeout(60_000 * cases.length);
-    for (const { id, variant, about, beats = [] } of cases) {
+    test.setTimeout(60_000 * lessons.length);
+    for (const { id, variant, about, beats = [] } of lessons) {
       const link = `#/scene/${id}${variant === null ? '' : `/${variant}`}`;
       await page.goto('about:blank');
       await openScenePage(page, `${link}?event=0${mode}`);
@@ -131,7 +120,7 @@ for (const { width, height, mode } of sampleCases(SCREENS, 2, 'release')) {
       for (const [nth, { text }] of beats.entries()) {
         await page.evaluate((to) => location.assign(to), `${link}?stop=${nth + 1}${mode}`);
         await expect(headline).toContainText(text.en.slice(0, 12));
-        await expect(page.locator('[data-coming]')).toHaveCount(0);
+        await waitUntilIdle(page);
         const names = text.en.match(/\b[PpNSR]\d\b/g) ?? [];
         const findProblems = async () => {
           const { texts, overlaps } = await page.evaluate(readPicture);

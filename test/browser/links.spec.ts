@@ -2,6 +2,7 @@ import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { hash64 } from '../../src/base/hash.ts';
 import { en } from '../../src/texts/en/index.ts';
+import { sampleCases } from '../level.ts';
 import { patternOf } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
@@ -63,7 +64,7 @@ function badScenario(): string {
 }
 
 test('an invalid link shows an error message and a working page', async ({ page }) => {
-  for (const [what, hash, says] of BAD_LINKS) {
+  for (const [what, hash, says] of sampleCases(BAD_LINKS, 7, 'release')) {
     await test.step(what, async () => {
       await page.goto('about:blank');
       await openPage(page, typeof hash === 'string' ? hash : await hash());
@@ -121,7 +122,9 @@ test('an action during playback updates the URL immediately', async ({ page, con
   expect((await getPageScenario(other)).actions?.at(-1)).toMatchObject({ do: 'crash', server: 'S1' });
 });
 
-test('a history entry that is an object instead of a string is restored in full', async ({ page }) => {
+test('a history entry that is an object instead of a string is restored in full', { tag: '@release' }, async ({
+  page,
+}) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300));
   await page.keyboard.press('Shift+ArrowLeft');
   await expectSettled(page);

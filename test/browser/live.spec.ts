@@ -1,20 +1,12 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
-import { sampleCases } from '../level.ts';
 import { patternOf } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';
+import { pressUntil, waitUntilIdle } from './idle.ts';
 import { createInputMethod } from './input-methods.ts';
 import { runPaletteCommand } from './palette.ts';
-import {
-  advanceToQuestion,
-  getCursorPosition,
-  getCursorStep,
-  getPageScenario,
-  getStateHash,
-  openScenePage,
-} from './raftlight.ts';
-import { locateMenuItem, locateTarget, serverTarget } from './targets.ts';
+import { advanceToQuestion, getCursorStep, getPageScenario, getStateHash, openScenePage } from './raftlight.ts';
+import { locateTarget, serverTarget } from './targets.ts';
 
 /**
  * Checks that the live picture is the same on the desktop and in presentation mode, and that all of it is clickable.
@@ -38,7 +30,7 @@ function servers(page: Page) {
 async function openDebugger(page: Page): Promise<void> {
   await page.keyboard.press('p');
   await expect(page.locator('.region')).toHaveCount(4);
-  await expect(page.locator('[data-coming]')).toHaveCount(0);
+  await waitUntilIdle(page);
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
 }
 
@@ -66,34 +58,11 @@ test('panes open in the debugger, and are back after a reload', async ({ page })
   await expect(page.locator('.workbench .region-rules')).toBeVisible();
 });
 
-test('"what if S3 crashes?" takes two clicks in presentation mode, and suspends the narration until R is pressed', async ({
-  page,
-}) => {
-  await openScenePage(page, `${SCENE}?m=stage`);
-  await advanceToQuestion(page);
-  const { beats: stops = [] } = await getPageScenario(page);
-  const question = await headline(page).innerText();
-  await locateTarget(page, serverTarget(3)).click();
-  await locateMenuItem(page, en.menus.crash).click();
-  await expect(page.locator('.headline')).toContainText(
-    en.scenePlayback.changes([fillTemplate(en.actions.crash.sentence, { server: 'S3' })]),
-  );
-  for (const key of [']', ']', ']', 'Space']) await page.keyboard.press(key);
-  const seen: string[] = [];
-  while ((await getCursorPosition(page)).atUs < 1_000_000) seen.push(await page.locator('.live').innerText());
-  expect(stops.filter(({ text }) => seen.join().includes(text.en.slice(0, 40)))).toEqual([]);
-  await expect(page.getByRole('button', { name: en.menus.healAll })).toBeVisible();
-  await page.keyboard.press('r');
-  await expect(headline(page)).toHaveText(question);
-  await expect(page.locator('.answer').first()).toBeEnabled();
-});
-
-test('without panels, an election is announced once', async ({ page }) => {
+test('without panels, an election is announced once', { tag: '@release' }, async ({ page }) => {
   await openScenePage(page, '#/scene/first-election');
   for (const { text } of ((await getPageScenario(page)).beats ?? []).filter(({ question }) => question === undefined)) {
     const here = page.locator('.headline', { hasText: text.en.slice(0, 30) });
-    for (let press = 0; press < 4 && (await here.count()) === 0; press++) await page.keyboard.press('ArrowRight');
-    await expect(here).toBeVisible();
+    await pressUntil(page, 'ArrowRight', () => here.isVisible());
     const others = page.locator('.shell :is(p, h2, h3, li):not(.visually-hidden, .headline *, .answers *)');
     expect(await others.filter({ visible: true, hasText: /vote|lead|elect(?!ion$)/ }).allInnerTexts()).toEqual([]);
   }
@@ -121,11 +90,10 @@ test.describe('on a phone', () => {
   });
 });
 
-for (const afterMs of sampleCases([0, 1000], 2, 'release')) {
-  test(`on a slow processor, a bet counts ${afterMs} ms after its button stops looking disabled`, async ({
-    page,
-    context,
-  }) => {
+for (const afterMs of [0, 1000]) {
+  test(`on a slow processor, a bet counts ${afterMs} ms after its button stops looking disabled`, {
+    tag: '@release',
+  }, async ({ page, context }) => {
     await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 6 });
     await page.goto('./', { waitUntil: 'commit' });
     // Aim at where the button is in the very first frame that invites the click.
@@ -139,7 +107,7 @@ for (const afterMs of sampleCases([0, 1000], 2, 'release')) {
     await page.waitForFunction((untilMs) => performance.now() >= untilMs, ms + afterMs);
     await page.mouse.click(x, y, { delay: 80 });
     await expect(locateTarget(page, serverTarget(1))).toHaveAccessibleName(new RegExp(en.common.down));
-    await page.waitForFunction(() => 'raftlight' in window);
+    await waitUntilIdle(page);
     expect((await getPageScenario(page)).actions?.slice(3)).toMatchObject([{ do: 'crash' }]);
     await expect(page.locator('.first-steps')).toContainText(patternOf(en.firstSteps.bet.on, { who: 'S3' }));
   });

@@ -5,6 +5,7 @@ import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
 import {
+  advanceToQuestion,
   getCursorPosition,
   getCursorStep,
   getEventsBetween,
@@ -100,12 +101,10 @@ test('a scene asks a question, accepts an answer, and shows the outcome of the r
 
 test('presentation mode asks a question and reveals the answer with a clicker key', async ({ page }) => {
   await openScenePage(page, '#/scene/old-term-trap?m=stage');
-  // A press right after playback has paused by itself is ignored, so the number of presses depends on the machine.
-  const headline = page.locator('.presentation-box .headline-main');
-  await expect(async () => {
-    if ((await page.locator('html[data-asking]').count()) === 0) await page.keyboard.press('PageDown');
-    await expect(headline).toHaveText('Can S1 safely commit the entry from term 2 now?', { timeout: 400 });
-  }).toPass({ intervals: [0] });
+  await advanceToQuestion(page);
+  await expect(page.getByRole('region', { name: en.narration.region })).toContainText(
+    'Can S1 safely commit the entry from term 2 now?',
+  );
   await expect(page.locator('.answer.right')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.answer.right')).toContainText('No, because S5 could still win');

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { author } from '../../src/features/lecture/texts/en/author.ts';
 import { author as chineseAuthor } from '../../src/features/lecture/texts/zh-Hans/author.ts';
-import { sampleCases } from '../level.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { openScenePage } from './raftlight.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -58,7 +58,7 @@ async function goTo(page: Page, { hash, keys = [], shows }: State, language: str
   await openScenePage(page, `${hash}&l=${language}`);
   for (const key of keys) await page.keyboard.press(key);
   await expect(page.locator(shows).first()).toBeVisible();
-  await expect(page.locator('[data-coming]')).toHaveCount(0);
+  await waitUntilIdle(page);
 }
 
 async function expectAccessible(page: Page, what: string): Promise<void> {
@@ -75,8 +75,8 @@ async function openAuthor(page: Page, { title }: { readonly title: string }): Pr
   await expect(page.getByRole('complementary', { name: title })).toBeVisible();
 }
 
-for (const language of sampleCases(['en', 'zh-Hans'] as const, 2, 'release')) {
-  test(`axe finds nothing serious in any mode, ${language}`, async ({ page }) => {
+for (const language of ['en', 'zh-Hans'] as const) {
+  test(`axe finds nothing serious in any mode, ${language}`, { tag: '@release' }, async ({ page }) => {
     for (const state of STATES[language]) {
       await goTo(page, state, language);
       await expectAccessible(page, state.what);
@@ -86,7 +86,7 @@ for (const language of sampleCases(['en', 'zh-Hans'] as const, 2, 'release')) {
   });
 }
 
-test('axe finds nothing serious in a question on a phone', async ({ page }) => {
+test('axe finds nothing serious in a question on a phone', { tag: '@release' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await goTo(page, SERVERS, 'en');
   await expectAccessible(page, SERVERS.what);

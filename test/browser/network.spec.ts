@@ -3,8 +3,8 @@ import { author } from '../../src/features/lecture/texts/en/author.ts';
 import { speaker } from '../../src/features/lecture/texts/en/speaker.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
-import { sampleCases } from '../level.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 
 // The browser logs every failed request.
 test.use({
@@ -277,24 +277,22 @@ async function expectCachedOffline(page: Page): Promise<void> {
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 }
 
-async function expectFullyLoaded(frame: Frame): Promise<void> {
-  await frame.waitForFunction(() => 'raftlight' in window);
-  await expect(frame.locator('[data-coming]')).toHaveCount(0);
-}
-
 const FIRST = '#/scene/split-vote';
 
 /** A slow link shows the default cluster first, and any action taken before it opens would apply to that cluster. */
 async function expectFirst(frame: Frame): Promise<void> {
   await expect(frame.locator(titled('Split vote'))).toBeVisible();
-  await expectFullyLoaded(frame);
+  await waitUntilIdle(frame);
 }
 
-// CI takes only the served page without the service worker, because offline.spec.ts tests the cached page.
-for (const isKept of sampleCases([false, true], 2, 'release')) {
-  for (const isFramed of sampleCases([false, true], 2, 'release')) {
+for (const isKept of [false, true]) {
+  for (const isFramed of [false, true]) {
     const where = `${isFramed ? 'in a frame' : 'served'}, ${isKept ? 'with' : 'without'} the offline worker`;
-    test(`the page survives losing the network at any point: ${where}`, async ({ page, context, baseURL }) => {
+    test(`the page survives losing the network at any point: ${where}`, { tag: '@release' }, async ({
+      page,
+      context,
+      baseURL,
+    }) => {
       if (!isKept) await blockWorker(context);
       if (isKept || !isFramed) await page.goto(`./${FIRST}`);
       if (isKept) await expectCachedOffline(page);
@@ -359,7 +357,7 @@ test('a first visit can be acted on while the rest of the page fails to load', a
   await expect(page.locator('.cluster-drawing [data-server="1"][aria-label*="crashed"]')).toBeVisible();
   await release();
   await page.getByRole('button', { name: en.missing.tryNow }).first().click();
-  await expectFullyLoaded(page.mainFrame());
+  await waitUntilIdle(page.mainFrame());
 });
 
 test('a user action supersedes a link that fails to load, which stays one history entry back', async ({ page }) => {
@@ -376,11 +374,9 @@ test('a user action supersedes a link that fails to load, which stays one histor
 });
 
 for (const isFramed of [false, true]) {
-  test(`a reload offered by the page restores the same moment and branches, ${isFramed ? 'in a frame' : 'served'}`, async ({
-    page,
-    context,
-    baseURL,
-  }) => {
+  test(`a reload offered by the page restores the same moment and branches, ${isFramed ? 'in a frame' : 'served'}`, {
+    tag: '@release',
+  }, async ({ page, context, baseURL }) => {
     await blockWorker(context);
     await page.goto(`./${FIRST}`);
     if (isFramed) await page.setContent(frameOf(baseURL));
@@ -394,7 +390,7 @@ for (const isFramed of [false, true]) {
     await leaveWorkbench(user);
     const before = await user.kept();
     const expectSame = async (): Promise<void> => {
-      await frame.waitForFunction(() => 'raftlight' in window);
+      await waitUntilIdle(frame);
       await expect.poll(() => user.kept()).toEqual(before);
       await user.command(menus.breakpoints);
       await expect(frame.getByRole('tabpanel')).toContainText('any(role == "leader")');

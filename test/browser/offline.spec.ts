@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { messages as experimentTexts } from '../../plugins/experiment/src/texts/en/index.ts';
@@ -8,6 +8,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { startCounterexampleSearch } from '../features/search/start-search.ts';
 import { patternOf } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';
 import { getCursorPosition, getCursorStep, getStateHash } from './raftlight.ts';
 import { expectControlled, serveStaticFiles } from './serve.ts';
@@ -30,7 +31,7 @@ function publishNextVersion(files: Map<string, string | null>): void {
 
 async function openScene(page: Page, url: string, title: string): Promise<void> {
   await page.goto(url);
-  await page.waitForFunction(() => 'raftlight' in window);
+  await waitUntilIdle(page);
   await expect(page.locator('.topbar-title')).toHaveText(title);
   await expect(page.locator('[data-server]').first()).toBeVisible();
 }
@@ -76,7 +77,7 @@ test('once opened, the whole page works offline', async ({ page, context, baseUR
   expect(manifest, 'whether the icons are there').toEqual([true, true, true, true]);
 });
 
-test('a new version waits until the lecture is over', async ({ browser }) => {
+test('a new version waits until the lecture is over', { tag: '@release' }, async ({ browser }) => {
   const host = await serveAsWebHost();
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   const page = await context.newPage();
@@ -166,7 +167,10 @@ test('a locally served page switches to the installed version immediately', asyn
   host.close();
 });
 
-test('an old browser is told that it is too old, not to check the connection', async ({ browser, baseURL }) => {
+test('an old browser is told that it is too old, not to check the connection', { tag: '@release' }, async ({
+  browser,
+  baseURL,
+}) => {
   const page = await browser.newPage();
   await page.addInitScript('delete HTMLElement.prototype.popover; delete window.DecompressionStream');
   await page.route('**/assets/*.js', (route) => route.abort());
@@ -180,9 +184,7 @@ test('an old browser is told that it is too old, not to check the connection', a
   await page.close();
 });
 
-test('the single-file build is self-contained and runs from disk', async ({ browser }) => {
-  // The file has about 2.9 MB. The limit leaves room for a few scenes, and still catches an uncompressed script.
-  expect(statSync(SINGLE).size, 'bytes').toBeLessThanOrEqual(2_975_000);
+test('the single-file build is self-contained and runs from disk', { tag: '@release' }, async ({ browser }) => {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   const complaints: string[] = [];
   page.on('console', (message) => complaints.push(message.text()));

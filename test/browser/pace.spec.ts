@@ -55,9 +55,9 @@ const SCENARIO = defaultScenarioWith([...THREE_CLIENT_COMMANDS, { at: 240, do: '
 });
 const FAR = 120;
 
-test('the same run at 60 frames a second, throttled six times, and stepped ends in the same state', async ({
-  page,
-}) => {
+test('the same run at 60 frames a second, throttled six times, and stepped ends in the same state', {
+  tag: '@release',
+}, async ({ page }) => {
   const start = await createMomentLink(SCENARIO, 100);
   const hashes: string[] = [];
   const cdp = await page.context().newCDPSession(page);
@@ -78,7 +78,7 @@ test('the same run at 60 frames a second, throttled six times, and stepped ends 
   expect(new Set(hashes).size, hashes.join(' ')).toBe(1);
 });
 
-test('nothing runs while paused or hidden', async ({ page }) => {
+test('nothing runs while paused or hidden', { tag: '@release' }, async ({ page }) => {
   await countFrames(page);
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS));
   await expect.poll(() => framesInOneSecond(page), 'frames while paused').toBe(0);
@@ -98,7 +98,7 @@ test('nothing runs while paused or hidden', async ({ page }) => {
   await expect.poll(() => framesInOneSecond(page), 'frames while paused again').toBe(0);
 });
 
-test('a step is animated unless reduced motion is requested', async ({ page }) => {
+test('a step is animated unless reduced motion is requested', { tag: '@release' }, async ({ page }) => {
   await countFrames(page);
   const frames = () => page.evaluate(() => (window as unknown as Counted).frames);
   const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS);

@@ -5,7 +5,7 @@ import { expect } from './fixture.ts';
 export async function runPaletteCommand(page: Page, label: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
-  await page.keyboard.type(label.replace('…', ''));
+  await page.keyboard.insertText(label.replace('…', ''));
   await expect(page.getByRole('dialog').getByRole('option', { selected: true })).toContainText(label);
   await page.keyboard.press('Enter');
 }

@@ -12,7 +12,7 @@ const PICTURES: readonly (readonly [hash: string, stops: number, seen: string])[
   ['#/scene/term-is-a-clock', 3, '.two-clocks tr[aria-current]'],
 ];
 
-test('the pictures of scenes appear beside the cluster and are accessible', async ({ page }) => {
+test('the pictures of scenes appear beside the cluster and are accessible', { tag: '@release' }, async ({ page }) => {
   for (const [hash, stops, seen] of PICTURES) {
     await page.setViewportSize({ width: 1366, height: 768 });
     await openScenePage(page, hash);
@@ -26,7 +26,7 @@ test('the pictures of scenes appear beside the cluster and are accessible', asyn
   }
 });
 
-test('a picture opens in any scene, and its times are set by keyboard', async ({ page }) => {
+test('a picture opens in any scene, and its times are set by keyboard', { tag: '@release' }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openScenePage(page, '#/scene/first-election');
   await runPaletteCommand(page, en.pictures.names.elections);

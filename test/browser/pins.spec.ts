@@ -58,7 +58,7 @@ test('Escape cancels a drag', async ({ page }) => {
   expect((await getCursorPosition(page)).branch).toBe(1);
 });
 
-test('a long run is replayed on release', async ({ page }) => {
+test('a long run is replayed on release', { tag: '@release' }, async ({ page }) => {
   const moment = await createMomentLink(withCrashAt(300), 60_000);
   await openMoment(page, moment);
   const atMs = await dragCrash(page, 100);

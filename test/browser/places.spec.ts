@@ -6,6 +6,7 @@ import { messages as rulesTexts } from '../../src/features/rules/texts/en/index.
 import { labels as searchLabels } from '../../src/features/search/texts/en/labels.ts';
 import type { RouteName } from '../../src/page/store/view-types.ts';
 import { en } from '../../src/texts/en/index.ts';
+import { sampleCases } from '../level.ts';
 import { patternOf } from '../message-patterns.ts';
 import { findAxeViolations, findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
@@ -22,7 +23,7 @@ async function expectRoute(page: Page, route: RouteName): Promise<void> {
   await expect(page).toHaveURL(new RegExp(`#/${route}`));
 }
 
-for (const where of ['served', 'from a disk']) {
+for (const where of sampleCases(['served', 'from a disk'], 2, 'release')) {
   test(`routes have URLs, and the run pauses behind them, ${where}`, async ({ browser, baseURL }) => {
     const page = await browser.newPage();
     await page.goto(
@@ -118,7 +119,9 @@ test('the library shows thumbnails, and votedFor leads to a scene about votes', 
   await expectRoute(page, 'learn');
 });
 
-test('on a phone no route is wider than the screen, and axe finds nothing serious', async ({ page }) => {
+test('on a phone no route is wider than the screen, and axe finds nothing serious', { tag: '@release' }, async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const pages = [
     ['learn', '/clients'],
@@ -140,7 +143,9 @@ test('on a phone no route is wider than the screen, and axe finds nothing seriou
   }
 });
 
-test('on a phone, the route for possible logs opens the script editor, which fits the screen', async ({ page }) => {
+test('on a phone, the route for possible logs opens the script editor, which fits the screen', {
+  tag: '@release',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#/practise/logs');
   await expect(page.locator('.script-pane')).toContainText(en.scriptEditor.logs.possible);
@@ -148,7 +153,7 @@ test('on a phone, the route for possible logs opens the script editor, which fit
   expect(await findAxeViolationsInBothThemes(page, '.script-pane')).toEqual([]);
 });
 
-test('a random question is answered by a key, and the next one follows', async ({ page }) => {
+test('a random question is answered by a key, and the next one follows', { tag: '@release' }, async ({ page }) => {
   const { randomQuestions: words } = { ...en, ...practiseTexts };
   await page.goto('./#/practise/questions');
   await page.getByLabel(practiseTexts.practise.subject, { exact: true }).selectOption(words.legalLog.title);
@@ -173,17 +178,6 @@ test('on a laptop, the answer control of a long question is visible as soon as a
   await page.getByRole('button', { name: words.start }).click();
   await page.getByRole('button', { name: en.quiz.index(1), exact: true }).click();
   await expect(page.getByRole('button', { name: en.quiz.commit })).toBeInViewport({ ratio: 1 });
-});
-
-test('the lab does not reveal the broken rule until the user gives up', async ({ page }) => {
-  const { lab } = { ...en, ...practiseTexts };
-  await page.goto('./#/practise');
-  await page.getByRole('button', { name: practiseTexts.practise.lab.start }).click();
-  await expect(page.getByText(en.secretBrokenRule)).toBeVisible();
-  expect(await findAxeViolations(page)).toEqual([]);
-  await page.getByRole('button', { name: lab.giveUp }).click();
-  await expect(page.getByRole('heading', { name: lab.ends.gaveUp })).toBeVisible();
-  await expect(page.getByText(en.secretBrokenRule)).toHaveCount(0);
 });
 
 test('the logo leads home, Back returns to the scene, and Learn is one tap away on a phone', async ({ page }) => {

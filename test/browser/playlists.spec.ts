@@ -27,7 +27,7 @@ test('a scene is dragged to another place of the list, and moved on with the arr
   await expect.poll(getOrder).toEqual([third, first, second, fourth]);
 });
 
-test('a list with an edited scene is saved as a file and opens from it', async ({ page }) => {
+test('a list with an edited scene is saved as a file and opens from it', { tag: '@release' }, async ({ page }) => {
   await page.goto('/#/learn/playlists');
   await button(page, learnTexts.playlistCards.planOf(learnTexts.playlistCards.shortLecture)).click();
   await button(page, learnTexts.playlistCards.editCopyOf(learnTexts.playlistCards.shortLecture)).click();

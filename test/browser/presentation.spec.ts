@@ -12,6 +12,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { sampleCases } from '../level.ts';
 import { startingWith } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { listVisibleText, type VisibleText } from './low-contrast.ts';
 import { getStateHash, openScenePage } from './raftlight.ts';
 import { simulateSceneToLastStop } from './stops.ts';
@@ -143,7 +144,7 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
   );
 }
 
-/** Opens each stop by its link, and checks again if something renders late. */
+/** Opens each stop by its link. */
 async function findProblemsInScene(page: Page, id: string): Promise<string[]> {
   const problems: string[] = [];
   const { scenario, timeline, stops } = await simulateSceneToLastStop(id);
@@ -157,8 +158,8 @@ async function findProblemsInScene(page: Page, id: string): Promise<string[]> {
     await page.evaluate((to) => location.assign(to), link);
     await expect.poll(() => getStateHash(page), said).toBe(fingerprint);
     const context = { scenario, timeline, stop, stopJson };
-    let found = await findProblemsAtStop(page, context);
-    for (let look = 0; look < 3 && found.length > 0; look++) found = await findProblemsAtStop(page, context);
+    await waitUntilIdle(page);
+    const found = await findProblemsAtStop(page, context);
     problems.push(...found.map((problem) => `${said}: ${problem}`));
   }
   return problems;
@@ -212,7 +213,7 @@ test('after rewinding, the pointer goes straight from the line to the action bar
   await expect(page.getByRole('button', { name: startingWith(en.actionBar.restart('S{any}')) })).toBeVisible();
 });
 
-test('Play appears with the action bar, and hides while the pointer rests', async ({ page }) => {
+test('Play appears with the action bar, and hides while the pointer rests', { tag: '@release' }, async ({ page }) => {
   await page.goto('./#/run?servers=5&at=400ms&m=stage');
   const play = page
     .locator('.transport')

@@ -29,7 +29,7 @@ async function stepsOf(page: Page, type: string, last: number): Promise<number[]
   return lines.filter((line) => line.type === type).map(({ step }) => step);
 }
 
-test('breakpoints and properties work by keyboard and pass axe', async ({ page }) => {
+test('breakpoints and properties work by keyboard and pass axe', { tag: '@release' }, async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await page.keyboard.press('p');
   const last = await getCursorStep(page);
@@ -107,7 +107,7 @@ test('events are searched and highlighted by keyboard, and pass axe', async ({ p
   await expectAccessible(page, '.list-pane');
 });
 
-test('two inputs lead to the first event at which two logs differ', async ({ page }) => {
+test('two inputs lead to the first event at which two logs differ', { tag: '@release' }, async ({ page }) => {
   await openScenePage(page, '#/scene/two-leaders');
   await page.keyboard.press('p');
   await runPaletteCommand(page, en.logs.toDifference);

@@ -3,6 +3,7 @@ import type { FactType } from '../../src/engine/cluster/types.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect } from './fixture.ts';
+import { pressUntil, waitUntilIdle } from './idle.ts';
 import type { MomentLink } from './moments.ts';
 
 /** The page's console API (src/page/shell/console.ts), as the tests use it. */
@@ -64,26 +65,15 @@ export function getEventsBetween(page: Page, after: number, last: number): Promi
 export async function openPage(page: Page, hash: string): Promise<void> {
   await page.goto(`./${hash}`);
   await page.getByRole('region', { name: en.transport.region, exact: true }).waitFor();
-  // Polls with a timer, because some tests hold back animation frames.
-  await page.waitForFunction(() => 'raftlight' in window, null, { polling: 50 });
-  await expectFullyLoaded(page);
+  await waitUntilIdle(page);
 }
 
 /** Opens a scene in a fresh page, in any mode, and waits for it. Keys pressed earlier would affect the default run. */
 export async function openScenePage(page: Page, hash: string): Promise<void> {
   await page.goto('about:blank');
   await page.goto(`./${hash}`);
-  await page.waitForFunction(() => 'raftlight' in window);
-  await expect
-    .poll(async () => (await getPageScenario(page)).beats?.length ?? 0, 'how many stops it has')
-    .toBeGreaterThan(0);
   await page.locator('.headline').waitFor();
-  await expectFullyLoaded(page);
-}
-
-/** Waits for the lazily loaded panels, which is necessary before inspecting or tabbing through all of them. */
-async function expectFullyLoaded(page: Page): Promise<void> {
-  await expect(page.locator('[data-coming]'), 'what is still being loaded').toHaveCount(0);
+  await waitUntilIdle(page);
 }
 
 /**
@@ -93,7 +83,7 @@ export async function openMoment(page: Page, { hash, step, stateHash }: MomentLi
   await openPage(page, hash);
   const shown = async () => ({ step: await getCursorStep(page), stateHash: await getStateHash(page) });
   await expect.poll(shown, 'the moment that the link names').toEqual({ step, stateHash });
-  await expectFullyLoaded(page);
+  await waitUntilIdle(page);
 }
 
 /** Opens the first-visit page and waits until it plays by itself. */
@@ -113,10 +103,5 @@ export async function setTheme(page: Page, theme: 'light' | 'dark'): Promise<voi
 export async function advanceToQuestion(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
-  // The headline sets `data-asking`. While the presentation is still loading, keys would pass the question unnoticed.
-  await page.locator('.headline').waitFor();
-
-  const asking = page.locator('html[data-asking]');
-  for (let press = 0; press < 20 && (await asking.count()) === 0; press++) await page.keyboard.press('PageDown');
-  await expect(asking).toBeAttached();
+  await pressUntil(page, 'PageDown', async () => (await page.locator('html[data-asking]').count()) > 0);
 }

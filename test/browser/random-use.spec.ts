@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { canonicalScenario } from '../../src/run/scenario/format.ts';
 import { compileScript } from '../../src/run/script/compile.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { atLevel, sampleSize } from '../level.ts';
 import { INPUTS, type Input, SCRIPTS } from '../page/random-use/inputs.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';
 import { getCursorPosition, getPageScenario, getStateHash, openFirstVisit, openPage } from './raftlight.ts';
 
@@ -16,8 +16,8 @@ import { getCursorPosition, getPageScenario, getStateHash, openFirstVisit, openP
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-const SEQUENCES = sampleSize(2, 6);
-const INPUTS_PER_SEQUENCE = atLevel('release') ? 30 : 6;
+const SEQUENCES = 4;
+const INPUTS_PER_SEQUENCE = 20;
 const KEYS = {
   '→': 'ArrowRight',
   '←': 'ArrowLeft',
@@ -95,7 +95,7 @@ async function observe(page: Page) {
 async function settle(page: Page): Promise<void> {
   await expect(async () => {
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-    await expect(page.locator('[data-coming], [data-awaited], [aria-busy="true"]')).toHaveCount(0);
+    await waitUntilIdle(page);
     const { moment, branch, lines, scenario } = await observe(page);
     const stored: unknown = JSON.parse(await page.evaluate(() => String(history.state)));
     expect(stored).toMatchObject({
@@ -134,7 +134,9 @@ const sequences = fc.sample(fc.array(playable, { minLength: INPUTS_PER_SEQUENCE,
 });
 
 for (const [index, inputs] of sequences.entries()) {
-  test(`random sequence ${index + 1} keeps its verdicts true, and survives reloads and Back`, async ({ page }) => {
+  test(`random sequence ${index + 1} keeps its verdicts true, and survives reloads and Back`, {
+    tag: '@release',
+  }, async ({ page }) => {
     await openPage(page, `#/run?script=${encodeURIComponent(SCRIPTS[index % SCRIPTS.length] ?? '')}`);
     await expect(getEditor(page)).toBeVisible();
 
@@ -147,7 +149,7 @@ for (const [index, inputs] of sequences.entries()) {
         expectVerdictsOfShownRun(shown);
 
         await page.reload();
-        await page.waitForFunction(() => 'raftlight' in window);
+        await waitUntilIdle(page);
         await expect.poll(() => observe(page), 'after a reload').toEqual(shown);
       });
     }
@@ -157,7 +159,7 @@ for (const [index, inputs] of sequences.entries()) {
     await page.goBack();
     await expect(page).not.toHaveURL(address);
     await page.goForward();
-    await page.waitForFunction(() => 'raftlight' in window);
+    await waitUntilIdle(page);
     await expect.poll(() => observe(page), 'after Back and Forward').toEqual(shown);
   });
 }

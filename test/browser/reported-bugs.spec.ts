@@ -124,7 +124,7 @@ test('a late heartbeat makes a follower delete a committed entry', async ({ page
   await expectBug(user, patternOf(en.story.logs.committedErased, { who: 'S2', entries: 'x=1' }), 12);
 });
 
-test('a deposed leader confirms a read by itself', async ({ page }) => {
+test('a deposed leader confirms a read by itself', { tag: '@release' }, async ({ page }) => {
   const user = await User.openDebugger(page, 3);
   await user.onLane('S1', SEND);
   await user.onLane('S1', menus.cutOff);

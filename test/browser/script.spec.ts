@@ -2,6 +2,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { fillTemplate } from '../../src/texts/text.ts';
+import { sampleCases } from '../level.ts';
 import { ANY, inOrder, patternOf, startingWith } from '../message-patterns.ts';
 import { findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
@@ -37,7 +38,7 @@ test('the logs of a slide are on the projector in four inputs, and a refused lin
   await expect(page.locator('.headline')).toContainText('more up to date');
 });
 
-for (const isPhone of [false, true]) {
+for (const isPhone of sampleCases([true, false], 2, 'release')) {
   test.describe(isPhone ? 'on a phone' : 'on a laptop', () => {
     if (isPhone) test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
@@ -268,7 +269,10 @@ for (const closesEditor of [false, true]) {
   });
 }
 
-test('what was clicked opens as a script, which can be changed and shared', async ({ page, browser }) => {
+test('what was clicked opens as a script, which can be changed and shared', { tag: '@release' }, async ({
+  page,
+  browser,
+}) => {
   const goTo = async (ms: number): Promise<void> => {
     await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('combobox').fill(`${ms} ms`);
@@ -321,7 +325,7 @@ test('a broken rule is found by what it does, and a mistake in the last line sho
   await expect(getLines(page).last()).toHaveText('B crashes # a comment');
 });
 
-test('the page keeps drawing while it compiles a script with many questions', async ({ page }) => {
+test('the page keeps drawing while it compiles a script with many questions', { tag: '@release' }, async ({ page }) => {
   await openPage(page, '');
   const rounds = Array.from({ length: 400 }, (_, nth) => `S1 appends y=${nth}\ncan k be lost?`);
   const hash = toHash(['servers: 9', 'S1 wins', 'S1 appends k', ...rounds].join('\n'));

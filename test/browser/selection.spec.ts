@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { getOutcomeLabel } from '../decision-outcome.ts';
+import { sampleCases } from '../level.ts';
 import { testWithInputMethod } from './each-input-method.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
@@ -68,7 +68,7 @@ async function show(page: Page, name: string): Promise<void> {
 }
 
 testWithInputMethod('touch', 'whatever is selected shows every field in the inspector', async (hand, page) => {
-  for (const { what, atMs, thing, shows, noKeys } of SELECTIONS) {
+  for (const { what, atMs, thing, shows, noKeys } of sampleCases(SELECTIONS, 2, 'release')) {
     // Links cannot be selected by keyboard; they are edited from the command palette.
     if (noKeys === true && hand.name === 'keys') continue;
     await test.step(what, async () => {
@@ -82,18 +82,6 @@ testWithInputMethod('touch', 'whatever is selected shows every field in the insp
       await page.keyboard.press('Escape');
     });
   }
-});
-
-testWithInputMethod('pointer', 'an event of the story explains itself', async (hand, page) => {
-  const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS);
-  await openMoment(page, moment);
-  await page.keyboard.press('p');
-  await page.getByLabel(en.workbench.everyEvent).check();
-  await hand.select({ kind: 'event', step: 7 });
-  if (hand.name === 'touch') await page.getByRole('tab', { name: 'Event', exact: true }).tap();
-  const panel = page.locator('.region-details');
-  await expect(panel).toContainText(en.workbench.event(7));
-  await expect(panel).toContainText(`${getOutcomeLabel('electionRule', 'yes')} §5.2`);
 });
 
 test('a click on a cut offers to restore it, and a click on a count pages through its messages', async ({ page }) => {

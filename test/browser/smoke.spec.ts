@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';
 import { serveStaticFiles } from './serve.ts';
 
@@ -19,7 +20,7 @@ test('the same build works from a sub-path of a host, as a separate app', async 
   const browser = await context.newCDPSession(page);
   expect(await browser.send('Page.getAppId')).toMatchObject({ appId: elsewhere });
   // The article and the first frame read the theme that this copy of the app has stored.
-  await page.waitForFunction(() => 'raftlight' in window);
+  await waitUntilIdle(page);
   await runPaletteCommand(page, en.menus.theme);
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await page.goto(`${elsewhere}article/`);
@@ -29,7 +30,7 @@ test('the same build works from a sub-path of a host, as a separate app', async 
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
-test.describe('the error guard', () => {
+test.describe('the error guard', { tag: '@release' }, () => {
   test('fails a test on a console error', async ({ page }) => {
     test.fail();
     await page.goto('./');
@@ -60,7 +61,7 @@ test.describe('the error guard', () => {
 
 test('a paused moment of the first visit is in the address bar', async ({ page, context }) => {
   await page.goto('./');
-  await page.waitForFunction(() => 'raftlight' in window);
+  await waitUntilIdle(page);
   await page.keyboard.press('Space');
   for (let presses = 0; presses < 4; presses++) await page.keyboard.press('ArrowLeft');
   await expect(page).toHaveURL(/#\/run\//);

@@ -5,6 +5,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { atLevel } from '../level.ts';
 import { demonstrate } from '../run/story/demonstration.ts';
 import { expect, test } from './fixture.ts';
+import { pressUntil } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';
 import { openPage } from './raftlight.ts';
 
@@ -79,10 +80,7 @@ test('the notice at the end of a presented script leaves the question and its an
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, `#/run?script=${encodeURIComponent('A: 1 2\nB: 1\nC: 1\nwho can win?')}`);
   await page.getByRole('button', { name: en.scriptEditor.present, exact: true }).click();
-  await expect(async () => {
-    await page.keyboard.press('ArrowRight');
-    await expect(page.locator('.notice')).toContainText(en.scenePlayback.scriptEnded, { timeout: 200 });
-  }).toPass();
+  await pressUntil(page, 'ArrowRight', () => page.getByText(en.scenePlayback.scriptEnded).first().isVisible());
 
   const pictureBottom = await page.locator('.live').evaluate((live) => live.getBoundingClientRect().bottom);
   expect((await page.locator('.notice-area').boundingBox())?.y).toBeGreaterThanOrEqual(pictureBottom);

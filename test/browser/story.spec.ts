@@ -10,7 +10,9 @@ const { jumpNext, jumpPrevious, kinds } = en.transport;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('a full session by keyboard: crash the leader, watch the election, rewind, branch and share', async ({ page }) => {
+test('a full session by keyboard: crash the leader, watch the election, rewind, branch and share', {
+  tag: '@release',
+}, async ({ page }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const hand = createInputMethod('keys', page);
   await openFirstVisit(page);

@@ -24,7 +24,7 @@ async function openCommit(page: Page): Promise<void> {
 test.describe('on a screen of 1366 by 768', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
-  test('all basic rules fit on one maximised page without scrolling', async ({ page }) => {
+  test('all basic rules fit on one maximised page without scrolling', { tag: '@release' }, async ({ page }) => {
     await openPage(page, '#/scene/old-term-trap');
     await page.keyboard.press('s');
     await page.locator('.area-story > .workbench-maximise').click();
@@ -59,7 +59,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await expect(summaryPanel(page)).toHaveCount(0);
   });
 
-  test('a rule lists links to its uses, and leads to Details', async ({ page }) => {
+  test('a rule lists links to its uses, and leads to Details', { tag: '@release' }, async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('p');
     const chip = page.getByRole('button', { name: 'Commit rule, §5.3, §5.4.2' });
@@ -82,7 +82,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await expect(clause(page, commits)).toBeFocused();
   });
 
-  test('Find or do opens it, and axe finds nothing serious', async ({ page }) => {
+  test('Find or do opens it, and axe finds nothing serious', { tag: '@release' }, async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox').waitFor();
@@ -92,7 +92,9 @@ test.describe('on a screen of 1366 by 768', () => {
     expect(await findAxeViolations(page)).toEqual([]);
   });
 
-  test('a long run is counted in time slices while the page stays responsive', async ({ page }) => {
+  test('a long run is counted in time slices while the page stays responsive', { tag: '@release' }, async ({
+    page,
+  }) => {
     const position = { step: 20_000, offsetUs: 0 };
     await openPage(page, formatSceneLink({ scene: 'first-election', variant: null, position, view: {} }));
     await expect.poll(() => getCursorStep(page)).toBe(20_000);

@@ -1,8 +1,8 @@
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import { formatPlaylist, LECTURE_PLAYLIST, type Playlist } from '../../src/run/scenario/playlist.ts';
-import { atLevel } from '../level.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { simulateSceneToLastStop } from './stops.ts';
 
 /**
@@ -94,9 +94,6 @@ const DISTURBANCE_INTERVAL = 14;
 const MAX_PRESSES = 1_500;
 const SEED = 90;
 
-/** CI gives only the last third of the lecture. */
-const LECTURE = atLevel('release') ? LECTURE_PLAYLIST : LECTURE_PLAYLIST.slice(15);
-
 class Lecture {
   readonly page: Page;
   readonly seen: Stop[] = [];
@@ -132,9 +129,7 @@ class Lecture {
   async reload(): Promise<void> {
     const before = await this.look();
     await this.page.reload();
-    await this.page.waitForFunction(
-      () => 'raftlight' in window && document.querySelector('.presentation-box .headline-main') !== null,
-    );
+    await waitUntilIdle(this.page);
     const after = await this.look();
     expect(after.title).toBe(before.title);
     // If the run was playing, it advances until the page unloads and is then restored at that point, paused.
@@ -184,9 +179,7 @@ async function giveLecture(browser: Browser, url: string, list: Playlist): Promi
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.goto(`${url}#/scene/${list[0]?.id ?? ''}?m=stage&list=${formatPlaylist(list)}`);
-  await page.waitForFunction(
-    () => 'raftlight' in window && document.querySelector('.presentation-box .headline-main') !== null,
-  );
+  await waitUntilIdle(page);
   if (url.startsWith('http')) await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
   const lecture = new Lecture(context, page);
   const draw = createRandom(SEED);
@@ -209,12 +202,12 @@ async function giveLecture(browser: Browser, url: string, list: Playlist): Promi
   return lecture;
 }
 
-for (const [name, details, urlOf] of [
-  ['served', {}, (baseURL: string) => baseURL],
-  ['from a disk, in one file', { tag: '@release' }, () => pathToFileURL('dist/raftlight.html').href],
+for (const [name, urlOf] of [
+  ['served', (baseURL: string) => baseURL],
+  ['from a disk, in one file', () => pathToFileURL('dist/raftlight.html').href],
 ] as const) {
-  test(`ninety minutes, ${name}: no stop is lost`, details, async ({ browser, baseURL }, testInfo) => {
-    const { arrivalsMs, seen } = await giveLecture(browser, urlOf(baseURL ?? ''), LECTURE);
+  test(`ninety minutes, ${name}: no stop is lost`, { tag: '@release' }, async ({ browser, baseURL }, testInfo) => {
+    const { arrivalsMs, seen } = await giveLecture(browser, urlOf(baseURL ?? ''), LECTURE_PLAYLIST);
     expect(arrivalsMs.length, 'reloads').toBeGreaterThan(0);
     const slowest = Math.max(...arrivalsMs);
     testInfo.annotations.push({ type: 'resumed', description: `${arrivalsMs.length} times, within ${slowest} ms` });

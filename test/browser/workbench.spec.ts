@@ -224,7 +224,9 @@ const REMOVED_LEADER_RESTARTS: Scenario = {
   timers: { scriptMs: { S1: [150] } },
 };
 
-test('openraft 2091: nobody leads while a removed leader that has restarted starts no election', async ({ page }) => {
+test('openraft 2091: nobody leads while a removed leader that has restarted starts no election', {
+  tag: '@release',
+}, async ({ page }) => {
   await openInWorkbench(page, REMOVED_LEADER_RESTARTS, 641);
   const restart = await getCursorStep(page);
   await flipNext(page, getOutcomeLabel('removedServerElectionRule', 'yes'));
@@ -249,7 +251,9 @@ const HAND_OVER_UNDER_LOAD: Scenario = {
   timers: { scriptMs: { S1: [150] } },
 };
 
-test('redpanda 2606: a TimeoutNow that leaves before the target has caught up fails the transfer', async ({ page }) => {
+test('redpanda 2606: a TimeoutNow that leaves before the target has caught up fails the transfer', {
+  tag: '@release',
+}, async ({ page }) => {
   await openInWorkbench(page, HAND_OVER_UNDER_LOAD, 603);
   const ordered = await getCursorStep(page);
   await flipNext(page, getOutcomeLabel('transferReadyRule', 'no'));

@@ -8,7 +8,9 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
+import { MAKES_PICTURES } from '../../../test/browser/doc-picture.ts';
 import { test as base, expect } from '../../../test/browser/fixture.ts';
+import { pressUntil, waitUntilIdle } from '../../../test/browser/idle.ts';
 import {
   advanceToQuestion,
   getCursorPosition,
@@ -16,6 +18,7 @@ import {
   getStateHash,
   openScenePage,
 } from '../../../test/browser/raftlight.ts';
+import { atLevel } from '../../../test/level.ts';
 import { NO_OPTION, type ServerDecision, YES_OPTION } from '../src/model/decisions.ts';
 import { ClassServerProcess, createSimulatedPhones, type SimulatedPhone } from './class-harness.ts';
 import {
@@ -27,8 +30,6 @@ import {
 } from './support.ts';
 import { en, zhHans } from './texts.ts';
 
-/** Set by `npm run more -- class-lecture`, which writes its screenshots to .cache/class. */
-const IS_FULL_LECTURE = process.env['WHOLE_CLASS'] !== undefined;
 const words = en.theClass;
 const PHONE = { width: 390, height: 844 };
 
@@ -48,7 +49,7 @@ const status = (phone: Page) => phone.getByRole('status');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function takeScreenshots(name: string, ...pages: readonly Page[]): Promise<void> {
-  if (!IS_FULL_LECTURE) return;
+  if (!MAKES_PICTURES) return;
   for (const [nth, page] of pages.entries()) await page.screenshot({ path: `.cache/class/${name}-${nth}.png` });
 }
 
@@ -75,24 +76,12 @@ async function answer(phone: Page, ...places: readonly number[]): Promise<void> 
   await expect(status(phone)).toHaveText(words.phone.counted);
 }
 
-/** Presses the presentation clicker until `isThere` is true, pausing at each stop as a lecturer would. */
-async function advanceUntil(clicked: Page, isThere: () => Promise<boolean>): Promise<void> {
-  for (let press = 0; press < 40 && !(await isThere()); press++) {
-    const before = await headline(clicked).innerText();
-    await clicked.keyboard.press('PageDown');
-    await expect(headline(clicked))
-      .not.toHaveText(before, { useInnerText: true, timeout: 3_000 })
-      .catch(() => undefined);
-  }
-  expect(await isThere(), 'whether the clicker has led there').toBe(true);
-}
-
 const headlineIncludes = (page: Page, text: string) => async () => (await headline(page).innerText()).includes(text);
 const isRevealed = (page: Page) => async () => (await headline(page).getAttribute('data-kind')) === 'answer';
 
 async function expectSameRun(page: Page, link: string, hash: string): Promise<void> {
   await page.goto(link);
-  await page.waitForFunction(() => 'raftlight' in window);
+  await waitUntilIdle(page);
   await expect.poll(() => getStateHash(page), 'the state that the link opens').toBe(hash);
 }
 
@@ -155,7 +144,7 @@ async function answerInGroups(
       answered++;
     };
   }
-  await advanceUntil(room, headlineIncludes(room, words.groupsDecide));
+  await pressUntil(room, 'PageDown', headlineIncludes(room, words.groupsDecide));
   await expect.poll(() => answered).toBeGreaterThanOrEqual(79 * round.length);
 }
 
@@ -171,7 +160,7 @@ test('typed counts give bars for two rounds, and nothing is sent', async ({ page
   await button(page, words.print).click();
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.class-sheet b:visible')).toHaveText(['A', 'B', 'C', 'D', 'E']);
-  if (IS_FULL_LECTURE) await page.pdf({ path: '.cache/class/cards.pdf' });
+  if (MAKES_PICTURES) await page.pdf({ path: '.cache/class/cards.pdf' });
   await page.emulateMedia({ media: 'screen' });
   await button(page, en.menus.present).click();
   await advanceToQuestion(page);
@@ -188,26 +177,28 @@ test('typed counts give bars for two rounds, and nothing is sent', async ({ page
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByLabel(words.countOf('C'))).toHaveValue('30');
   await page.keyboard.press('ArrowRight');
-  await advanceUntil(page, isRevealed(page));
+  await pressUntil(page, 'PageDown', isRevealed(page));
   await expect(page.locator('.class-bars .right')).toContainText('No: voting for S1');
   expect(await findAxeViolations(page)).toEqual([]);
   await takeScreenshots('typed-bars', page);
   expect(sent).toEqual([]);
 });
 
-test('groups with cards play the servers, and the page names the decisions that broke a rule', async ({ page }) => {
+test('groups with cards play the servers, and the page names the decisions that broke a rule', {
+  tag: '@release',
+}, async ({ page }) => {
   await openScenePage(page, '#/scene/class-is-the-cluster');
   await button(page, en.topbar.more).click();
   await page.getByRole('menuitem', { name: words.command }).click();
   await button(page, words.count).click();
   await button(page, en.menus.present).click();
-  await advanceUntil(page, headlineIncludes(page, words.deciding.vote('S5')));
+  await pressUntil(page, 'PageDown', headlineIncludes(page, words.deciding.vote('S5')));
   for (const server of ['S2', 'S3'])
     await page.locator('.class-groups .answer', { hasText: server }).getByText(words.yes).click();
   await takeScreenshots('groups-cards', page);
-  await advanceUntil(page, headlineIncludes(page, words.unlikeRaft));
+  await pressUntil(page, 'PageDown', headlineIncludes(page, words.unlikeRaft));
   await expect(headline(page)).toContainText(words.raftWould.vote.no('S1, S2, S3, S4'));
-  await advanceUntil(page, headlineIncludes(page, en.invariants.electionSafety.title));
+  await pressUntil(page, 'PageDown', headlineIncludes(page, en.invariants.electionSafety.title));
   await expect(headline(page)).toContainText(
     `${words.votedTwice('S2 and S3', 'S1', 'S5', 1)} ${en.theClass.outcome(fillTemplate(en.findings.electionSafety, { first: 'S5', second: 'S1', term: 1 }))}`,
   );
@@ -217,7 +208,7 @@ test('groups with cards play the servers, and the page names the decisions that 
 test('a phone learns nothing before the reveal, and then takes the same run home', async ({ browser, server }) => {
   const room = await (await browser.newContext({ reducedMotion: 'reduce', serviceWorkers: 'block' })).newPage();
   let url = server.phones + (await openClass(room, server, 'first-election', en.menus.present));
-  if (IS_FULL_LECTURE) {
+  if (atLevel('release')) {
     await room.locator('.class-large .qr').screenshot({ path: '.cache/class/qr.png' });
     url = execFileSync('zbarimg', ['--quiet', '--raw', '--nodbus', '.cache/class/qr.png']).toString().trim();
   }
@@ -235,7 +226,7 @@ test('a phone learns nothing before the reveal, and then takes the same run home
   const startMs = performance.now();
   await phone.goto(url);
   await phone.locator('#option0').waitFor();
-  if (IS_FULL_LECTURE)
+  if (atLevel('release'))
     console.log(`At 400 kbit/s the answers were there after ${Math.round(performance.now() - startMs)} ms.`);
   // A changed answer reaches the lecturer's page shortly afterwards, with no visible signal to wait for.
   await answer(phone, 2);
@@ -250,12 +241,15 @@ test('a phone learns nothing before the reveal, and then takes the same run home
   const before = (await Promise.all(received.slice(1))).join();
   expect(before).toContain('Will S3 start an election');
   expect(before).not.toMatch(/"right":\d|"home":"|counts|holds|time to win|first-election|first election/i);
-  await advanceUntil(room, isRevealed(room));
+  await pressUntil(room, 'PageDown', isRevealed(room));
   await expect(status(phone)).toHaveText(words.phone.right);
   await expectSameRun(await openPhone(browser, 'about:blank'), await getHomeLink(phone), await getStateHash(room));
 });
 
-test('the take-home page of a lecture in Chinese is complete, and in Chinese', async ({ browser, server }) => {
+test('the take-home page of a lecture in Chinese is complete, and in Chinese', { tag: '@release' }, async ({
+  browser,
+  server,
+}) => {
   const context = await browser.newContext({ locale: 'zh-CN', reducedMotion: 'reduce', serviceWorkers: 'block' });
   const room = await context.newPage();
   await room.goto(`${server.page}#/scene/first-election?p=class`);
@@ -268,7 +262,7 @@ test('the take-home page of a lecture in Chinese is complete, and in Chinese', a
   await phone.goto(`${server.phones}${code}/`);
   await phone.locator('#option0').click();
   await expect(room.locator('.class-head')).toContainText(zhHans.theClass.answers(1));
-  await advanceUntil(room, isRevealed(room));
+  await pressUntil(room, 'PageDown', isRevealed(room));
   await phone.goto(new URL((await phone.getByRole('link').getAttribute('href')) ?? '', phone.url()).href);
   await expect.poll(async () => (await getPageScenario(phone).catch(() => null))?.title).toBe('第一次选举');
   expect(JSON.stringify(await getPageScenario(phone))).toContain('这让候选人有时间胜出');
@@ -276,7 +270,7 @@ test('the take-home page of a lecture in Chinese is complete, and in Chinese', a
   expect(failed).toEqual([]);
 });
 
-if (IS_FULL_LECTURE) {
+test.describe('a whole lecture', { tag: '@release' }, () => {
   test('an audience window, a speaker and four phones go through three questions', async ({ browser, server }) => {
     const laptop = await browser.newContext({
       viewport: { width: 1366, height: 768 },
@@ -333,7 +327,7 @@ if (IS_FULL_LECTURE) {
       await expect(room.locator('.class-head')).toContainText(words.answers(4));
       await speaker.keyboard.press('PageDown');
       await expect(bars(room).nth(3)).toHaveText(/4$/);
-      await advanceUntil(speaker, isRevealed(speaker));
+      await pressUntil(speaker, 'PageDown', isRevealed(speaker));
       for (const phone of phones) await expect(phone.getByRole('link', { name: words.phone.home })).toBeVisible();
       expect(await getStateHash(room)).toBe(await getStateHash(speaker));
       await takeScreenshots(`revealed-${question}`, room, speaker, ...phones);
@@ -374,7 +368,7 @@ if (IS_FULL_LECTURE) {
           await expect(headline(room)).toContainText(isLikeRaft ? words.likeRaft : words.unlikeRaft);
           await takeScreenshots(`${name} ${nth}-decided`, room);
         }
-        await advanceUntil(room, async () => {
+        await pressUntil(room, 'PageDown', async () => {
           const { atUs, step } = await getCursorPosition(room);
           return broken === undefined ? atUs >= CLASS_SCENE_END_US : step >= broken.step;
         });
@@ -394,4 +388,4 @@ if (IS_FULL_LECTURE) {
       }
     });
   }
-}
+});

@@ -5,6 +5,7 @@ import { messages as lectureTexts } from '../../../src/features/lecture/texts/en
 import { labels as lectureLabels } from '../../../src/features/lecture/texts/en/labels.ts';
 import { figures } from '../../../src/features/pictures/texts/en/figures.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
+import { pressUntil } from '../../../test/browser/idle.ts';
 import { getPageScenario, getStateHash } from '../../../test/browser/raftlight.ts';
 import { startingWith } from '../../../test/message-patterns.ts';
 import { labels as classLabels } from '../src/texts/en/labels.ts';
@@ -57,9 +58,9 @@ async function prepareLecture(page: Page): Promise<{ readonly link: string; read
   return { link: await page.evaluate(() => navigator.clipboard.readText()), hash };
 }
 
-test('a copy of the 45-minute lecture gets an own question, travels as a link and is answered on two phones', async ({
-  browser,
-}) => {
+test('a copy of the 45-minute lecture gets an own question, travels as a link and is answered on two phones', {
+  tag: '@release',
+}, async ({ browser }) => {
   test.slow();
   const server = await new ClassServerProcess().start();
   const others = browser.contexts();
@@ -86,12 +87,11 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
     );
     await expect(room.locator('.class-head')).toContainText('2 phones');
 
-    const advanceUntil = (isThere: () => Promise<void>) =>
-      expect(async () => {
-        await button(speaker, lectureTexts.speaker.next).click();
-        await isThere();
-      }).toPass({ intervals: [0], timeout: 90_000 });
-    await advanceUntil(() => expect(speaker.locator('.headline-main')).toHaveText(QUESTION, { timeout: 700 }));
+    await pressUntil(
+      speaker,
+      'PageDown',
+      async () => (await speaker.locator('.headline-main').textContent()) === QUESTION,
+    );
     await expect(room.locator('.presentation-box .headline-main')).toHaveText(QUESTION);
     expect([await getStateHash(speaker), await getStateHash(room)]).toEqual([hash, hash]);
     const { actions = [] } = await getPageScenario(room);
@@ -164,10 +164,7 @@ test('a script goes into the playlist, is presented and polled, survives a live 
     await page.locator('.presentation [data-server="3"]').first().click();
     await page.getByRole('menuitem', { name: en.menus.crash }).click();
     await expect(button(page, en.scenePlayback.toScript)).toBeVisible();
-    await expect(async () => {
-      await page.keyboard.press('ArrowRight');
-      await expect(button(page, en.scenePlayback.toScript)).toBeHidden({ timeout: 500 });
-    }).toPass({ intervals: [0] });
+    await pressUntil(page, 'ArrowRight', () => button(page, en.scenePlayback.toScript).isHidden());
     await expect(headline).toHaveText('Three servers have x=1, and the leader fails.');
 
     await expectAfterPress('who can win?');

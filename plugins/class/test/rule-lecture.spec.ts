@@ -14,9 +14,9 @@ const LONGER_LOG_WINS = '(votedFor == none or votedFor == candidateId) and lastL
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const pane = (page: Page) => page.getByRole('complementary', { name: rules.title });
 
-test('a lecturer answers “why not let the longer log win?” from the speaker’s window, and goes on', async ({
-  browser,
-}) => {
+test('a lecturer answers “why not let the longer log win?” from the speaker’s window, and goes on', {
+  tag: '@release',
+}, async ({ browser }) => {
   const server = await new ClassServerProcess().start();
   const laptop = await browser.newContext({
     viewport: { width: 1366, height: 768 },

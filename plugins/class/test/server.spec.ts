@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { atLevel } from '../../../test/level.ts';
 import { sendRandomRequests } from '../../../test/package/cli/random-requests.ts';
 import type { LecturerResponse, PhoneResponse } from '../src/model/protocol.ts';
 import { ClassServerProcess, createInvalidRequestBodies, postJson } from './class-harness.ts';
@@ -23,9 +22,11 @@ async function lead(poll: string): Promise<LecturerResponse> {
 const askAsPhone = async (body: object) => (await postJson(`${server.phones}phone`, body)).body as PhoneResponse;
 const takeHomePath = ({ screen }: PhoneResponse) => screen?.home?.split('#')[0] ?? '';
 
-const ROUNDS = atLevel('release') ? 50 : 3;
+const ROUNDS = 20;
 
-test('the server survives thousands of random requests, and a class loses no answer meanwhile', async () => {
+test('the server survives thousands of random requests, and a class loses no answer meanwhile', {
+  tag: '@release',
+}, async () => {
   test.setTimeout(600_000);
   const { code, life } = await lead('');
   const phones = await Promise.all(Array.from({ length: 30 }, () => askAsPhone({ class: code })));

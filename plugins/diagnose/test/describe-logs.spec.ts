@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
+import { waitUntilIdle } from '../../../test/browser/idle.ts';
 import { anyOf, consecutive, patternOf } from '../../../test/message-patterns.ts';
 import { en } from './texts.ts';
 
@@ -21,19 +22,18 @@ type DroppedFiles = readonly (readonly [name: string, text: string])[];
 
 async function openWith(page: Page, files: DroppedFiles, url = './'): Promise<void> {
   await page.goto(`${url}#/scene/split-vote`);
-  await page.waitForFunction(() => 'raftlight' in window);
-  // The page attaches its drop listener shortly after the first render, so retry.
-  await expect(async () => {
-    await page.evaluate((all) => {
-      const dataTransfer = new DataTransfer();
-      for (const [name, text] of all) dataTransfer.items.add(new File([text], name));
-      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-    }, files);
-    await expect(page.getByRole('main', { name: en.topbar.places.diagnose })).toBeVisible({ timeout: 1_000 });
-  }).toPass();
+  await waitUntilIdle(page);
+  await page.evaluate((all) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, text] of all) dataTransfer.items.add(new File([text], name));
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+  }, files);
+  await expect(page.getByRole('main', { name: en.topbar.places.diagnose })).toBeVisible();
 }
 
-test('a user describes a custom log format, reads the report and saves the description', async ({ browser }) => {
+test('a user describes a custom log format, reads the report and saves the description', { tag: '@release' }, async ({
+  browser,
+}) => {
   // Uses the single-file build, because this feature may be used offline.
   const url = pathToFileURL('dist/raftlight.html').href;
   const page = await browser.newPage();

@@ -4,7 +4,9 @@ import { fillTemplate } from '../../../src/texts/text.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { saveDocScreenshot } from '../../../test/browser/doc-picture.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
+import { waitUntilIdle } from '../../../test/browser/idle.ts';
 import { getPageScenario } from '../../../test/browser/raftlight.ts';
+import { sampleCases } from '../../../test/level.ts';
 import { ANY, consecutive, patternOf, startingWith } from '../../../test/message-patterns.ts';
 import { en } from './texts.ts';
 
@@ -13,10 +15,14 @@ const FOLDER = 'plugins/diagnose/test/logs/etcd-cluster';
 const FILES = readdirSync(FOLDER).map((name) => `${FOLDER}/${name}`);
 
 // Also tests the single-file build, which operators use offline.
-for (const [where, urlOf] of [
-  ['served', (baseURL: string) => baseURL],
-  ['from a disk', () => pathToFileURL('dist/raftlight.html').href],
-] as const) {
+for (const [where, urlOf] of sampleCases(
+  [
+    ['served', (baseURL: string) => baseURL],
+    ['from a disk', () => pathToFileURL('dist/raftlight.html').href],
+  ] as const,
+  2,
+  'release',
+)) {
   test(`the logs of a real cluster explain why there was no leader, ${where}`, async ({ browser, baseURL }) => {
     const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
     const page = await context.newPage();
@@ -53,7 +59,10 @@ for (const [where, urlOf] of [
   });
 }
 
-test('the report is copied with a picture, both anonymized on request', async ({ page, context }) => {
+test('the report is copied with a picture, both anonymized on request', { tag: '@release' }, async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   // The image is rendered from text, so the test can search that text for a name.
   await page.addInitScript(() => {
@@ -92,7 +101,7 @@ test('the report is copied with a picture, both anonymized on request', async ({
 
 test('log files dropped on the page are opened, and distinguished from other files', async ({ page }) => {
   await page.goto('./#/scene/split-vote');
-  await page.waitForFunction(() => 'raftlight' in window);
+  await waitUntilIdle(page);
   const drop = (name: string, text: string): Promise<void> =>
     page.evaluate(
       ([file, content]) => {
@@ -102,11 +111,8 @@ test('log files dropped on the page are opened, and distinguished from other fil
       },
       [name, text] as const,
     );
-  // The page attaches its drop listener shortly after the first render, so retry.
-  await expect(async () => {
-    await drop('notes.txt', 'Buy milk.');
-    await expect(page.getByRole('alert')).toContainText('notes.txt', { timeout: 1_000 });
-  }).toPass();
+  await drop('notes.txt', 'Buy milk.');
+  await expect(page.getByRole('alert')).toContainText('notes.txt');
   const line = '2026-01-01T10:00:00.000Z [INFO]  raft: entering leader state: leader="Node at 10.0.0.1:8300 [Leader]"';
   await drop('consul.log', `${line}\n`);
   await expect(page).toHaveURL(/#\/diagnose$/);

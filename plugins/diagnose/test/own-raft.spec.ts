@@ -40,7 +40,9 @@ test('a trace opens at its first dangerous step, Raft continues from there, and 
   await expect(headline).toHaveText(said ?? '');
 });
 
-test('a trace without a dangerous step opens at what kept the cluster from working', async ({ page }) => {
+test('a trace without a dangerous step opens at what kept the cluster from working', { tag: '@release' }, async ({
+  page,
+}) => {
   const buffer = Buffer.from(
     toJsonLines([...new ScriptedCluster().elect(0, 1).stopAll().lines, ...scriptDeadlock().lines]),
   );
@@ -59,7 +61,7 @@ test('a trace without a dangerous step opens at what kept the cluster from worki
   await expect(headline).toContainText(fillTemplate(en.ownRaft.stalls.silentLeader.what, { who: 'S2', at: '1.3 s' }));
 });
 
-test('watches and the event search use the numbers of the trace', async ({ page }) => {
+test('watches and the event search use the numbers of the trace', { tag: '@release' }, async ({ page }) => {
   const buffer = Buffer.from(toJsonLines(new ScriptedCluster().elect(0, 1).stopAll().lines));
   await page.goto('./#/diagnose');
   await page.locator('input[type=file]').setInputFiles({ name: 'my.jsonl', mimeType: 'text/plain', buffer });

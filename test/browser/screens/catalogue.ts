@@ -14,6 +14,7 @@ import { labels as searchLabels } from '../../../src/features/search/texts/en/la
 import { COURSE_PARTS, COURSE_STEP_KINDS } from '../../../src/run/scenario/course.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { expect } from '../fixture.ts';
+import { pressUntil } from '../idle.ts';
 import { createInputMethod } from '../input-methods.ts';
 import { runPaletteCommand } from '../palette.ts';
 import { advanceToQuestion, openFirstVisit, openPage, openScenePage } from '../raftlight.ts';
@@ -111,10 +112,7 @@ async function openStillFirstVisit(page: Page): Promise<void> {
 async function betAndSeeWinner(page: Page): Promise<void> {
   await openStillFirstVisit(page);
   await page.locator('.first-steps .way').nth(1).click();
-  await expect(async () => {
-    await page.keyboard.press('ArrowRight');
-    expect(await page.getByText(en.firstSteps.bet.again).isVisible()).toBe(true);
-  }).toPass({ intervals: [0] });
+  await pressUntil(page, 'ArrowRight', () => page.getByText(en.firstSteps.bet.again).isVisible());
 }
 
 async function clickMessage(page: Page): Promise<void> {
@@ -355,8 +353,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: ['phone', 'laptop'],
   },
   'typed-logs': {
-    // The suggested lines are computed in the background, and the reference includes them.
-    open: inRun(toScriptHash(FIGURE_7), (page) => page.locator('.script-next .way').first().waitFor()),
+    open: visit(toScriptHash(FIGURE_7)),
     shows: '.log-answer svg',
     sizes: COMMON,
   },

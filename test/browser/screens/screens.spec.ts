@@ -1,23 +1,24 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { MAKES_PICTURES } from '../doc-picture.ts';
 import { expect, test } from '../fixture.ts';
+import { waitUntilIdle } from '../idle.ts';
 import { auditScreen } from './audit.ts';
 import { SCREENS, type Screen, SIZES, type Size } from './catalogue.ts';
 import { SHEET_FOLDER, writeContactSheet } from './contact-sheet.ts';
 import { type Measurements, measurePage } from './measure.ts';
 import { findUnpaintedText } from './paint.ts';
 import { formatReference, REFERENCES, type Section } from './reference.ts';
+import { RELEASE_SCREENS } from './release-screens.ts';
 
-const makesSheet = process.env['CONTACT_SHEET'] !== undefined;
-if (makesSheet) test.afterAll(({ browser }) => writeContactSheet(browser));
+if (MAKES_PICTURES) test.afterAll(({ browser }) => writeContactSheet(browser));
 
-/** Runs in the page. Waits until everything has loaded, and nothing has changed for a few frames. */
+/** Runs in the page. Waits until the fonts have loaded, and nothing has changed for a few frames. */
 async function waitUntilStill(): Promise<void> {
   let before = '';
   for (let calmFrames = 0; calmFrames < 3; ) {
     await new Promise(requestAnimationFrame);
-    const isLoading =
-      document.querySelector('[data-coming], [data-awaited]') !== null || document.fonts.status !== 'loaded';
+    const isLoading = document.fonts.status !== 'loaded';
     const isAnimating = document.getAnimations().some(({ playState }) => playState === 'running');
     const now = document.body.innerHTML;
     calmFrames = isLoading || isAnimating || now !== before ? 0 : calmFrames + 1;
@@ -31,6 +32,7 @@ function keepPointerAwake(): void {
 }
 
 async function measure(page: Page): Promise<Measurements> {
+  await waitUntilIdle(page);
   await page.evaluate(waitUntilStill);
   // Playwright transfers a string many times faster than a large object.
   const json = await page.evaluate<string>(`JSON.stringify((${measurePage.toString()})())`);
@@ -44,6 +46,7 @@ function expectNoFaults(faults: readonly string[], screen: Screen, label: string
 
 async function checkTabs(page: Page, screen: Screen, size: Size): Promise<void> {
   await page.setViewportSize(SIZES[size].viewport);
+  await waitUntilIdle(page);
   await page.evaluate(waitUntilStill);
   for (const tab of await page.getByRole('tab', { selected: false }).allTextContents()) {
     await page.getByRole('tab').getByText(tab, { exact: true }).click();
@@ -60,7 +63,7 @@ async function checkSize(page: Page, name: string, screen: Screen, size: Size): 
   const measurements = await measure(page);
   expect(measurements.lines.length, `${label} has text to audit`).toBeGreaterThan(0);
   expectNoFaults(auditScreen(measurements), screen, label);
-  if (makesSheet) await page.screenshot({ path: `${SHEET_FOLDER}/${label}.png` });
+  if (MAKES_PICTURES) await page.screenshot({ path: `${SHEET_FOLDER}/${label}.png` });
   // Not 1, because the ratio of a scaled element has rounding errors.
   await expect.soft(page.locator(screen.shows).last(), label).toBeInViewport({ ratio: 0.98, timeout: 2000 });
   return measurements;
@@ -93,12 +96,13 @@ for (const hasTouch of [true, false]) {
     const sizes = screen.sizes.filter((size) => SIZES[size].hasTouch === hasTouch);
     const [firstSize] = sizes;
     if (firstSize === undefined) continue;
+    const tag = RELEASE_SCREENS.includes(name) ? '@release' : [];
 
     test.describe(() => {
       test.use({ hasTouch, viewport: SIZES[firstSize].viewport, colorScheme: screen.isDark ? 'dark' : 'light' });
       if (screen.hasOwnServer) test.use({ expectedErrors: [/^request to another origin: http:\/\/127\.0\.0\.1:/] });
 
-      test(`${name} is in order on: ${sizes.join(', ')}`, async ({ page }) => {
+      test(`${name} is in order on: ${sizes.join(', ')}`, { tag }, async ({ page }) => {
         await page.addInitScript(keepPointerAwake);
         await screen.open(page);
         if (!hasTouch) await page.mouse.move(0, 0);

@@ -7,10 +7,10 @@ import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
+import { waitUntilIdle } from '../../browser/idle.ts';
 import { runPaletteCommand } from '../../browser/palette.ts';
 import { getCursorPosition, getPageScenario, getStateHash, openPage } from '../../browser/raftlight.ts';
 import { expectControlled, serveStaticFiles } from '../../browser/serve.ts';
-import { sampleCases } from '../../level.ts';
 
 const SCREENS = [
   { width: 390, height: 844 },
@@ -68,12 +68,12 @@ const PARTS = [
   { path: 'article/', firstScreen: '#figure-toy .figure-caption', asking: '#figure-figure-8' },
   { path: 'article-2/', firstScreen: 'h1', asking: '#figure-three-to-five' },
 ];
-const PAGES = sampleCases(SCREENS, 2, 'release').flatMap((viewport) => PARTS.map((part) => ({ viewport, ...part })));
+const PAGES = SCREENS.flatMap((viewport) => PARTS.map((part) => ({ viewport, ...part })));
 
 for (const { viewport, path, firstScreen, asking } of PAGES) {
-  test(`in ${path} at ${viewport.width} px, each figure fits the screen, nothing shifts, and axe finds nothing`, async ({
-    page,
-  }) => {
+  test(`in ${path} at ${viewport.width} px, each figure fits the screen, nothing shifts, and axe finds nothing`, {
+    tag: '@release',
+  }, async ({ page }) => {
     test.slow();
     await page.setViewportSize(viewport);
     await page.goto(`./${path}`);
@@ -123,7 +123,7 @@ test('a click crashes the leader of the opening cluster, and the value survives'
   await expect(toy.getByRole('img').getByText('x=7', { exact: true })).toHaveCount(4);
 });
 
-test('figures request frames only while they play in view', async ({ page }) => {
+test('figures request frames only while they play in view', { tag: '@release' }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.clock.install();
   await page.goto('./article/');
@@ -156,7 +156,7 @@ test('the keyboard changes a run, which opens in the debugger', async ({ page })
   await expect(link).not.toHaveAttribute('href', second);
   await link.click();
   await expect(page.locator('.workbench')).toBeVisible();
-  await page.waitForFunction(() => 'raftlight' in window);
+  await waitUntilIdle(page);
   await expect.poll(async () => (await getCursorPosition(page)).atUs).toBe(225_000);
   expect((await getPageScenario(page)).rules).toEqual({ win: 'votes >= 3' });
   await expect(page.getByRole('alert')).toHaveCount(0);
@@ -239,7 +239,9 @@ test.describe('without the engine', () => {
   });
 });
 
-test('a scene’s page keeps its story collapsed, and opens it as a list that fits the screen', async ({ page }) => {
+test('a scene’s page keeps its story collapsed, and opens it as a list that fits the screen', {
+  tag: '@release',
+}, async ({ page }) => {
   for (const width of [390, 1366]) {
     await page.setViewportSize({ width, height: 800 });
     await page.goto('./scene/two-leaders/');
@@ -279,7 +281,9 @@ test('the first screen and Learn lead to the article, and the tab names what is 
   await expect(page).toHaveURL(/\/article\/#one-server-one-value$/);
 });
 
-test('a shared scene has the address of its page, and opens at its moment, also offline', async ({ browser }) => {
+test('a shared scene has the address of its page, and opens at its moment, also offline', { tag: '@release' }, async ({
+  browser,
+}) => {
   const host = await serveStaticFiles('dist');
   const context = await browser.newContext({ serviceWorkers: 'allow', baseURL: host.url });
   const page = await context.newPage();
@@ -295,19 +299,21 @@ test('a shared scene has the address of its page, and opens at its moment, also 
     if (isOffline) host.close();
     const other = await context.newPage();
     await other.goto(link);
-    await other.waitForFunction(() => 'raftlight' in window);
+    await waitUntilIdle(other);
     await expect.poll(() => getStateHash(other)).toBe(hash);
   }
   await context.close();
 });
 
-test('the palette leads to the article', async ({ page }) => {
+test('the palette leads to the article', { tag: '@release' }, async ({ page }) => {
   await openPage(page, '');
   await runPaletteCommand(page, labels.read);
   await expect(page).toHaveURL(/\/article\/$/);
 });
 
-test('a rule that merely survives the figure’s run says so, and leads to a run that breaks it', async ({ page }) => {
+test('a rule that merely survives the figure’s run says so, and leads to a run that breaks it', {
+  tag: '@release',
+}, async ({ page }) => {
   await page.goto('./article/');
   const figure = await wake(page, 'stale-candidate');
   const link = figure.getByRole('link', { name: 'Let the simulator search for one.' });

@@ -3,6 +3,7 @@ import { labels as learnLabels } from '../../../src/features/learn/texts/en/labe
 import { messages as ruleTexts } from '../../../src/features/rules/texts/en/index.ts';
 import { COURSE_CHAPTERS, COURSE_PARTS } from '../../../src/run/scenario/course.ts';
 import { expect, test } from '../../browser/fixture.ts';
+import { pressUntil } from '../../browser/idle.ts';
 import { ANY, startingWith } from '../../message-patterns.ts';
 import { en } from './texts.ts';
 import { finishFirstVisit, walkCourse } from './walk.ts';
@@ -16,7 +17,7 @@ test('the first visit leads to the course', { tag: '@release' }, async ({ page }
   await expect(page.locator('.course')).toBeVisible();
 });
 
-test('Continue leads through the whole course', async ({ page }) => {
+test('Continue leads through the whole course', { tag: '@release' }, async ({ page }) => {
   test.slow();
   await page.goto('./#/learn');
   const steps: string[] = [];
@@ -72,7 +73,7 @@ test('the end of the course asks the missed questions again, and keeps those tha
   await expect(page.locator('.place .primary')).toHaveText(en.learn.toPractise);
 });
 
-test('the single file has no article, so its course begins with a scene', async ({ browser }) => {
+test('the single file has no article, so its course begins with a scene', { tag: '@release' }, async ({ browser }) => {
   const page = await browser.newPage();
   await page.goto(`${pathToFileURL('dist/raftlight.html').href}#/learn`);
   await page.getByRole('button', { name: en.course.start(1) }).click();
@@ -90,17 +91,16 @@ test('T shows the story as the recap of a scene of the lecture, and the clicker 
   await expect(page.locator('.cluster-drawing')).toBeVisible();
 });
 
-test('the second lecture can be given with the clicker alone, through its scenes and scripts', async ({ page }) => {
+test('the second lecture can be given with the clicker alone, through its scenes and scripts', {
+  tag: '@release',
+}, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/scene/too-far-behind?list=short-lecture-2&m=stage');
-  const headline = page.locator('.headline');
+  const headline = page.getByRole('region', { name: en.narration.region });
   const landmarks = [/Can S3 win an election/, /joint configuration committed/, /Can S1 win an election/, /lease/];
 
   for (const landmark of landmarks) {
-    await expect(async () => {
-      await page.keyboard.press('ArrowRight');
-      await expect(headline).toContainText(landmark, { timeout: 150 });
-    }).toPass({ intervals: [0], timeout: 120_000 });
+    await pressUntil(page, 'ArrowRight', async () => landmark.test(await headline.innerText()));
   }
   await expect(page).toHaveURL(/scene\/lease/);
 });

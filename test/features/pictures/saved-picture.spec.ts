@@ -39,7 +39,9 @@ test('the page saves a moment with the same bytes as the exporter in Node, and a
   expect(png.readUInt32BE(16)).toBe(1280);
 });
 
-test('the page saves the story of the whole run, with the same bytes as the exporter in Node', async ({ page }) => {
+test('the page saves the story of the whole run, with the same bytes as the exporter in Node', {
+  tag: '@release',
+}, async ({ page }) => {
   await page.goto('/#/scene/two-leaders?at=700ms');
   await openDialog(page);
   await page.getByLabel(en.figures.picture.of).selectOption(en.story.name);
@@ -54,7 +56,7 @@ test('the page saves the story of the whole run, with the same bytes as the expo
   }
 });
 
-test('a picture that only the page can draw is saved as displayed', async ({ page }) => {
+test('a picture that only the page can draw is saved as displayed', { tag: '@release' }, async ({ page }) => {
   await page.goto('/#/scene/figure-3-8');
   await expect(page.locator('.log-table')).toBeVisible();
   await runPaletteCommand(page, en.pictures.names.elections);

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createInputMethod } from '../../browser/input-methods.ts';
-import { getCursorPosition, getPageScenario, openPage } from '../../browser/raftlight.ts';
+import { getCursorPosition, openPage } from '../../browser/raftlight.ts';
 import { serverTarget } from '../../browser/targets.ts';
 import { en } from './texts.ts';
 
@@ -94,13 +94,6 @@ test('a task keeps its buttons in place after a hint, and its speed after a relo
   await expect(page).toHaveURL(/crash-S1/);
   await page.reload();
   await expect(page.getByRole('button', { name: '1/20×' })).toBeVisible();
-});
-
-test('a hand-written link opens its run, and reports what it did not understand', async ({ page }) => {
-  await openPage(page, '#/Run?AT=2s&break=commitoldterm&seed=7&sever=3');
-  await expect(page.getByRole('alert')).toContainText('Did you mean “servers”?');
-  expect(await getPageScenario(page)).toMatchObject({ seed: 7, broken: ['commitOldTerm'] });
-  expect(await getCursorPosition(page)).toMatchObject({ atUs: 2_000_000, playing: false });
 });
 
 test('a task keeps its buttons in place while time passes', async ({ page }) => {

@@ -68,9 +68,9 @@ test('an exercise breaks the naive rule, and keeps the solution, whose link show
   await expect(reader.getByRole('button', { name: rules.solved(rules.questions.win) })).toBeVisible();
 });
 
-test('the counterexample of each naive rule opens at its beginning, and opens in the debugger beside Raft', async ({
-  page,
-}) => {
+test('the counterexample of each naive rule opens at its beginning, and opens in the debugger beside Raft', {
+  tag: '@release',
+}, async ({ page }) => {
   for (const name of EXERCISES) {
     await openExercise(page, name);
     await getButton(page, rules.tryIt).click();
@@ -83,7 +83,9 @@ test('the counterexample of each naive rule opens at its beginning, and opens in
   await expect(page.getByText(rules.yours).filter({ visible: true }).first()).toBeVisible();
 });
 
-test('the log check alone lacks a clause, and its story has Raft’s run a click away', async ({ page }) => {
+test('the log check alone lacks a clause, and its story has Raft’s run a click away', { tag: '@release' }, async ({
+  page,
+}) => {
   const field = await openExercise(page, 'vote');
   await field.fill('lastLogTerm > myLastLogTerm || lastLogTerm == myLastLogTerm && lastLogIndex >= myLastLogIndex');
   await field.press('Enter');
@@ -95,7 +97,7 @@ test('the log check alone lacks a clause, and its story has Raft’s run a click
   await expect(getStories(page)).toContainText(patternOf(en.story.counterexample.differs));
 });
 
-test('a search that is stopped says so, can go on, and is no solution', async ({ page }) => {
+test('a search that is stopped says so, can go on, and is no solution', { tag: '@release' }, async ({ page }) => {
   const field = await openExercise(page, 'commit');
   await field.fill('copies == servers || copies > servers / 2 && entryTerm == currentTerm');
   await field.press('Enter');

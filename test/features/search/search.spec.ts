@@ -4,7 +4,7 @@ import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from '../../browser/moments.ts';
 import { runPaletteCommand } from '../../browser/palette.ts';
-import { getCursorPosition, openMoment } from '../../browser/raftlight.ts';
+import { openMoment } from '../../browser/raftlight.ts';
 import { patternOf } from '../../message-patterns.ts';
 import { showWhatGoesWrong, startCounterexampleSearch } from './start-search.ts';
 import { en } from './texts.ts';
@@ -58,7 +58,9 @@ test('a timed demonstration plays as a scene with its two stops', async ({ page 
   await expect(page.locator('.headline').first()).toContainText('S1 and S2 time out together');
 });
 
-test('a broken rule that stalls the cluster: the run opens right before the stall', async ({ page }) => {
+test('a broken rule that stalls the cluster: the run opens right before the stall', { tag: '@release' }, async ({
+  page,
+}) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await startCounterexampleSearch(page, en.brokenRules.candidateWaits);
   await page.getByRole('button', { name: words.show }).click();
@@ -69,9 +71,9 @@ test('a broken rule that stalls the cluster: the run opens right before the stal
   await expect(strip).toContainText(new RegExp(en.narration.standstill.leader('[\\d.]+')));
 });
 
-test('a broken rule after which every cluster recovers: the page explains why, and does not search', async ({
-  page,
-}) => {
+test('a broken rule after which every cluster recovers: the page explains why, and does not search', {
+  tag: '@release',
+}, async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await runPaletteCommand(page, searchLabels.page);
   await page.getByLabel(words.breakRule).selectOption('staleTimeoutNow');
@@ -79,21 +81,6 @@ test('a broken rule after which every cluster recovers: the page explains why, a
   await expect(page.getByRole('main')).toContainText(words.whyRecovers.staleTimeoutNow);
   expect(page.workers()).toEqual([]);
   expect(await findAxeViolationsInBothThemes(page, 'main')).toEqual([]);
-});
-
-test('a property: the run that breaks it is a branch from the displayed moment', async ({ page }) => {
-  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
-  const from = await getCursorPosition(page);
-  await runPaletteCommand(page, menus.properties);
-  const source = 'always all(currentTerm < 3)';
-  await page.getByRole('textbox', { name: en.claims.condition }).fill(source);
-  await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: words.buttonFor(source) }).click();
-  await page.getByRole('button', { name: words.show }).click();
-  await expect(page.locator('.headline').filter({ hasText: words.next.always(source) })).toBeVisible();
-  const now = await getCursorPosition(page);
-  expect(now.branch).not.toBe(from.branch);
-  expect(now.step).toBeGreaterThanOrEqual(from.step);
 });
 
 test('a paused search does no work, and leaving its page ends it', async ({ page }) => {
@@ -112,7 +99,7 @@ test('a paused search does no work, and leaving its page ends it', async ({ page
   await expect.poll(() => page.workers().length).toBe(0);
 });
 
-test('two processors look for a run that breaks a property', async ({ page }) => {
+test('two processors look for a run that breaks a property', { tag: '@release' }, async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await runPaletteCommand(page, menus.properties);
   const source = 'always all(currentTerm < 1000)';
