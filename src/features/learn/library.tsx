@@ -1,9 +1,15 @@
 import './library.css';
 import { CHAPTERS, LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
-import { useState } from 'react';
 import { openSceneByRef, searchItems, toSearchableScene } from '../../page/api/scene.ts';
 import { titleToFileName } from '../../page/api/sharing.ts';
-import { openRoute, toDemonstrationRoute, useSceneTextLocalizer, useToolTexts } from '../../page/api/state.ts';
+import {
+  openRoute,
+  setRouteQuery,
+  toDemonstrationRoute,
+  useRoute,
+  useSceneTextLocalizer,
+  useToolTexts,
+} from '../../page/api/state.ts';
 import { Button, RouteLink, RoutePageHeader } from '../../page/api/ui.ts';
 import { DEMONSTRATIONS, type Demonstration } from '../../run/scenario/demonstrations.ts';
 import { DemonstrationList, useSearchableDemonstrations } from './demonstration-list.tsx';
@@ -36,7 +42,7 @@ interface LibraryProps {
 /** The scene library. It shows all scenes, those of one subject, or the results of a search. */
 export function Library({ route, part }: LibraryProps) {
   const { learn: messages } = useToolTexts(getLearnTexts);
-  const [query, setQuery] = useState('');
+  const query = useRoute()?.query ?? '';
   const subjects = useSubjects();
 
   const results = useSearchResults(query);
@@ -53,7 +59,7 @@ export function Library({ route, part }: LibraryProps) {
           aria-label={messages.search}
           placeholder={messages.examples}
           value={query}
-          onChange={(event) => setQuery(event.target.value)}
+          onChange={(event) => setRouteQuery(event.target.value)}
           onKeyDown={({ key, nativeEvent }) => {
             // During IME composition, as for Chinese, Enter only confirms the input.
             if (key === 'Enter' && !nativeEvent.isComposing && results !== null) openFirstResult(results);

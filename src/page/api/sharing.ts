@@ -4,6 +4,7 @@ export { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../controls/page-ur
 export { OpenFileButton } from '../sharing/open-file-button.tsx';
 export { fitsInQrCode, QrCode } from '../sharing/qr-code.tsx';
 export { buildQuizItems } from '../sharing/quiz-items.ts';
+export { useResultLink } from '../sharing/route-link.ts';
 export { downloadFile, downloadScenario, getCsvSeparator } from '../sharing/save-file.ts';
 export {
   buildPlaylistHash,

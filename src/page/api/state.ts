@@ -22,7 +22,7 @@ export { endFirstVisit } from '../store/page-actions.ts';
 export { getStorageKey, persistedValue } from '../store/persisted.ts';
 export { clearPenStrokes, toggleAnnotationTool, updateOverlay } from '../store/presentation-overlay.ts';
 export { loadWithRetry, withLoadError } from '../store/resource-loading.ts';
-export { closeRoute, openRoute, toDemonstrationRoute, useRoute } from '../store/route.ts';
+export { closeRoute, openRoute, setRouteQuery, toDemonstrationRoute, useRoute } from '../store/route.ts';
 export { toScenarioWithActions } from '../store/scenario-actions.ts';
 export {
   changeOrigin,

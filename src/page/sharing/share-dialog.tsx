@@ -1,4 +1,6 @@
+import { hasNotes } from '../../run/script/writing/student-copy.ts';
 import { getCurrentRun } from '../store/current-run.ts';
+import { useRoute } from '../store/route.ts';
 import { getDraft } from '../store/script-drafts.ts';
 import './share-dialog.css';
 import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
@@ -19,28 +21,31 @@ import { fitsInQrCode, QrCode } from './qr-code.tsx';
 import { downloadScenario } from './save-file.ts';
 import { buildShareUrl, type ShareUrl } from './share.ts';
 
-/** Dialog for sharing the current moment as a link, QR code, iframe or file, and for opening a file. */
+/** Dialog for sharing what is on the screen. A page has a link and a QR code, and a run also an iframe and a file. */
 export default function ShareDialog() {
   const { dialogs, embed } = useText();
   const labels = dialogs.share;
-  const hasScenario = useAppState((state) => getCurrentRun(state).base !== 'recording');
+  const isPage = useRoute() !== null;
+  const hasScenario = useAppState((state) => state.route === null && getCurrentRun(state).base !== 'recording');
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [inLanguage, setInLanguage] = useState(() => appStore.getState().languageOfLink);
   const reportProblem = useCallback((problem: string) => setProblems([problem]), []);
   const shareUrl = useShareUrl(inLanguage ? { language: appStore.getState().language } : {}, reportProblem);
+  const { title, copied, tooLong } = isPage ? labels.page : labels;
 
   return (
-    <ModalDialog title={labels.title}>
+    <ModalDialog title={title}>
       <CopyField
         label={labels.link}
         text={shareUrl === null ? labels.making : getBestAddress(shareUrl.url)}
         isReady={shareUrl !== null}
         button={labels.copy}
-        copied={labels.copied}
+        copied={copied}
         onProblem={reportProblem}
       >
-        {shareUrl?.tooLong === true && <p className="window-note">{labels.tooLong}</p>}
+        {shareUrl?.tooLong === true && <p className="window-note">{tooLong}</p>}
       </CopyField>
+      <LinkContentsNote />
       {isLocalUrl(getPageBaseUrl().url) && (
         <p className="window-note">
           {embed.onlyHere} {hasScenario && embed.sendInstead}
@@ -48,23 +53,48 @@ export default function ShareDialog() {
       )}
       <CheckboxField label={labels.inLanguage} checked={inLanguage} onChange={setInLanguage} />
       <ValidationErrorList problems={problems} />
+      {!isPage && <RunOptions url={shareUrl?.url} hasScenario={hasScenario} onProblem={reportProblem} />}
+      {(isPage || hasScenario) && getPageBaseUrl().isPublic && (
+        <ShareOption title={embed.qr}>{shareUrl !== null && <QrSection shareUrl={shareUrl} />}</ShareOption>
+      )}
+    </ModalDialog>
+  );
+}
+
+/** Says where the link has less, or more, than the screen shows. */
+function LinkContentsNote() {
+  const { page, includesNotes } = useText().dialogs.share;
+  const note = useAppState(({ route, resultLinks, source, scenario }) => {
+    if (route === null) return source.kind !== 'scene' && hasNotes(scenario) ? includesNotes : null;
+    return resultLinks.length > 0 ? page.withResult : page.withoutOwnData;
+  });
+  return note !== null && <p className="window-note">{note}</p>;
+}
+
+interface RunOptionsProps {
+  readonly url: string | undefined;
+  readonly hasScenario: boolean;
+  readonly onProblem: ProblemHandler;
+}
+
+function RunOptions({ url, hasScenario, onProblem }: RunOptionsProps) {
+  const labels = useText().dialogs.share;
+  return (
+    <>
       <ToolSlot at="share" />
-      <ScriptSection url={shareUrl?.url} onProblem={reportProblem} />
-      {hasScenario && getPageBaseUrl().isPublic && <EmbedSection onProblem={reportProblem} />}
+      <ScriptSection url={url} onProblem={onProblem} />
+      {hasScenario && getPageBaseUrl().isPublic && <EmbedSection onProblem={onProblem} />}
       <ShareOption title={labels.file}>
         <SandboxWarning />
         <div className="share-row">
           <Button className="button" disabled={!hasScenario} onClick={downloadScenario}>
             {labels.save}
           </Button>
-          <OpenFileButton className="button" onProblem={reportProblem} />
+          <OpenFileButton className="button" onProblem={onProblem} />
         </div>
         <SingleFileDownload />
       </ShareOption>
-      {hasScenario && getPageBaseUrl().isPublic && (
-        <ShareOption title={embed.qr}>{shareUrl !== null && <QrSection shareUrl={shareUrl} />}</ShareOption>
-      )}
-    </ModalDialog>
+    </>
   );
 }
 
@@ -85,19 +115,27 @@ function getBestAddress(link: string): string {
 
 type ProblemHandler = (problem: string) => void;
 
-/** Returns the URL of the current moment with the given view options, or null while it is being built. */
+/** Returns the URL of the screen with the given view options, or null while it is being built. */
 function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: ProblemHandler): ShareUrl | null {
   const { failed } = useText().dialogs.share;
   const [shareUrl, setShareUrl] = useState<ShareUrl | null>(null);
   useEffect(() => {
     let isOpen = true;
     const view = { ...(mode && { mode }), ...(theme && { theme }), ...(language && { language }) };
-    buildShareUrl(getPageBaseUrl().url, view).then(
-      (made) => isOpen && setShareUrl(made),
-      () => isOpen && onProblem(failed),
-    );
+    const build = (): void =>
+      void buildShareUrl(getPageBaseUrl().url, view).then(
+        (made) => isOpen && setShareUrl(made),
+        () => isOpen && onProblem(failed),
+      );
+
+    build();
+    // A search goes on behind the dialog.
+    const unsubscribe = appStore.subscribe((now, before) => {
+      if (now.resultLinks !== before.resultLinks) build();
+    });
     return () => {
       isOpen = false;
+      unsubscribe();
     };
   }, [mode, theme, language, failed, onProblem]);
   return shareUrl;
@@ -185,14 +223,19 @@ function ScriptSection({ url, onProblem }: { readonly url: string | undefined; r
 /** Shows the link as a QR code, with a button to enlarge it for an audience. */
 function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
   const { embed } = useText();
-  const title = useScenarioTitle();
+  const runTitle = useScenarioTitle();
   const { url } = shareUrl;
+  const enlarge = (): void => {
+    // A page's heading comes from its tool.
+    const pageTitle = document.querySelector('.place h1')?.textContent;
+    openDialog({ kind: 'code', url, title: pageTitle ?? runTitle });
+  };
 
   if (!fitsInQrCode(url)) return <p className="window-note">{embed.qrTooLong}</p>;
   return (
     <div className="share-row share-qr">
       <QrCode url={url} label={embed.qrImage(url)} />
-      <Button className="button" onClick={() => openDialog({ kind: 'code', url, title })}>
+      <Button className="button" onClick={enlarge}>
         {embed.qrLarge}
       </Button>
     </div>

@@ -55,6 +55,7 @@ import { appStore, currentBranch } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
 import { describeBeside, getCursorIn, getScreen, openBeside, showScreen } from './link-screen.ts';
+import { formatRouteLink } from './route-link.ts';
 
 /** The result of opening a link or file. The caller turns it into a notice. */
 export type OpenLinkResult =
@@ -171,12 +172,21 @@ export interface ShareUrl {
 }
 
 /**
- * Builds the full URL of the current moment and reports whether it is too long to share, in which case a file is
+ * Builds the full URL of what is on the screen and reports whether it is too long to share, in which case a file is
  * needed.
  */
 export async function buildShareUrl(page: string, view: LinkViewOptions = {}): Promise<ShareUrl> {
-  const url = `${page.replace(/#.*$/, '')}${await buildLinkHash(view)}`;
+  const url = `${page.replace(/#.*$/, '')}${await buildScreenHash(view)}`;
   return { url, tooLong: isLinkTooLong(url) };
+}
+
+async function buildScreenHash(view: LinkViewOptions): Promise<string> {
+  const state = appStore.getState();
+  if (state.route !== null) return formatRouteLink(state.route, state.resultLinks.at(-1), view.language);
+
+  // A frame shows one scene, and a list with own scenes would carry all of them, with their notes.
+  const keepsList = view.mode !== 'embed' && !hasOwnScenes(state.view.list ?? '');
+  return buildLinkHash(keepsList ? { ...view, ...getPlaylistLinkView(state) } : view);
 }
 
 /** Opens a URL hash. If the link is invalid, the page is left unchanged. */

@@ -12,7 +12,7 @@ import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { finishOpeningLink, followUrlRoute } from '../store/page-actions.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../store/resource-loading.ts';
-import { closeRoute, formatRouteHash, parseRouteHash } from '../store/route.ts';
+import { closeRoute, parseRouteHash } from '../store/route.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
 import { appStore, currentTimeline, isEmbedded, isRunLong } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
@@ -22,6 +22,7 @@ import { getKeptToolFields, type KeptToolFields, restoreToolFields } from '../st
 import type { RouteLocation } from '../store/view-types.ts';
 import { getScreen, showScreen } from './link-screen.ts';
 import { reloadIfOutdated } from './offline.ts';
+import { formatRouteLink, parseResultLink } from './route-link.ts';
 import { applyLinkLanguage, buildLinkHash, type OpenLinkResult, openUrlHash, waitForSeekToFinish } from './share.ts';
 
 /** Delay between a state change and the URL update, in wall-clock milliseconds. */
@@ -76,7 +77,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
       const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
       if (isChanged && entry.opening === null && now.route !== null) closeRoute();
       // For a long run, build the link in a separate task from the one that renders the page.
-      if (now.route !== before.route) update(isRunLong(now) ? 1 : 0);
+      if (!isSamePage(now.route, before.route)) update(isRunLong(now) ? 1 : 0);
       else if (mayChangeEntry(now, before)) update(URL_UPDATE_DELAY_MS);
     });
   };
@@ -139,13 +140,17 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   await restoreQuestions(state?.questions);
 }
 
+function isSamePage(route: RouteLocation | null, other: RouteLocation | null): boolean {
+  return route?.place === other?.place && route?.part === other?.part;
+}
+
 function mayChangeEntry(now: AppState, before: AppState): boolean {
   return (Object.keys(now) as (keyof AppState)[]).some((name) => now[name] !== before[name] && !isTransientField(name));
 }
 
 /** Returns whether a navigation is between the picture and a route page and keeps the same run. */
 function canKeepRun(route: RouteLocation | null, state: EntryState | null): boolean {
-  if (state === null) return route !== null;
+  if (state === null) return route !== null && parseResultLink(location.hash) === null;
   const isSame = JSON.stringify(state.raftlight) === JSON.stringify(getEntryState().raftlight);
   return isSame && (route ?? appStore.getState().route) !== null;
 }
@@ -193,9 +198,8 @@ async function sync(entry: CurrentEntry): Promise<void> {
     entry.shown = now;
   }
 
-  const route = appStore.getState().route;
-  if (route !== null)
-    write(urlRoute === null || formatRouteHash(urlRoute) !== formatRouteHash(route), formatRouteHash(route));
+  const { route, resultLinks } = appStore.getState();
+  if (route !== null) write(!isSamePage(urlRoute, route), formatRouteLink(route, resultLinks.at(-1)));
 }
 
 /** A new edit or run gets a history entry, so that Back undoes it. A seek, or more input to the same edit, does not. */
@@ -273,13 +277,23 @@ async function openEntry(
   const restored = restoreSession(state?.raftlight);
   const { recorded } = (state?.raftlight ?? {}) as Partial<SerializedSession>;
   if (restored === null && recorded !== undefined) followUrlRoute(parseRouteHash(hash) ?? parseRouteHash(recorded));
-  if (restored === null) return openFresh(hash, startFresh, navigation);
+  if (restored === null) return openFresh(redirectToResult(hash), startFresh, navigation);
   await applyLinkLanguage(state?.language);
   if (navigation.isSuperseded()) return;
   appStore.getState().openSession(restored);
   restoreToolFields(state?.tools);
   const screen = state?.screen;
   if (screen !== undefined) void waitForSeekToFinish().then(() => showScreen(screen));
+}
+
+/** Returns the hash to open. A page's result replaces the page in the history, so that Back does not lead to it again. */
+function redirectToResult(hash: string): string {
+  const result = parseResultLink(hash);
+  if (result === null) return hash;
+
+  writeHistoryEntry(false, {}, getBasePath() + result);
+  followUrlRoute(parseRouteHash(result));
+  return result;
 }
 
 const UNLOAD_STATE_KEY = getStorageKey('left');

@@ -9,9 +9,17 @@ export function parseRouteHash(hash: string): RouteLocation | null {
   const unescaped = hash.replace(/%(25)*2F/gi, '/').replace(/\\|%5C/gi, '');
   const [, name, part = ''] = /^#\/(\w+)\/?([\w-]*)/.exec(unescaped) ?? [];
   const place = ROUTE_NAMES.find((routeName) => routeName === name);
-  return place === undefined ? null : { place, part };
+  if (place === undefined) return null;
+
+  const query = parseRouteParams(hash).get('q');
+  return query === null ? { place, part } : { place, part, query };
 }
 
+export function parseRouteParams(hash: string): URLSearchParams {
+  return new URLSearchParams(hash.replace(/^[^?]*/, ''));
+}
+
+/** Identifies a page, whatever is typed into it. */
 export function formatRouteHash({ place, part }: RouteLocation): string {
   return part === '' ? `#/${place}` : `#/${place}/${part}`;
 }
@@ -29,6 +37,16 @@ export function useRoute(): RouteLocation | null {
 export function openRoute(place: RouteName, part = ''): void {
   appStore.getState().pause();
   appStore.setState({ route: { place, part } });
+}
+
+export function setRouteQuery(query: string): void {
+  appStore.setState(({ route }) => ({ route: route && { ...route, query } }));
+}
+
+/** Makes Share and the address bar lead to a result of the open page. Returns a function that withdraws the link. */
+export function offerResultLink(hash: string): () => void {
+  appStore.setState(({ resultLinks }) => ({ resultLinks: [...resultLinks, hash] }));
+  return () => appStore.setState(({ resultLinks }) => ({ resultLinks: resultLinks.filter((link) => link !== hash) }));
 }
 
 export function closeRoute(): void {

@@ -31,6 +31,8 @@ export type RouteName = (typeof ROUTE_NAMES)[number];
 export interface RouteLocation {
   readonly place: RouteName;
   readonly part: string;
+  /** The text in the page's search field. */
+  readonly query?: string;
 }
 
 /** Maps each kind of dialog to its parameters. Tools add their own dialogs by augmenting this in their tool.tsx. */

@@ -30,6 +30,8 @@ export interface ViewState {
   readonly view: LinkViewOptions;
   /** The page that is shown instead of the picture. */
   readonly route: RouteLocation | null;
+  /** The hashes that open the results which that page shows, such as a found run. The last one is shared. */
+  readonly resultLinks: readonly string[];
   readonly selection: Selection | null;
   /** The question whose answer is open. Changing the selection closes it. */
   readonly whyNot: PanelQuestion | null;
@@ -92,6 +94,7 @@ type Field<T> =
 const VIEW_FIELDS = {
   view: { home: 'link', initial: {} },
   route: { home: 'link', initial: null },
+  resultLinks: { home: 'link', initial: [] },
   selection: { home: 'link', initial: null },
   whyNot: { home: 'link', initial: null },
   panes: { home: 'link', initial: null, isPerScene: true },

@@ -195,6 +195,14 @@ export const dialogs = {
     save: 'Save as a file',
     open: 'Open a file',
     failed: 'The link could not be created. Save a file instead.',
+    includesNotes: 'This link includes your notes. For a link without them, export your playlist on the Teach page.',
+    page: {
+      title: 'Share this page',
+      copied: 'Link copied.',
+      tooLong: 'This link is longer than 2,000 characters, and some programs truncate long links.',
+      withResult: 'The link opens the run, search or experiment that this page shows.',
+      withoutOwnData: 'The link opens this page. It does not include your own run, progress, playlist or files.',
+    },
     inLanguage: 'Always open in English',
   },
 

@@ -185,6 +185,14 @@ export const dialogs: Messages['dialogs'] = {
     save: '存为文件',
     open: '打开文件',
     failed: '无法生成链接。请改为存成文件。',
+    includesNotes: '这个链接包含您的备注。如需不含备注的链接，请在教学页面导出播放列表。',
+    page: {
+      title: '分享此页',
+      copied: '链接已复制。',
+      tooLong: '这个链接超过 2,000 个字符，有些程序会截断它。',
+      withResult: '链接会打开本页显示的运行、搜索或实验。',
+      withoutOwnData: '链接会打开本页，不含您自己的运行、进度、播放列表和文件。',
+    },
     inLanguage: '对所有人都以中文打开，否则用读者自己的语言',
   },
 

@@ -8,10 +8,22 @@ export const SCRIPTS = [
   'A: 1 1 2\nB: 1 1\nC: 1\nwho can win?\nA wins\nC wins',
 ] as const;
 
+/** The pages without a run. */
+const PAGES = [
+  '#/experiment/bug-voteTwice',
+  '#/experiment/search',
+  '#/learn',
+  '#/learn/scenes?q=split+vote',
+  '#/teach',
+  '#/practise/questions',
+  '#/diagnose',
+] as const;
+
 const ADDRESSES = [
   ...SCRIPTS.map((script) => `#/run?script=${encodeURIComponent(script)}`),
   '#/scene/first-election',
   '#/scene/shared-voter',
+  '#/scene/up-to-date-log?list=course',
   '#/task/two-leaders',
   '#/run?servers=3&at=400ms',
 ] as const;
@@ -22,6 +34,7 @@ const LINES = ['time passes', 'the leader crashes', 'who is leader?', 'S2 wins',
 /** A `pick` chooses one of whatever is there at that moment, by its remainder. */
 export type Input =
   | { readonly kind: 'open'; readonly address: string }
+  | { readonly kind: 'clickLink'; readonly address: string }
   | { readonly kind: 'type'; readonly line: string }
   | { readonly kind: 'setServers'; readonly count: number }
   | { readonly kind: 'setSeed'; readonly seed: number }
@@ -41,6 +54,9 @@ const withPick = (kind: Extract<Input, { pick: number }>['kind']) =>
 
 export const INPUTS: readonly fc.Arbitrary<Input>[] = [
   fc.constantFrom(...ADDRESSES).map((address) => ({ kind: 'open', address })),
+  fc
+    .constantFrom(...PAGES)
+    .chain((address) => fc.constantFrom<Input>({ kind: 'clickLink', address }, { kind: 'open', address })),
   fc.constantFrom(...LINES).map((line) => ({ kind: 'type', line })),
   fc.constantFrom(7, 3, 5).map((count) => ({ kind: 'setServers', count })),
   fc.constantFrom<Input>({ kind: 'togglePreVote' }, { kind: 'setSeed', seed: 2 }, { kind: 'setSeed', seed: 3 }),
@@ -53,7 +69,7 @@ export const INPUTS: readonly fc.Arbitrary<Input>[] = [
   fc.constantFrom<Input>({ kind: 'reload' }, { kind: 'back' }, { kind: 'forward' }),
 ];
 
-export const FIRST_ADDRESS: fc.Arbitrary<string> = fc.constantFrom(...ADDRESSES, '#/');
+export const FIRST_ADDRESS: fc.Arbitrary<string> = fc.constantFrom(...ADDRESSES, '#/', PAGES[0]);
 
 export function choose<T>(items: readonly T[], number: number): T | undefined {
   return items[number % items.length];

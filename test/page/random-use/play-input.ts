@@ -15,6 +15,7 @@ import {
   isEnabled,
   type UiCommand,
 } from '../../../src/page/store/command.ts';
+import { closeRoute, openRoute, parseRouteHash } from '../../../src/page/store/route.ts';
 import { findMovableLine, isEditorShown } from '../../../src/page/store/script.ts';
 import { appStore, isPresentationMode } from '../../../src/page/store/store.ts';
 import { serverCount } from '../../../src/run/scenario/types.ts';
@@ -120,8 +121,14 @@ function clickLine(pick: number): void {
   if (isEditorShown(app())) moveToLine((pick % lineCount) + 1);
 }
 
+/** A presentation has no links to other pages. */
+function clickLink(address: string): void {
+  const route = parseRouteHash(address);
+  if (route !== null && !isPresentationMode(app())) openRoute(route.place, route.part);
+}
+
 /** The other inputs wait for the history, or for a rest in the typing. */
-type InstantInput = Exclude<Input, { kind: 'open' | 'type' | 'reload' | 'back' | 'forward' }>;
+type InstantInput = Exclude<Input, { kind: 'open' | 'clickLink' | 'type' | 'reload' | 'back' | 'forward' }>;
 
 function playAtOnce(input: InstantInput): void {
   switch (input.kind) {
@@ -159,10 +166,13 @@ function playAtOnce(input: InstantInput): void {
 /** Leaves the page paused. */
 export async function playInput(tab: Tab, input: Input): Promise<void> {
   if (input.kind === 'open') await tab.visit(input.address);
-  else if (input.kind === 'type') await typeLine(tab, input.line);
+  else if (input.kind === 'clickLink') clickLink(input.address);
   else if (input.kind === 'reload') await tab.reload();
   else if (input.kind === 'back') await tab.go(-1);
   else if (input.kind === 'forward') await tab.go(1);
+  // The other inputs need the picture, so on another page the user goes back to it instead.
+  else if (app().route !== null) closeRoute();
+  else if (input.kind === 'type') await typeLine(tab, input.line);
   else playAtOnce(input);
 
   await tab.settle();

@@ -7,7 +7,7 @@ import { FIRST_ADDRESS, INPUTS, type Input } from './inputs.ts';
 import { playInput } from './play-input.ts';
 import {
   expectHistoryKeepsPage,
-  expectLinkOpensMoment,
+  expectLinksOpenScreen,
   expectUndoRestores,
   expectVerdictsOfShownRun,
   finishPresentation,
@@ -71,7 +71,7 @@ class InputCommand implements fc.AsyncCommand<Model, Tab> {
       expect(presented, "rule 5: the author's work").toBe(model.presented ?? presented);
       model.presented = presented;
     });
-    await tab.probe(() => expectLinkOpensMoment(tab, now));
+    await tab.probe(() => expectLinksOpenScreen(tab));
   }
 }
 

@@ -5,7 +5,9 @@ import type { LineNote } from '../../../src/page/editor/decorations.ts';
 import { useNotes } from '../../../src/page/editor/use-notes.ts';
 import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
 import { buildHeadline } from '../../../src/page/headline/headline-content.ts';
+import { getPlaylistLinkView } from '../../../src/page/scene/playlist.ts';
 import { isAtSceneEnd } from '../../../src/page/scene/presenting.ts';
+import { buildShareUrl } from '../../../src/page/sharing/share.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
 import { getCurrentRun, hasStops, isSceneDraft } from '../../../src/page/store/current-run.ts';
 import { toScenarioWithActions } from '../../../src/page/store/scenario-actions.ts';
@@ -53,6 +55,7 @@ const readWork = (): string => JSON.stringify(canonicalScenario(toScenarioWithAc
 /** What the user has in front of them. */
 export function observe() {
   return {
+    page: app().route,
     moment: readMoment(),
     work: readWork(),
     text: app().scriptDraft,
@@ -101,12 +104,28 @@ export function expectUndoRestores(before: Observation, now: Observation): void 
   appStore.setState(state, true);
 }
 
+/** The run behind another page is not on the screen. */
+function readLinkedScreen() {
+  const { route } = app();
+  if (route !== null) return { route };
+
+  const { line: _, ...position } = readMoment();
+  return { route, ...position, ...getPlaylistLinkView(app()) };
+}
+
 /** Rule 4. The link of a scene that is being written opens its start, for its readers. */
-export async function expectLinkOpensMoment(tab: Tab, { moment }: Observation): Promise<void> {
-  if (isSceneDraft(app())) return;
-  await tab.load(location.hash);
-  const { line: _, ...position } = moment;
-  expect(readMoment(), 'rule 4: the link').toMatchObject(position);
+export async function expectLinksOpenScreen(tab: Tab): Promise<void> {
+  if (app().route === null && isSceneDraft(app())) return;
+  const shown = readLinkedScreen();
+  const address = location.hash;
+  const [{ url: shared }] = await Promise.all([buildShareUrl(''), tab.settle()]);
+
+  await tab.load(address);
+  expect(readLinkedScreen(), 'rule 4: the address bar').toMatchObject(shown);
+  if (shared === address) return;
+
+  await tab.load(shared);
+  expect(readLinkedScreen(), 'rule 4: Share').toMatchObject(shown);
 }
 
 const MAX_PRESSES = 200;
@@ -119,7 +138,7 @@ function isAtEnd(): boolean {
 export async function finishPresentation(tab: Tab): Promise<string | null> {
   const { kind, base, original } = getCurrentRun(app());
   const hasEnd = (base === 'scene' || base === 'script') && (kind !== 'whatIf' || original !== null);
-  if (!isPresentationMode(app()) || !hasEnd) return null;
+  if (!isPresentationMode(app()) || !hasEnd || app().route !== null) return null;
 
   for (let presses = 0; !isAtEnd(); presses++) {
     expect(presses, 'rule 5: presses of → to the end').toBeLessThan(MAX_PRESSES);

@@ -1,4 +1,5 @@
-import { useEffect, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
+import { useResultLink } from '../../../../src/page/api/sharing.ts';
 import { appStore, useAppState, useToolTexts } from '../../../../src/page/api/state.ts';
 import { Button, RoutePageHeader, SelectField, TextField, ValidationErrorList } from '../../../../src/page/api/ui.ts';
 import { defaultScenario } from '../../../../src/run/scenario/defaults.ts';
@@ -18,6 +19,7 @@ import { clearExperiment, startExperiment, useExperimentState } from '../state/e
 import { type ExperimentTexts, getExperimentTexts } from '../texts/index.ts';
 import {
   buildExperimentFromForm,
+  buildExperimentLinkHash,
   type ExperimentFormState,
   getSelectedClusterScenario,
   getSelectedFigureName,
@@ -56,6 +58,7 @@ export default function ExperimentPage() {
     startExperiment(buildExperimentFromForm(submitted, own));
     return clearExperiment;
   }, [submitted, own]);
+  useResultLink(useCallback(() => buildExperimentLinkHash(submitted, own), [submitted, own]));
 
   const problems = [
     ...(problem === null ? [] : [describeExperimentError(withSettingLabel(problem, text), text)]),

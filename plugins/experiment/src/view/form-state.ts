@@ -41,9 +41,9 @@ const DEFAULT_FORM: ExperimentFormState = {
 };
 
 /** Builds the URL fragment that opens the experiment page with this form and cluster. */
-export async function buildExperimentLinkHash(form: ExperimentFormState, scenario: Scenario): Promise<string> {
-  const cluster = omit(scenario, 'actions', 'beats');
-  const view = { experiment: JSON.stringify(form) };
+export async function buildExperimentLinkHash(form: ExperimentFormState, currentScenario: Scenario): Promise<string> {
+  const cluster = omit(getSelectedClusterScenario(form, currentScenario), 'actions', 'beats');
+  const view = { experiment: JSON.stringify({ ...form, cluster: 'own' }) };
   const position = { step: 0, offsetUs: 0 };
   const fingerprint = stateHash(openClusterRun(scenarioToSpec(cluster)).world());
   return encodeRunLink({ scenario: cluster, position, fingerprint, branch: null, view }, deflateCompression);

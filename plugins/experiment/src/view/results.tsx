@@ -29,12 +29,7 @@ import { type ElectionTimeoutAdvice, recommendElectionTimeout } from '../model/t
 import { buildExperimentPlot, type ExperimentPlotData, type LinePlot, layOutEnlargedLinePlot } from '../plot.ts';
 import { type ExperimentProgress, stopExperiment } from '../state/experiment-store.ts';
 import { getExperimentTexts } from '../texts/index.ts';
-import {
-  buildExperimentLinkHash,
-  type ExperimentFormState,
-  getSelectedClusterScenario,
-  getSelectedFigureName,
-} from './form-state.ts';
+import { buildExperimentLinkHash, type ExperimentFormState, getSelectedFigureName } from './form-state.ts';
 
 interface Props {
   readonly playing: ExperimentProgress;
@@ -165,10 +160,7 @@ function ResultActions(
   const renderSvg = (): string =>
     figureToSvg(layOutEnlargedLinePlot(buildExperimentPlot(found, text), EXPORT_SIZE, 1.4), 'light');
   const savePng = async (): Promise<void> => downloadFile(`${name}.png`, await svgTextToPng(renderSvg()), 'image/png');
-  const copy = () =>
-    buildExperimentLinkHash({ ...written, cluster: 'own' }, getSelectedClusterScenario(written, own)).then(
-      copyLinkToClipboard,
-    );
+  const copy = () => buildExperimentLinkHash(written, own).then(copyLinkToClipboard);
 
   return (
     <div className="place-row">

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { stateHash } from '../../../engine/cluster/encode.ts';
 import {
   appStore,
   createToolFieldAction,
@@ -16,13 +17,24 @@ import {
   ScriptCounterexampleView,
   toRawFormInput,
 } from '../../../page/api/ui.ts';
+import type { SearchGoal } from '../../../run/query/goal.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
+import { formatScriptLink } from '../../../run/scenario/handwritten-link.ts';
+import { encodeRunLink } from '../../../run/scenario/link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
-import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '../../../run/scenario/types.ts';
+import {
+  getHostLabel,
+  getStops,
+  type Scenario,
+  type StopJson,
+  serverCount,
+  withStops,
+} from '../../../run/scenario/types.ts';
 import { tellCounterexample } from '../../../run/story/counterexample-stories.ts';
 import { listStopsReachedBy } from '../../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import type { PlayedCounterexample } from '../../../run/transcription/played-counterexample.ts';
+import { deflateCompression } from '../../../scheduler/compression.ts';
 import { explainCounterexample } from '../../../texts/describe/story/scripted-counterexample.ts';
 import { buildNarrationStops, toCounterexample } from '../narration.ts';
 import { type FoundScenario, isMinimizationObjective, type SearchTask } from '../state/task.ts';
@@ -124,10 +136,8 @@ export function openFoundRun(task: SearchTask, found: FoundScenario, name: strin
   }
 
   const texts = getSearchTexts(language);
-  const textsByLanguage = { [language]: texts, en: englishTexts };
   const { scenario, harm } = found;
-  const getName = (address: number): string => getHostLabel(scenario, address);
-  const stops = buildNarrationStops({ ...found, goal: aim, timeline: run, name: getName }, textsByLanguage);
+  const stops = narrateFoundRun(aim, found, run);
   if (breaking === null) {
     const own = listStopsReachedBy(currentTimeline(appStore.getState()), getStops(task.scenario), task.step);
     openBranch(run, task.step, name, [...own, ...stops]);
@@ -140,6 +150,37 @@ export function openFoundRun(task: SearchTask, found: FoundScenario, name: strin
   timeline.extendTo({ steps: found.step });
   seekStep(found.step - 1);
   offerFoundEvent({ harm, timeline, step: found.step });
+}
+
+function narrateFoundRun(goal: SearchGoal, found: FoundScenario, timeline: Timeline): readonly StopJson[] {
+  const { language } = appStore.getState();
+  const textsByLanguage = { [language]: getSearchTexts(language), en: englishTexts };
+  const name = (address: number): string => getHostLabel(found.scenario, address);
+  return buildNarrationStops({ ...found, goal, timeline, name }, textsByLanguage);
+}
+
+/** Links to the found script or run. Without one, only the search for a broken rule can be started by a link. */
+export async function buildSearchResultHash(
+  { aim, breaking }: SearchTask,
+  found: FoundScenario | null,
+  script: PlayedCounterexample | null,
+): Promise<string | null> {
+  const text = script?.own.script.scenario.script?.text;
+  if (text !== undefined) return formatScriptLink(text, null, {});
+  if (found === null) return breaking === null ? null : `#/search?break=${breaking}`;
+
+  const { step } = found;
+  const timeline = Timeline.of(scenarioToSpec(found.scenario));
+  timeline.extendTo({ steps: step });
+  const scenario = isMinimizationObjective(aim)
+    ? found.scenario
+    : withStops(found.scenario, narrateFoundRun(aim, found, timeline));
+
+  const fingerprint = stateHash(timeline.worldAt(step));
+  return encodeRunLink(
+    { scenario, position: { step, offsetUs: 0 }, fingerprint, branch: null, view: {} },
+    deflateCompression,
+  );
 }
 
 function getForkStep({ aim, step }: SearchTask): number {

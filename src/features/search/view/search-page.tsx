@@ -1,6 +1,7 @@
-import { useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
+import { useResultLink } from '../../../page/api/sharing.ts';
 import {
   appStore,
   closeRoute,
@@ -48,7 +49,7 @@ import {
 import { type FoundScenario, isMinimizationObjective, type SearchObjective } from '../state/task.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 import { DemonstrationPage } from './demonstration-page.tsx';
-import { FoundRunStory, FoundScript, openFoundRun } from './found-run.tsx';
+import { buildSearchResultHash, FoundRunStory, FoundScript, openFoundRun } from './found-run.tsx';
 
 /** Shows the search next to the experiments or on a page of its own, or else the demonstration that `part` names. */
 export default function SearchPage({ part }: ToolSlotProps['experiment']) {
@@ -210,6 +211,9 @@ function SearchStatus(session: SearchSession) {
   const { task, state, reports, script } = session;
   const found = findBestFoundScenario(reports);
   const isTold = state === 'ended' || (!seeksViolation(task) && (found?.length ?? 0) <= MAX_PREVIEW_LENGTH);
+  const told = isTold ? found : null;
+  useResultLink(useCallback(() => buildSearchResultHash(task, told, script), [task, told, script]));
+
   return (
     <>
       {isSearching(session) && <SearchProgressBar {...session} />}
@@ -218,7 +222,7 @@ function SearchStatus(session: SearchSession) {
         {found === null && state === 'ended' && <NothingFound {...session} />}
       </div>
       {script !== null && <FoundScript script={script} />}
-      {script === null && found !== null && isTold && <FoundRunStory task={task} found={found} />}
+      {script === null && told !== null && <FoundRunStory task={task} found={told} />}
       {found !== null && <OtherViolationLinks task={task} found={found} script={script} />}
       {!isMinimizationObjective(task.aim) && <TimeLimitPicker {...session} />}
     </>
