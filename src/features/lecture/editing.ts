@@ -12,6 +12,7 @@ import {
   showScriptDraft,
   toSceneOrigin,
   withReplacedScenario,
+  withScriptRuntime,
   withUnmodifiedScene,
 } from '../../page/api/scene.ts';
 import {
@@ -36,7 +37,7 @@ import { validateScene } from '../../run/questions/check.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { canonicalScenario } from '../../run/scenario/format.ts';
-import { parseScenario } from '../../run/scenario/parse.ts';
+import { parseScenario, parseScenarioText } from '../../run/scenario/parse.ts';
 import { formatSceneRef, MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
@@ -53,6 +54,7 @@ import { Timeline } from '../../run/timeline/timeline.ts';
 import { describeSceneProblem } from '../../texts/describe/problems.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { getLectureTexts } from './texts/index.ts';
+import { findUnsavedEdit, getSavedScriptText, setUnsavedEdit } from './unsaved-edits.ts';
 
 /** The actions of the scene editor. They change the stops of the open scenario, never its run. */
 
@@ -70,12 +72,56 @@ export function openSceneEditor(): void {
   updateSceneEditor({ problems: [] });
 }
 
-/** Opens a scene of a playlist for editing. From then on, the user's actions change the scene and are no what-ifs. */
+/** Opens a scene of a playlist in its editor, with the changes that the user has not saved yet. */
 export async function editPlaylistScene(list: Playlist, index: number): Promise<void> {
+  const scene = list[index];
+  if (scene === undefined) return;
+
+  const unsaved = findUnsavedEdit(scene);
+  const savedText = getSavedScriptText(scene);
   await openPlaylist(list, index);
-  changeOrigin(toEditedOrigin(appStore.getState()));
+  // The user may have opened something else meanwhile.
+  if (getSourceSceneRef(appStore.getState().source)?.id !== scene.id) return;
+
+  const offerDiscard = (): void => {
+    const { language, setNotice, editId } = appStore.getState();
+    const { restored, discard } = getLectureTexts(language).author;
+    const run = (): void => {
+      setUnsavedEdit(scene, null);
+      void editPlaylistScene(list, index);
+    };
+    setNotice({
+      kind: 'info',
+      text: restored,
+      action: { label: discard, run },
+      holds: () => appStore.getState().editId === editId,
+    });
+  };
+
+  if (savedText === null) editTimedScene(unsaved, offerDiscard);
+  else editSavedScript(savedText, unsaved, offerDiscard);
+}
+
+function editSavedScript(savedText: string, unsaved: string | null, onRestored: () => void): void {
+  showScriptDraft(savedText);
+  if (unsaved === null) return;
+
+  withScriptRuntime(({ editScript }) => {
+    editScript({ text: unsaved, line: unsaved.split('\n').length });
+    onRestored();
+  });
+}
+
+/** From here on, the user's actions change the scene and are no what-ifs. */
+function editTimedScene(unsaved: string | null, onRestored: () => void): void {
+  const origin = toEditedOrigin(appStore.getState());
+  const parsed = unsaved === null ? null : parseScenarioText(unsaved);
+  if (parsed?.ok) appStore.getState().openScenario(parsed.value.scenario, origin);
+  else changeOrigin(origin);
+
   closeSceneEditor();
   openSceneEditor();
+  if (parsed?.ok) onRestored();
 }
 
 /** Begins a new scene with the user's current run. A prepared scene or a tool's run gives way to a new cluster. */
@@ -282,6 +328,8 @@ function save(fullTitle = '', mode?: SaveMode): void {
 
   persistedUserPlaylist.update(() => (index < 0 ? [...list, saved] : list.with(index, saved)));
   activatePlaylist(persistedUserPlaylist.get());
+  const edited = getSourceSceneRef(state.source);
+  if (edited !== null) setUnsavedEdit(edited, null);
 
   const { step, atUs } = appStore.playhead.settle();
   const offsetUs = atUs - currentTimeline(state).index.atUs(step);

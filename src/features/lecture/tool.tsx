@@ -1,8 +1,9 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import {
+  getActivePlaylist,
   getDisplayedQuestion,
   getPlaylistPosition,
-  openPlaylist,
-  showScriptDraft,
+  persistedUserPlaylist,
   startPresenting,
   useSceneTitle,
   withScriptRuntime,
@@ -27,6 +28,7 @@ import { isSelfStudyPlaylist } from '../../run/scenario/playlist.ts';
 import type * as Editing from './editing.ts';
 import { updateSceneEditor } from './editor-state.ts';
 import { getLectureLabels } from './texts/labels.ts';
+import { findUnsavedEdit } from './unsaved-edits.ts';
 
 const SceneEditorPane = lazyComponent(() => import('./scene-editor-pane.tsx'));
 
@@ -78,11 +80,13 @@ function SceneEditorSlot() {
   return isOpen && canEdit && <SceneEditorPane />;
 }
 
-/** Students meet scenes, tasks and the first visit. There the command is only in the menu. */
+/** Students meet scenes, tasks, the first visit and other people's playlists. There the command is only in the menu. */
 function isAskOffered(state: AppState): boolean {
   if (state.playing || isEmbedded(state) || getDisplayedQuestion(state) !== null) return false;
-  const isInLecture = !isSelfStudyPlaylist(state.view.list ?? '') && getPlaylistPosition(state) !== null;
-  return isInLecture || ['custom', 'file'].includes(state.source.kind);
+  if (['custom', 'file'].includes(state.source.kind)) return true;
+  if (isSelfStudyPlaylist(state.view.list ?? '') || getPlaylistPosition(state) === null) return false;
+
+  return isPresentationMode(state) || isDeepEqual(getActivePlaylist(state), persistedUserPlaylist.get());
 }
 
 function AskHereButton() {
@@ -126,16 +130,21 @@ function EditPlaylistButton({ list, index }: ToolSlotProps['ownPlaylist']) {
   const labels = useToolTexts(getLectureLabels);
   const getTitle = useSceneTitle();
   const scene = index === null ? undefined : list[index];
-  const edit = (): void => {
-    const { script, beats } = scene?.own?.scenario ?? {};
-    if (index === null) withEditor((editing) => editing.startOwnRun());
-    else if (script === undefined || beats !== undefined)
-      withEditor((editing) => editing.editPlaylistScene(list, index));
-    else void openPlaylist(list, index).then(() => showScriptDraft(script.text));
-  };
+  if (index === null || scene === undefined)
+    return (
+      <Button className="place-link" onClick={() => withEditor((editing) => editing.startOwnRun())}>
+        {labels.addRun}
+      </Button>
+    );
+
+  const edit = (): void =>
+    void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.editPlaylistScene(list, index));
   return (
-    <Button className="place-link" aria-label={scene && labels.editScene(getTitle(scene))} onClick={edit}>
-      {scene === undefined ? labels.addRun : labels.edit}
-    </Button>
+    <>
+      {findUnsavedEdit(scene) !== null && <small>{labels.unsaved}</small>}
+      <Button className="place-link" aria-label={labels.editScene(getTitle(scene))} onClick={edit}>
+        {labels.edit}
+      </Button>
+    </>
   );
 }

@@ -2,7 +2,7 @@
 
 export { prepareDraft } from '../store/script-drafts.ts';
 export { rearrangeLine, writeActionsAsLines, writeOverrideAsLine, writeSettingsAsLines } from './acting.ts';
-export { openEditorWithLogs, returnToScript } from './editing.ts';
+export { editScript, openEditorWithLogs, returnToScript } from './editing.ts';
 export { addQuestionLine, listLineCommands } from './inserting.ts';
 export { showsLogAnswer } from './log-answer-state.ts';
 export { openEditor, prepareOpening } from './opening.ts';

@@ -62,5 +62,7 @@ export const author = {
   saveInPlaylist: 'Save to your playlist',
   full: 'Your playlist is full. Remove a scene from it, or save this one as a file.',
   saved: (place: number) => `This is scene ${place} of your playlist.`,
+  restored: 'Your unsaved changes are back. The playlist still has the earlier version.',
+  discard: 'Discard changes',
   showPlaylist: 'Show the playlist',
 };

@@ -1,0 +1,62 @@
+import { getSourceSceneRef, persistedUserPlaylist } from '../../page/api/scene.ts';
+import {
+  type AppState,
+  appStore,
+  currentTimeline,
+  persistedValue,
+  toScenarioWithActions,
+} from '../../page/api/state.ts';
+import { formatSceneRef, type SceneRef } from '../../run/scenario/playlist.ts';
+
+/** Keeps the changes to the scenes of the user's playlist until they are saved or discarded. */
+
+/** By scene, the text of its script, or else its scenario as JSON. */
+const unsavedEdits = persistedValue<ReadonlyMap<string, string>>(
+  'playlistEdits',
+  (stored) =>
+    new Map(Object.entries(JSON.parse(stored ?? '{}') as object).map(([scene, edit]) => [scene, String(edit)])),
+  (edits) => JSON.stringify(Object.fromEntries(edits)),
+);
+
+/** Null for a scene that is written in the scene editor. */
+export function getSavedScriptText({ own }: SceneRef): string | null {
+  return own?.scenario.beats === undefined ? (own?.scenario.script?.text ?? null) : null;
+}
+
+export function findUnsavedEdit(scene: SceneRef): string | null {
+  return unsavedEdits.get().get(formatSceneRef(scene)) ?? null;
+}
+
+/** Null forgets the edit. Those of scenes that have left the playlist are dropped too. */
+export function setUnsavedEdit(scene: SceneRef, edit: string | null): void {
+  const key = formatSceneRef(scene);
+  const listed = persistedUserPlaylist.get().map(formatSceneRef);
+
+  unsavedEdits.update((edits) => {
+    const others = new Map([...edits].filter(([other]) => other !== key && listed.includes(other)));
+    return edit === null ? others : others.set(key, edit);
+  });
+}
+
+function findOpenScene({ source }: AppState): SceneRef | undefined {
+  const open = getSourceSceneRef(source);
+  if (open === null) return undefined;
+  return persistedUserPlaylist.get().find((scene) => formatSceneRef(scene) === formatSceneRef(open));
+}
+
+function recordEdit(state: AppState, before: AppState): void {
+  const { scenario, scriptDraft, source } = state;
+  const isRetyped = scriptDraft !== null && before.scriptDraft !== null && scriptDraft !== before.scriptDraft;
+  const isRunChanged = scenario !== before.scenario || currentTimeline(state).spec !== currentTimeline(before).spec;
+  if (!isRetyped && !isRunChanged) return;
+
+  const scene = findOpenScene(state);
+  if (scene === undefined || scene !== findOpenScene(before)) return;
+
+  const savedText = getSavedScriptText(scene);
+  if (savedText !== null && isRetyped) setUnsavedEdit(scene, scriptDraft.trimEnd() === savedText ? null : scriptDraft);
+  if (savedText === null && source.kind === 'custom' && source.isDraft === true)
+    setUnsavedEdit(scene, JSON.stringify(toScenarioWithActions(scenario, currentTimeline(state))));
+}
+
+appStore.subscribe(recordEdit);

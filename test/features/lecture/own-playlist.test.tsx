@@ -1,0 +1,92 @@
+import { act, render, screen } from '@testing-library/react';
+import { beforeAll, expect, it } from 'vitest';
+import { at } from '../../../src/base/assert.ts';
+import {
+  changeScene,
+  editPlaylistScene,
+  saveScriptToPlaylist,
+  saveToPlaylist,
+} from '../../../src/features/lecture/editing.ts';
+import { labels } from '../../../src/features/lecture/texts/en/labels.ts';
+import { findUnsavedEdit } from '../../../src/features/lecture/unsaved-edits.ts';
+import { ToolSlot } from '../../../src/page/controls/tool-slot.tsx';
+import { persistedUserPlaylist } from '../../../src/page/scene/playlist.ts';
+import { editScript, openText } from '../../../src/page/script/editing.ts';
+import { scriptRuntime } from '../../../src/page/script/open.ts';
+import { buildPlaylistHash, openUrlHash } from '../../../src/page/sharing/share.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, applyActions, openDefaultRun, timeline } from '../../page/page.tsx';
+
+const SAVED = 'S1 wins\nS1 commits k=1';
+const CHANGED = `${SAVED}\nS1 crashes`;
+
+const edit = (): Promise<void> => editPlaylistScene(persistedUserPlaylist.get(), 0);
+const getSavedScene = () => at(persistedUserPlaylist.get(), 0);
+
+beforeAll(async () => {
+  await scriptRuntime.load();
+});
+
+async function changeSavedScript(): Promise<void> {
+  openText(SAVED);
+  saveScriptToPlaylist('add');
+  await edit();
+  editScript({ text: CHANGED, line: 3 });
+}
+
+it('brings back the unsaved change to a script, which can then replace the saved one', async () => {
+  await changeSavedScript();
+  openDefaultRun();
+  render(<ToolSlot at="ownPlaylist" list={persistedUserPlaylist.get()} index={0} />);
+  expect(screen.getByText(labels.unsaved)).toBeVisible();
+
+  await act(edit);
+  expect([app().scriptDraft, getSavedScene().own?.scenario.script?.text]).toEqual([CHANGED, SAVED]);
+
+  act(() => saveScriptToPlaylist('replace'));
+  expect([findUnsavedEdit(getSavedScene()), getSavedScene().own?.scenario.script?.text]).toEqual([null, CHANGED]);
+});
+
+it('forgets a change that is discarded', async () => {
+  await changeSavedScript();
+  await edit();
+  app().notice?.action?.run();
+  await expect.poll(() => app().scriptDraft).toBe(SAVED);
+  expect(findUnsavedEdit(getSavedScene())).toBeNull();
+});
+
+it('forgets a change that is undone', async () => {
+  await changeSavedScript();
+  app().undo();
+  expect(findUnsavedEdit(getSavedScene())).toBeNull();
+});
+
+it('brings back the texts and actions of a timed scene', async () => {
+  persistedUserPlaylist.update(() => [{ id: 'first-election', variant: null }]);
+  await edit();
+  expect(findUnsavedEdit(getSavedScene())).toBeNull();
+  changeScene({ title: 'Mine' });
+  applyActions({ do: 'crash', server: 2 });
+  const { actions } = timeline().spec;
+
+  openDefaultRun();
+  await edit();
+  expect([app().scenario.title, timeline().spec.actions]).toEqual(['Mine', actions]);
+
+  saveToPlaylist();
+  expect([getSavedScene().own?.scenario.title, findUnsavedEdit(getSavedScene())]).toEqual(['Mine', null]);
+});
+
+it('offers to add a question to the author of a playlist, and not to those who get its link', async () => {
+  openText(SAVED);
+  saveScriptToPlaylist('add');
+  render(<ToolSlot at="event" timeline={timeline()} step={0} />);
+  expect(screen.getByRole('button', { name: en.menus.askHere })).toBeVisible();
+
+  const own = await buildPlaylistHash(persistedUserPlaylist.get());
+  localStorage.clear();
+  for (const link of [own, '#/scene/same-log?list=short-lecture']) {
+    await act(() => openUrlHash(link));
+    expect(screen.queryByRole('button', { name: en.menus.askHere })).toBeNull();
+  }
+});
