@@ -8,7 +8,7 @@ import { ToolSlot } from '../controls/tool-slot.tsx';
 import { askWhyNot, openPane } from '../layout/panes.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { compareWith, getBesideBranch } from '../store/comparison.ts';
-import { findOriginalSceneBranch, getCurrentRun, hasStops } from '../store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { findLatestViolation, getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { sceneHasQuestions } from '../store/scene-stops.ts';
@@ -18,6 +18,11 @@ import type { AppStore } from '../store/types.ts';
 
 const RepairSuggestions = lazyComponent(() => import('./repair-suggestions.tsx'));
 const CompareWithFix = lazyComponent(() => import('./compare-with-fix.tsx'));
+const ReturnHint = lazyComponent(
+  () => import('./return-hint.tsx'),
+  'rest',
+  () => null,
+);
 const NextButton = preload(lazyComponent(() => import('./next-button.tsx')));
 
 /** Buttons for continuing from the headline. After a branch, an answer or a violation, also offers a share link. */
@@ -83,6 +88,7 @@ export function WhatIfActions() {
   const playing = useAppState((state) => state.playing);
   const stallKey = useAppState(getStallCauseKey);
   const canCompile = useAppState((state) => state.scriptDraft !== null);
+  const returnsByArrow = useAppState((state) => getRunRules(state).arrows === 'whatIfRows');
   const { play, pause } = appStore.getState();
   if (kind !== 'whatIf' || (original === null && !canCompile)) return null;
 
@@ -97,6 +103,7 @@ export function WhatIfActions() {
             {branches.compare}
           </Button>
         )}
+        {returnsByArrow && <ReturnHint />}
       </div>
     );
 
@@ -113,6 +120,7 @@ export function WhatIfActions() {
         <Button className="way" onClick={playing ? pause : play}>
           {playing ? scenePlayback.stopWatching : quiz.watch}
         </Button>
+        {returnsByArrow && <ReturnHint />}
       </div>
     </>
   );

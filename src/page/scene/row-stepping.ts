@@ -1,5 +1,6 @@
 import { US_PER_SECOND } from '../../base/time.ts';
 import { findAdjacentRowStep } from '../../run/story/navigation.ts';
+import { simulateAhead } from '../../run/timeline/forecast.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
@@ -16,19 +17,25 @@ export function goToAdjacentRow(direction: 1 | -1): void {
 /** Enough for a few elections. A cluster without a majority would go on for ever. */
 const MAX_WHAT_IF_US = US_PER_SECOND;
 
-/** Goes to a what-if's next row. Returns false if it has settled: no row follows soon after the user's latest change. */
+/** Goes to a what-if's next row. Returns false if there is none. */
 export function advanceWhatIf(): boolean {
-  const { step } = appStore.playhead.settle();
-  const state = appStore.getState();
+  appStore.playhead.settle();
+  const next = findNextWhatIfStep(appStore.getState());
+  if (next !== null) appStore.getState().openAt(next, 0);
+  return next !== null;
+}
+
+/** Null if the what-if has settled: no row follows soon after the user's latest change. Leaves the run as it is. */
+export function findNextWhatIfStep(state: AppState): number | null {
+  const { step } = state.cursor;
   const timeline = currentTimeline(state);
   // A small protocol has no story, so each of its events is a row.
   const next = state.scenario.lesson === undefined ? findAdjacentRowStep(timeline, step, 1) : step + 1;
-  if (next === null) return false;
+  if (next === null) return null;
 
-  timeline.extendTo({ steps: next });
-  if (next > timeline.steps || timeline.index.atUs(next) > getLatestChangeUs(state) + MAX_WHAT_IF_US) return false;
-  state.openAt(next, 0);
-  return true;
+  const endUs = getLatestChangeUs(state) + MAX_WHAT_IF_US;
+  const run = next > timeline.steps ? simulateAhead(timeline, endUs) : timeline;
+  return next <= run.steps && run.index.atUs(next) <= endUs ? next : null;
 }
 
 /** Returns the time of the latest action that does not repeat, or that at which the original was left. */

@@ -90,6 +90,8 @@ export const scenePlayback = {
   toRecord: 'Back to the recorded run',
   toScene: 'Back to the scene',
   toScript: 'Back to the script',
+  arrowToScene: 'The next → returns to the scene.',
+  arrowToScript: 'The next → returns to the script.',
   attempt: 'Attempt',
   scriptEnded: 'That was the last line of the script.',
   toOriginal: 'Back to the original',

@@ -80,6 +80,8 @@ export const scenePlayback: Messages['scenePlayback'] = {
   toRecord: '回到所记录的运行',
   toScene: '回到场景',
   toScript: '回到脚本',
+  arrowToScene: '再按 → 就回到场景。',
+  arrowToScript: '再按 → 就回到脚本。',
   attempt: '尝试',
   scriptEnded: '这是脚本的最后一行。',
   toOriginal: '回到原来的运行',

@@ -1,0 +1,22 @@
+import { createWeakCache } from '../../base/memoize.ts';
+import { findNextWhatIfStep } from '../scene/row-stepping.ts';
+import { getCurrentRun } from '../store/current-run.ts';
+import { useAppState } from '../store/hooks.ts';
+import { currentTimeline } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import type { AppState } from '../store/types.ts';
+
+const getCachedIsLast = createWeakCache<object, boolean>();
+
+function isAtLastRow(state: AppState): boolean {
+  if (state.playing) return false;
+  return getCachedIsLast(currentTimeline(state).spec, [state.cursor.step], () => findNextWhatIfStep(state) === null);
+}
+
+/** At the last row of a presented what-if, says that the next press leaves it. */
+export default function ReturnHint() {
+  const { scenePlayback } = useText();
+  const isScript = useAppState((state) => getCurrentRun(state).base === 'script');
+  const isLast = useAppState(isAtLastRow);
+  return isLast && <p role="status">{isScript ? scenePlayback.arrowToScript : scenePlayback.arrowToScene}</p>;
+}

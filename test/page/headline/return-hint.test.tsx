@@ -1,0 +1,30 @@
+import { act, render, screen } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { performActions } from '../../../src/page/commands/action-command.ts';
+import { navigateByArrowKey } from '../../../src/page/commands/arrow-keys.ts';
+import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
+import { openText } from '../../../src/page/script/editing.ts';
+import { scriptRuntime } from '../../../src/page/script/open.ts';
+import { getCurrentRun } from '../../../src/page/store/current-run.ts';
+import { enterViewMode } from '../../../src/page/store/page-actions.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, mountLazyComponents } from '../page.tsx';
+
+it('says that → returns at the last row of a presented what-if, and only there', async () => {
+  await scriptRuntime.load();
+  openText('S1 wins\nS1 commits k=1');
+  enterViewMode('presentation');
+  performActions({ do: 'crash', server: 1 });
+  app().pause();
+  render(<WhatIfActions />);
+  await mountLazyComponents();
+
+  const announced: boolean[] = [];
+  while (getCurrentRun(app()).kind === 'whatIf') {
+    announced.push(screen.queryByText(en.scenePlayback.arrowToScript) !== null);
+    act(() => navigateByArrowKey(1));
+    await mountLazyComponents();
+  }
+  expect(announced.length).toBeGreaterThan(1);
+  expect(announced.indexOf(true)).toBe(announced.length - 1);
+});
