@@ -75,6 +75,7 @@ export default function CourseExportDialog({ request: { name, list } }: { readon
   const file = titleToFileName(name) || 'raftlight';
   const frames = buildEmbedHtml(scenes, text);
   const scenesWithQuestions = scenes.filter((scene) => getQuizItems(scene).length > 0);
+  const linkedCount = scenes.flatMap(getQuizItems).filter(({ caveat }) => caveat !== null).length;
   const gift = (): string =>
     scenesWithQuestions.map((scene) => quizToGift(scene.title, getQuizItems(scene), quiz)).join('\n');
 
@@ -110,6 +111,7 @@ export default function CourseExportDialog({ request: { name, list } }: { readon
       <p className="window-note" role="status">
         {simulated === null ? course.coming : scenesWithQuestions.length === 0 ? quiz.none : course.aboutQuestions}
       </p>
+      {linkedCount > 0 && <p className="window-note">{course.needLink(linkedCount)}</p>}
       <div className="share-row">
         {exportActions.map(([label, onClick]) => (
           <Button key={label} className="button" disabled={scenesWithQuestions.length === 0} onClick={onClick}>

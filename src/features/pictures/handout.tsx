@@ -1,6 +1,13 @@
 import './pictures.css';
 import { useEffect, useState } from 'react';
-import { fitsInQrCode, getPageBaseUrl, isLocalUrl, QrCode } from '../../page/api/sharing.ts';
+import {
+  fitsInQrCode,
+  getPageBaseUrl,
+  isLocalUrl,
+  PrintedAnswer,
+  PrintedQuestion,
+  QrCode,
+} from '../../page/api/sharing.ts';
 import {
   appStore,
   sceneHasQuestions,
@@ -16,7 +23,7 @@ import { getFigureDisplayNames } from './picture-settings.tsx';
 import {
   buildPrintedStops,
   buildPrintedStory,
-  type PrintedQuestion,
+  type NumberedQuestion,
   type PrintedScene,
   type PrintedStop,
   splitQuestionsIntoSheets,
@@ -98,15 +105,14 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
   }
 
   const parts = splitQuestionsIntoSheets(paper.scenes);
-  const isList = paper.scenes.length > 1;
   return (
     <PrintOnlyContent className={paper.kind}>
       <PrintHeader {...paper} />
       {paper.kind === 'strip' && <StopStrip stops={paper.scenes.flatMap(({ stops }) => stops)} />}
-      {paper.kind === 'key' && parts.flat().map((question) => <AnswerKeyEntry key={question.number} {...question} />)}
+      {paper.kind === 'key' && parts.flat().map((question) => <PrintedAnswer key={question.number} {...question} />)}
       {paper.kind === 'key' && paper.scenes.map((scene) => <SceneStory key={scene.title} {...scene} />)}
       {paper.kind === 'handout' &&
-        parts.map((part, nth) => <QuestionSheet key={part[0]?.number} questions={part} nth={nth} isList={isList} />)}
+        parts.map((part, nth) => <QuestionSheet key={part[0]?.number} questions={part} nth={nth} />)}
     </PrintOnlyContent>
   );
 }
@@ -166,59 +172,19 @@ function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
   );
 }
 
-function QuestionSheet(props: {
-  readonly questions: readonly PrintedQuestion[];
-  readonly nth: number;
-  readonly isList: boolean;
-}) {
-  const { figures, presentation, betweenSentences } = useToolTexts(getPicturesTexts);
+function QuestionSheet({ questions, nth }: { readonly questions: readonly NumberedQuestion[]; readonly nth: number }) {
+  const { figures } = useToolTexts(getPicturesTexts);
   return (
     <section className="printed-part">
-      {props.nth > 0 && <h2>{figures.handout.part(props.nth + 1, props.nth)}</h2>}
+      {nth > 0 && <h2>{figures.handout.part(nth + 1, nth)}</h2>}
       <ol className="printed-stops">
-        {props.questions.map(({ number, title, lead, text, pictures, item: { question, choices } }) => (
-          <li key={number}>
-            <p className="printed-text">
-              <b>
-                {number}. {props.isList && title}
-              </b>
-              {props.isList ? <br /> : ' '}
-              {[...lead, text].join(betweenSentences)}
-            </p>
+        {questions.map(({ number, pictures, item }) => (
+          <PrintedQuestion key={number} number={number} item={item}>
             <Pictures pictures={pictures} />
-            <div className="printed-question">
-              <p>{question}</p>
-              {choices.length === 0 && <div className="printed-lines" />}
-              {choices.map((choice, index) => (
-                <p key={choice}>
-                  {presentation.letter(index)}. {choice}
-                </p>
-              ))}
-            </div>
-          </li>
+          </PrintedQuestion>
         ))}
       </ol>
     </section>
-  );
-}
-
-function AnswerKeyEntry({ number, item: { question, right, because, key } }: PrintedQuestion) {
-  const { presentation } = useToolTexts(getPicturesTexts);
-  return (
-    <div className="printed-key">
-      <p>
-        {number}. {question}
-      </p>
-      {right !== null && (
-        <p>
-          <b>
-            {key?.kind === 'choice' && `${presentation.letter(key.right)}. `}
-            {right}
-          </b>
-        </p>
-      )}
-      <p>{because}</p>
-    </div>
   );
 }
 

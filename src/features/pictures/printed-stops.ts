@@ -9,8 +9,10 @@ import { createFigureInput, type FigureInput } from '../../picture/figure/subjec
 import { figureToSvg } from '../../picture/figure/svg.ts';
 import { hasClocks } from '../../picture/lessons/clock-chart.ts';
 import { buildStoryPages } from '../../picture/story/export.ts';
-import type { QuizItem } from '../../run/questions/answer.ts';
+import type { RunStop } from '../../run/questions/answer.ts';
+import { findHiddenValues, hidesServerState } from '../../run/questions/hidden-values.ts';
 import { findSceneEnd, simulateToLastStop } from '../../run/questions/locate-stops.ts';
+import type { QuizItem } from '../../run/questions/quiz-item.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { listMessageTransits } from '../../run/timeline/message-transits.ts';
 
@@ -45,8 +47,7 @@ export async function buildPrintedStops(
   const timeline = currentTimeline(scene);
 
   const viewsAt = (json: StopJson, subject: FigureInput): readonly FigureName[] => {
-    // A figure cannot cover the logs that a question asks about.
-    if (!isStrip && (json.question === undefined || json.focus?.hides === 'logs')) return [];
+    if (!isStrip) return chooseHandoutFigures(json, subject, view);
     return view === null ? chooseFigures(json, subject) : [view];
   };
 
@@ -72,10 +73,27 @@ export async function buildPrintedStops(
     const views = viewsAt(json, subject);
     const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
     const item = items.find((candidate) => candidate.stopIndex === stopIndex) ?? null;
-    const text = [words.localize(json.text), json.outcome ?? ''].filter((part) => part !== '').join(' – ');
+    const text = describeStop(json, words);
     printed.push({ stopIndex, time: formatFixedMs(atUs), text, pictures, item });
   }
   return printed;
+}
+
+/** On paper, a `say:` adds to its line and does not replace it. */
+function describeStop({ text, parts, outcome = '' }: RunStop, { localize }: TextContext): string {
+  const line = parts?.question || parts?.action;
+  const sentences = line ? [line, localize({ en: parts.said }), outcome] : [localize(text), outcome];
+  return sentences.filter((sentence) => sentence !== '').join(' – ');
+}
+
+/** The premises have a table of the logs, and all that a script's picture shows. */
+function chooseHandoutFigures(stop: RunStop, subject: FigureInput, chosen: FigureName | null): readonly FigureName[] {
+  const servers = listLogRows(subject.timeline.worldAt(subject.step)).map(({ address }) => address);
+  if (stop.question === undefined || hidesServerState(findHiddenValues(stop, servers))) return [];
+  if (chosen !== null) return [chosen];
+  if (stop.parts !== undefined) return [];
+
+  return chooseFigures(stop, subject).filter((name) => name !== 'logs' || subject.name.isLesson === true);
 }
 
 /** The width in pixels of a story, which gives its sentences about 10 pt on paper. */
@@ -129,12 +147,11 @@ export interface PrintedScene {
   readonly story: readonly string[];
 }
 
-/** A question on a handout, with the texts of the stops that lead up to it. */
-export interface PrintedQuestion extends PrintedStop {
+/** A question on a handout. */
+export interface NumberedQuestion extends PrintedStop {
   readonly item: QuizItem;
   readonly number: number;
   readonly title: string;
-  readonly lead: readonly string[];
 }
 
 /**
@@ -143,20 +160,17 @@ export interface PrintedQuestion extends PrintedStop {
  */
 export function splitQuestionsIntoSheets(
   scenes: readonly Omit<PrintedScene, 'story'>[],
-): readonly (readonly PrintedQuestion[])[] {
-  const sheets: Omit<PrintedQuestion, 'number'>[][] = [];
+): readonly (readonly NumberedQuestion[])[] {
+  const sheets: Omit<NumberedQuestion, 'number'>[][] = [];
   for (const { title, stops } of scenes) {
-    let lead: string[] = [];
     let nth = 0;
     for (const { item, ...stop } of stops) {
-      if (item === null) lead.push(stop.text);
-      else {
-        sheets[nth] = [...(sheets[nth] ?? []), { ...stop, item, title, lead }];
-        lead = [];
-        nth++;
-      }
+      if (item === null) continue;
+      sheets[nth] = [...(sheets[nth] ?? []), { ...stop, item, title }];
+      nth++;
     }
   }
+
   let number = 0;
   return sheets.map((sheet) => sheet.map((question) => ({ ...question, number: ++number })));
 }

@@ -2,6 +2,7 @@
 
 export { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../controls/page-url.ts';
 export { OpenFileButton } from '../sharing/open-file-button.tsx';
+export { PrintedAnswer, PrintedQuestion } from '../sharing/printed-question.tsx';
 export { fitsInQrCode, QrCode } from '../sharing/qr-code.tsx';
 export { buildQuizItems } from '../sharing/quiz-items.ts';
 export { useResultLink } from '../sharing/route-link.ts';

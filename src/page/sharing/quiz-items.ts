@@ -1,6 +1,7 @@
 import { stateHash } from '../../engine/cluster/encode.ts';
 import { isServerHost } from '../../engine/cluster/hosts.ts';
-import type { CorrectAnswer, QuizAnswerKey, QuizItem } from '../../run/questions/answer.ts';
+import type { CorrectAnswer, RunStop } from '../../run/questions/answer.ts';
+import type { QuizAnswerKey, QuizItem } from '../../run/questions/quiz-item.ts';
 import { appendLinkScreen, encodeRunLink } from '../../run/scenario/link.ts';
 import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import { getChoiceText } from '../../run/scenario/types.ts';
@@ -8,12 +9,13 @@ import { withoutNotes } from '../../run/script/writing/student-copy.ts';
 import { deflateCompression } from '../../scheduler/compression.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { getPageBaseUrl } from '../controls/page-url.ts';
-import { computeCorrectAnswer, withUnmodifiedScene } from '../scene/quiz.ts';
+import { computeCorrectAnswer, findAllSceneStops, withUnmodifiedScene } from '../scene/quiz.ts';
 import { loadScriptStops } from '../script/open.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
-import type { AppState } from '../store/types.ts';
+import type { AppState, ScenarioOrigin } from '../store/types.ts';
+import { buildPremises } from './premises.ts';
 
 interface SceneQuestion extends QuizItem {
   readonly stopIndex: number;
@@ -23,8 +25,12 @@ interface SceneQuestion extends QuizItem {
 export async function buildQuizItems(state: AppState, texts: TextContext): Promise<readonly SceneQuestion[]> {
   await loadScriptStops(state.scenario);
   const scene = withUnmodifiedScene(state);
+  // Links and premises need the run, although a script's keys do not.
+  findAllSceneStops(scene);
   const questions = getRunStops(scene).flatMap((json, stopIndex) =>
-    json.question === undefined ? [] : [{ json, stopIndex, question: texts.localize(json.question) }],
+    json.question === undefined
+      ? []
+      : [{ json, stopIndex, question: json.parts?.question ?? texts.localize(json.question) }],
   );
 
   return Promise.all(
@@ -33,16 +39,42 @@ export async function buildQuizItems(state: AppState, texts: TextContext): Promi
       const right = toCorrectGuess(answer);
       return {
         stopIndex,
-        text: texts.localize(json.text),
+        ...describeSituation(scene, json, stopIndex, texts),
         question,
         choices: (json.choices ?? []).map((choice) => texts.localize(getChoiceText(choice))),
         key: buildAnswerKey(answer, scene, stopIndex, texts),
         right: right === null ? null : formatGuess(texts, json, right),
         because: json.because === undefined ? '' : texts.localize(json.because),
-        link: await buildQuestionLink(scene, stopIndex),
+        link: await buildQuestionLink(scene, state.source, stopIndex),
       };
     }),
   );
+}
+
+function describeSituation(
+  scene: AppState,
+  stop: RunStop,
+  stopIndex: number,
+  texts: TextContext,
+): Pick<QuizItem, 'premises' | 'caveat'> {
+  const reached = getStopFinder(scene).all();
+  const asked = findStopByIndex(getStopFinder(scene), stopIndex);
+  // The author may have changed the run so that it never gets to the question.
+  if (asked === null) return { premises: [{ kind: 'paragraph', text: texts.localize(stop.text) }], caveat: null };
+
+  const before = reached.slice(
+    0,
+    reached.findIndex((other) => other.stopIndex === stopIndex),
+  );
+  const question = {
+    scenario: scene.scenario,
+    timeline: currentTimeline(scene),
+    stop,
+    earlierStops: before.flatMap((other) => getRunStops(scene)[other.stopIndex] ?? []),
+    askedStep: asked.step,
+    revealStep: findRevealByIndex(scene, stopIndex)?.step ?? asked.step,
+  };
+  return buildPremises(question, texts);
 }
 
 function buildAnswerKey(
@@ -61,17 +93,21 @@ function buildAnswerKey(
 }
 
 /** Returns a link to the moment of a question. Empty for a page opened from a file, which others cannot reach. */
-async function buildQuestionLink(scene: AppState, stopIndex: number): Promise<string> {
-  const { scenario, source } = scene;
+async function buildQuestionLink(scene: AppState, source: ScenarioOrigin, stopIndex: number): Promise<string> {
+  const { scenario } = scene;
   const stop = findStopByIndex(getStopFinder(scene), stopIndex);
   const { url, isPublic } = getPageBaseUrl();
   if (!isPublic || stop === null) return '';
   const timeline = currentTimeline(scene);
   const position = { step: stop.step, offsetUs: stop.atUs - timeline.index.atUs(stop.step) };
-  if (source.kind === 'scene')
-    return url + formatSceneLink({ scene: source.id, variant: source.variant, position, view: {} });
   const fingerprint = stateHash(timeline.worldAt(stop.step));
-  const link = { scenario: withoutNotes(scenario), position, fingerprint, branch: null, view: {} };
-  const hash = await encodeRunLink(link, deflateCompression);
+
+  const hash =
+    source.kind === 'scene'
+      ? formatSceneLink({ scene: source.id, variant: source.variant, position, view: {} })
+      : await encodeRunLink(
+          { scenario: withoutNotes(scenario), position, fingerprint, branch: null, view: {} },
+          deflateCompression,
+        );
   return url + (await appendLinkScreen(hash, stop.tie === undefined ? {} : { tie: stop.tie }, deflateCompression));
 }

@@ -2,6 +2,7 @@ import { listServerHosts } from '../../engine/cluster/hosts.ts';
 import { formatAddress, parseAddress } from '../../engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun } from '../../engine/cluster/types.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
+import type { Instruction } from '../driver/instructions.ts';
 import { computeSafeLogIndex } from '../logs/entry-verdict.ts';
 import { couldWinElection } from '../logs/winners.ts';
 import type { Query } from '../query/compile.ts';
@@ -30,6 +31,21 @@ export interface RunStop extends StopJson {
   readonly isAttempt?: boolean;
   /** The line's own answer, which takes the place of `answer` and of the query in `tap`. */
   readonly key?: CorrectAnswer;
+  readonly parts?: LineParts;
+}
+
+/** What a line's headline is made of. An export has no picture, and so needs all of it. A text that is absent is empty. */
+export interface LineParts {
+  /** The line, if it changes the run or tries to. */
+  readonly action: string;
+  /** The `say:` before it. */
+  readonly said: string;
+  readonly question: string;
+  readonly asked: readonly Instruction[];
+  /** Which continuations of the run the question is about. Null if it is about the present. */
+  readonly future: 'any' | 'sameFaults' | null;
+  /** Whether the line leaves the cluster to its timers. */
+  readonly letsTimePass: boolean;
 }
 
 /** The user's answer: a choice index, a log index or a list of servers. */
@@ -161,31 +177,4 @@ function readProcessValue(timeline: Timeline, step: number, path: string): strin
   };
   if (value === undefined) return null;
   return Array.isArray(value) ? value.map(named).join(' ') : named(value);
-}
-
-/** A scene's question with its answer key, in one language, for export to a course system, a spreadsheet or paper. */
-export interface QuizItem {
-  readonly text: string;
-  readonly question: string;
-  /** Empty if the question is answered by clicking in the picture, or is for discussion. */
-  readonly choices: readonly string[];
-  /** Null if the question has no correct answer. */
-  readonly key: QuizAnswerKey | null;
-  /** The correct answer as text. */
-  readonly right: string | null;
-  readonly because: string;
-  /** A link to the moment at which the question is asked. Empty if the page has no public URL. */
-  readonly link: string;
-}
-
-export type QuizAnswerKey =
-  /** `right` is the index of the correct choice. */
-  | { readonly kind: 'choice'; readonly right: number }
-  | { readonly kind: 'index'; readonly index: number }
-  /** All options that can be ticked. At least one is correct: if no server is, the "nobody" option is. */
-  | { readonly kind: 'servers'; readonly options: readonly QuizServerOption[] };
-
-export interface QuizServerOption {
-  readonly name: string;
-  readonly isRight: boolean;
 }

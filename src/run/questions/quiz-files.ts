@@ -1,4 +1,4 @@
-import type { QuizAnswerKey, QuizItem, QuizServerOption } from './answer.ts';
+import type { Premise, QuizItem, QuizServerOption } from './quiz-item.ts';
 
 /** Localized labels that the export adds to the scene's own texts. */
 export interface GiftExportLabels {
@@ -22,16 +22,43 @@ export function quizToGift(title: string, items: readonly QuizItem[], labels: Gi
   return `${[`$CATEGORY: ${formatCategory(name)}`, ...blocks].join('\n\n')}\n`;
 }
 
-function formatStem({ text: situation, question, choices, key, link }: QuizItem, labels: GiftExportLabels): string {
-  const parts = [text(situation), strong(question)];
+function formatStem({ premises, caveat, question, choices, key, link }: QuizItem, labels: GiftExportLabels): string {
+  const parts = [strong(question)];
   if (key?.kind === 'index') parts.push(text(labels.typeIndex));
-  if (needsPicture(key)) parts.push(anchor(link, labels.moment));
+  if (caveat !== null) parts.push(text(caveat), anchor(link, labels.moment));
   // Moodle rejects multiple choice without a correct option, so export it as an essay question.
   if (key === null) parts.push(...choices.map(text));
-  return parts
-    .filter((part) => part !== '')
-    .map((part) => `<p>${part}</p>`)
-    .join('');
+
+  return [...premises.map(premiseToHtml), ...parts.map(paragraph)].join('');
+}
+
+/**
+ * Where Moodle cleans HTML, it uses HTML Purifier for XHTML 1.0 Transitional. That removes SVG, style sheets and
+ * `data:` images, and keeps lists, tables and simple inline styles.
+ */
+const TABLE_STYLE = escapeGift('style="border-collapse:collapse;margin-bottom:1em;"');
+const CELL_STYLE = escapeGift('style="border:1px solid #888;padding:2px 8px;"');
+
+function premiseToHtml(premise: Premise): string {
+  const introduction = paragraph(text(premise.text));
+  if (premise.kind === 'paragraph') return introduction;
+
+  if (premise.kind === 'table') {
+    const rows = [tableRow('th', premise.head), ...premise.rows.map((cells) => tableRow('td', cells))];
+    return `${introduction}<table ${TABLE_STYLE}>${rows.join('')}</table>`;
+  }
+
+  const tag = premise.kind === 'steps' ? 'ol' : 'ul';
+  const items = premise.items.map((item) => `<li>${text(item)}</li>`);
+  return `${introduction}<${tag}>${items.join('')}</${tag}>`;
+}
+
+function tableRow(tag: 'th' | 'td', cells: readonly string[]): string {
+  return `<tr>${cells.map((cell) => `<${tag} ${CELL_STYLE}>${text(cell)}</${tag}>`).join('')}</tr>`;
+}
+
+function paragraph(html: string): string {
+  return html === '' ? '' : `<p>${html}</p>`;
 }
 
 function formatAnswers({ choices, key }: QuizItem): readonly string[] {
@@ -56,16 +83,9 @@ function formatWeightedOptions(options: readonly QuizServerOption[]): readonly s
   return options.map(({ name, isRight }) => `~%${isRight ? percent : -100}%${text(name)}`);
 }
 
-/**
- * Returns whether the user must see the run to answer. Such questions carry the link in their text. Others carry it
- * only in the feedback, since the run reveals the answer.
- */
-function needsPicture(key: QuizAnswerKey | null): boolean {
-  return key?.kind === 'index' || key?.kind === 'servers';
-}
-
-function formatFeedback({ because, key, link }: QuizItem, { moment }: GiftExportLabels): readonly string[] {
-  const parts = [text(because), needsPicture(key) ? '' : anchor(link, moment)].filter((part) => part !== '');
+/** The run reveals the answer, so the link of a question that stands alone comes only with the feedback. */
+function formatFeedback({ because, caveat, link }: QuizItem, { moment }: GiftExportLabels): readonly string[] {
+  const parts = [text(because), caveat === null ? anchor(link, moment) : ''].filter((part) => part !== '');
   return parts.length === 0 ? [] : [`####${parts.join(' ')}`];
 }
 
@@ -110,8 +130,8 @@ const BYTE_ORDER_MARK = '\uFEFF';
 export function quizToCsv(head: readonly string[], items: readonly QuizItem[], separator: ',' | ';' = ','): string {
   const maxChoices = Math.max(0, ...items.map(({ choices }) => choices.length));
   const letters = Array.from({ length: maxChoices }, (_, index) => String.fromCharCode(65 + index));
-  const rows = items.map(({ text, question, choices, right, because, link }) => [
-    text,
+  const rows = items.map(({ premises, caveat, question, choices, right, because, link }) => [
+    [...premises.flatMap(premiseToLines), caveat ?? ''].join('\n').trimEnd(),
     question,
     ...letters.map((_, index) => choices[index] ?? ''),
     right ?? '',
@@ -123,6 +143,19 @@ export function quizToCsv(head: readonly string[], items: readonly QuizItem[], s
     (row) => `${row.map(escapeCell).join(separator)}\r\n`,
   );
   return BYTE_ORDER_MARK + lines.join('');
+}
+
+function premiseToLines(premise: Premise): readonly string[] {
+  switch (premise.kind) {
+    case 'paragraph':
+      return [premise.text];
+    case 'steps':
+      return [premise.text, ...premise.items.map((step, index) => `${index + 1}. ${step}`)];
+    case 'list':
+      return [premise.text, ...premise.items.map((item) => `• ${item}`)];
+    case 'table':
+      return [premise.text, ...[premise.head, ...premise.rows].map((cells) => cells.join(' | '))];
+  }
 }
 
 /**

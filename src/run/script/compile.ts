@@ -8,7 +8,7 @@ import type { World } from '../../engine/cluster/types.ts';
 import type { Switches } from '../../raft/switches.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
 import type { InstructionError } from '../driver/instruction-error.ts';
-import type { InstructionKind } from '../driver/instructions.ts';
+import type { Clause, InstructionKind } from '../driver/instructions.ts';
 import { playLines, type Verdict } from '../driver/play.ts';
 import {
   checkStateReachability,
@@ -37,6 +37,7 @@ import {
 
 export interface PlayedLine extends Verdict, Pick<SourceLine, 'line' | 'text'> {
   readonly lastStep: number;
+  readonly clauses: readonly Clause[];
   /** Whether the table of logs answers its question. */
   readonly asksAboutLogs: boolean;
   /** The kind of its question or trial step. Null if it asks nothing, or several things. */
@@ -172,6 +173,7 @@ function* playScript(
       line: instruction.line,
       text: instruction.text,
       lastStep: verdict.world.step,
+      clauses: instruction.clauses,
       asksAboutLogs: asksAboutLogs && verdict.status === 'answered',
       question: isOneQuestion ? (asked[0]?.instructions[0]?.kind ?? null) : null,
     };

@@ -1,8 +1,10 @@
+import { isAction } from '../../run/driver/procedures/actions.ts';
 import { explainWhoCanWin } from '../../run/driver/procedures/winners.ts';
 import type { Remark } from '../../run/driver/remarks.ts';
-import type { RunStop } from '../../run/questions/answer.ts';
+import type { LineParts, RunStop } from '../../run/questions/answer.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { NarrationLine } from '../../run/script/source-lines.ts';
+import { formatCheckAsQuestion } from '../../run/script/writing/format-question.ts';
 import { getNamerAt } from '../host-namer.ts';
 import { fillTemplate } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
@@ -14,14 +16,16 @@ import { type DescribedLine, type DescribedScript, describeRemark } from './scri
 const toText = (text: string) => ({ en: text });
 
 export function listScriptStops(script: DescribedScript, texts: TextTemplates): RunStop[] {
-  const { narration, reachability } = script.compiled;
+  const { narration, reachability, names } = script.compiled;
   const hasOnlyLogs = script.lines.length === 0 && reachability !== null;
   const stops: RunStop[] = [];
   let previous = { line: 0, lastStep: 0 };
 
   for (const played of script.lines) {
     const before = narration.filter(({ line }) => line > previous.line && line < played.line);
-    stops.push(...narrate(before, previous.lastStep, (said) => createLineStop(played, said, texts)));
+    stops.push(
+      ...narrate(before, previous.lastStep, (said) => createLineStop(played, splitLine(played, said, names), texts)),
+    );
     previous = played;
   }
 
@@ -65,24 +69,68 @@ function withNotes(stop: RunStop, notes: readonly NarrationLine[]): RunStop {
   return { ...stop, notes: toText(all.join(' ').trim()) };
 }
 
-function createLineStop(played: DescribedLine, said: string | null, texts: TextTemplates): RunStop {
-  const { line, lastStep: afterStep, status, verdict } = played;
-  const headline = toText(said ?? played.text);
+const QUESTION_OPENING = /^(?:who|what|which|is|are|was|were|can|could|will|would|does|do|did|show)(?:['’]s)? /i;
 
-  if (status === 'answered') {
-    // Only the line says what exactly is asked, so it stays above the author's words.
-    const text = toText(said === null ? '' : played.text);
-    const form = createAnswerForm(played, texts);
-    // The safe entries are a prefix of the log, so the form takes a single index.
-    const question =
-      form.key?.kind === 'index'
-        ? toText(fillTemplate(texts.scriptTexts.stops.chooseLastSafe, { question: headline.en }))
-        : headline;
-    return { afterStep, line, text, question, because: toText(verdict), ...form };
-  }
+function splitLine(played: DescribedLine, said: string | null, names: readonly string[]): LineParts {
+  const { text, clauses, status } = played;
+  const stated = clauses.filter(({ mood }) => mood === 'statement').flatMap(({ instructions }) => instructions);
+  const asked = clauses.filter(({ mood }) => mood !== 'statement').flatMap(({ instructions }) => instructions);
+  const parts: LineParts = {
+    action: stated.some(isAction) ? capitalize(text, names) : '',
+    said: said ?? '',
+    question: '',
+    asked,
+    future: findAskedFuture(played),
+    letsTimePass: stated.some(({ kind }) => kind === 'settle'),
+  };
+  if (status !== 'answered') return parts;
+
+  // "x=1 is not committed?" is answered like "Is x=1 committed?", so only that wording fits the key.
+  const isCheck = played.question !== null && played.answer !== null && !QUESTION_OPENING.test(text);
+  const reworded = isCheck ? formatCheckAsQuestion(asked, names) : null;
+  return { ...parts, question: reworded ?? capitalize(text, names) };
+}
+
+function findAskedFuture({ remarks, question, clauses }: DescribedLine): LineParts['future'] {
+  if (remarks.some(({ key }) => key === 'fate' || key === 'safeEntries')) return 'any';
+
+  const isTrial = question === 'canWin' || question === 'whoCanWin' || clauses[0]?.mood === 'trial';
+  return isTrial ? 'sameFaults' : null;
+}
+
+/** A server's name and a command such as x=1 keep their spelling. */
+function capitalize(line: string, names: readonly string[]): string {
+  const word = /^[a-z]+(?=[ ,:'’]|$)/.exec(line)?.[0];
+  const isOrdinary = word !== undefined && !names.includes(word) && !/^\w+ *=/.test(line);
+  return isOrdinary ? line.charAt(0).toUpperCase() + line.slice(1) : line;
+}
+
+function createLineStop(played: DescribedLine, parts: LineParts, texts: TextTemplates): RunStop {
+  const { line, lastStep: afterStep, status, verdict } = played;
+  if (status === 'answered') return createQuestionStop(played, parts, texts);
 
   const outcome = status === 'done' ? verdict : fillTemplate(texts.scriptTexts.stops.refused, { reason: verdict });
-  return { afterStep, line, text: headline, outcome, isAttempt: status !== 'done' };
+  return { afterStep, line, text: toText(parts.said || played.text), outcome, isAttempt: status !== 'done', parts };
+}
+
+function createQuestionStop(played: DescribedLine, parts: LineParts, texts: TextTemplates): RunStop {
+  const { said, question, action } = parts;
+  const form = createAnswerForm(played, texts);
+  // The safe entries are a prefix of the log, so the form takes a single index.
+  const withInstruction = (asked: string): string =>
+    form.key?.kind === 'index' ? fillTemplate(texts.scriptTexts.stops.chooseLastSafe, { question: asked }) : asked;
+
+  // Only the line says what exactly is asked, so it stays above the author's words.
+  const unsaidAction = action === question ? '' : action;
+  return {
+    afterStep: played.lastStep,
+    line: played.line,
+    text: toText(said === '' ? unsaidAction : question),
+    question: toText(withInstruction(said || question)),
+    because: toText(played.verdict),
+    parts: { ...parts, question: withInstruction(question) },
+    ...form,
+  };
 }
 
 /** Logs alone are a question. */
@@ -97,6 +145,14 @@ function createLogsStop({ compiled, scenario }: DescribedScript, texts: TextTemp
     text: toText(''),
     question: toText(texts.scriptTexts.stops.whoCanWin),
     because: toText(because),
+    parts: {
+      action: '',
+      said: '',
+      question: texts.scriptTexts.stops.whoCanWin,
+      asked: [{ kind: 'whoCanWin' }],
+      future: 'sameFaults',
+      letsTimePass: false,
+    },
     ...createWinnersForm(remarks),
   };
 }

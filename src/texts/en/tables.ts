@@ -5,6 +5,7 @@ export * from './diagrams.ts';
 export * from './dialogs.ts';
 export * from './event-sentences.ts';
 export * from './event-titles.ts';
+export * from './exported-questions.ts';
 export * from './first-screen-tables.ts';
 export * from './inspector.ts';
 export * from './legend.ts';

@@ -9,6 +9,7 @@ export * from './edits.ts';
 export * from './event-sentences.ts';
 export * from './event-titles.ts';
 export * from './event-words.ts';
+export * from './exported-questions.ts';
 export * from './first.ts';
 export * from './inspector.ts';
 export * from './leadership.ts';

@@ -52,8 +52,6 @@ it('puts one question of each scene on a sheet, and omits everything after the l
     ...asking.map(() => ['one', 'other']),
     ...asking.map(() => ['one']),
   ]);
-  const first = stops.findIndex(({ item }) => item !== null);
-  expect(parts[0]?.[0]?.lead).toEqual(stops.slice(0, first).map(({ text }) => text));
   expect(parts.flat().map(({ number }) => number)).toEqual(parts.flat().map((_, place) => place + 1));
 });
 

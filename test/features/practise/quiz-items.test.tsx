@@ -8,7 +8,7 @@ import { buildQuizItems } from '../../../src/page/sharing/quiz-items.ts';
 import { downloadFile } from '../../../src/page/sharing/save-file.ts';
 import { openUrlHash } from '../../../src/page/sharing/share.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import type { QuizItem } from '../../../src/run/questions/answer.ts';
+import type { QuizItem } from '../../../src/run/questions/quiz-item.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getHostNamer } from '../../../src/texts/host-namer.ts';

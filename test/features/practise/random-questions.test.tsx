@@ -79,7 +79,7 @@ it('puts ten questions on a sheet, with the logs that the page shows in its pict
   vi.spyOn(window, 'print').mockReturnValue();
   await userEvent.click(await screen.findByRole('button', { name: quiz.printSheet }));
   expect(document.querySelectorAll('.quiz-sheet > ol > li')).toHaveLength(10);
-  expect(document.querySelector('.quiz-sheet')).toHaveTextContent(/S1: \d/);
+  expect(document.querySelectorAll('.quiz-sheet table')).toHaveLength(10);
 });
 
 it('asks scene questions and random ones in one sequence, each once', async () => {

@@ -1,6 +1,7 @@
 import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import {
   clearSearch,
   openSearchPage,
@@ -8,10 +9,19 @@ import {
   stopSearch,
 } from '../../../src/features/search/state/search-store.ts';
 import { labels as searchLabels } from '../../../src/features/search/texts/en/labels.ts';
+import { openUrlHash } from '../../../src/page/sharing/share.ts';
 import { currentBranch } from '../../../src/page/store/store.ts';
 import { getKeptToolFields, restoreToolFields } from '../../../src/page/store/view-actions.ts';
 import { patternOf, startingWith } from '../../message-patterns.ts';
-import { app, getFirstPaletteResult, getRaftState, openDefaultRun, renderRoute, timeline } from '../../page/page.tsx';
+import {
+  app,
+  getFirstPaletteResult,
+  getRaftState,
+  openDefaultRun,
+  renderRoute,
+  timeline,
+  world,
+} from '../../page/page.tsx';
 import { en } from './texts.ts';
 
 /** No worker can start in this environment, so the search runs on the main thread. */
@@ -68,7 +78,9 @@ it('still has its result when Back returns from the run that it found', async ()
   // The first run that is found will do.
   await screen.findByRole('button', { name: en.findRun.show }, PATIENT);
   act(stopSearch);
-  const open = await screen.findByRole('button', { name: en.story.counterexample.openScript }, PATIENT);
+  await screen.findByRole('button', { name: en.findRun.show });
+  act(stopSearch);
+  const open = await screen.findByRole('button', { name: en.story.counterexample.openScript });
   const result = screen.getByRole('status').textContent;
   const entry = getKeptToolFields();
   await userEvent.click(open);
@@ -129,4 +141,32 @@ it.each([
   [en.findRun.buttonShort, startingWith(searchLabels.anyRule)],
 ])('is found by the words that people type: %s', async (words, found) => {
   expect(await getFirstPaletteResult(words)).toMatch(found);
+});
+
+it('shares the script that it has found, for as long as it is shown', async () => {
+  await searchFor({ aim: { kind: 'rule', rule: 'electionSafety' }, breaking: 'voteTwice' }, en.findRun.titles.broken);
+  const open = await screen.findByRole('button', { name: en.story.counterexample.openScript }, PATIENT);
+  await expect.poll(() => app().resultLinks).toEqual([expect.stringContaining('script=')]);
+  const [link = ''] = app().resultLinks;
+  await userEvent.click(open);
+  const found = app().scriptDraft;
+  expect(app().resultLinks).toEqual([]);
+
+  openDefaultRun();
+  await act(() => openUrlHash(link));
+  expect(app().scriptDraft).toBe(found);
+});
+
+it('shares a found run that is no script', async () => {
+  await searchFor({ aim: { kind: 'state' } }, en.findRun.titles.state);
+  await screen.findByRole('button', { name: en.findRun.show }, PATIENT);
+  act(stopSearch);
+  await expect.poll(() => app().resultLinks).toHaveLength(1);
+  const [link = ''] = app().resultLinks;
+  await showFoundRun();
+  const found = stateHash(world());
+
+  openDefaultRun();
+  expect(await act(() => openUrlHash(link))).toEqual({ kind: 'fine' });
+  expect(stateHash(world())).toBe(found);
 });

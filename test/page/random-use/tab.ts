@@ -3,6 +3,8 @@ import { assert, vi } from 'vitest';
 import { ok } from '../../../src/base/result.ts';
 import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
 import { startUrlSync } from '../../../src/page/sharing/url-sync.ts';
+import { followUrlRoute } from '../../../src/page/store/page-actions.ts';
+import { parseRouteHash } from '../../../src/page/store/route.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
 
@@ -125,6 +127,7 @@ export class Tab {
     // The modules are not loaded again, and some remember an `editId`.
     appStore.setState({ ...appStore.getInitialState(), editId: appStore.getState().editId + 1 }, true);
     appStore.playhead.refresh();
+    followUrlRoute(parseRouteHash(location.hash));
     await this.followHistory(false);
     await this.settle();
   }

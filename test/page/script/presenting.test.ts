@@ -98,7 +98,7 @@ it('gives each question the key of its own line, and each note its stop', () => 
 it('links to the second of two questions at one event', async () => {
   present('S1 wins\nis S1 leader?\nis S2 leader?\nS1 crashes');
   const [, , , asked] = [press(1), press(1), press(1), press(1)];
-  expect(asked).toContain('is S2 leader?');
+  expect(asked).toContain('Is S2 leader?');
 
   const hash = await buildLinkHash({ mode: 'presentation' });
   resetAppStore({ raftlight: 1, servers: 5 });
@@ -139,7 +139,7 @@ it('shows the answers of the lines after a violation', () => {
   present('S1 times out\nS3 times out\nS2 votes for S1\nS2 votes for S3 anyway\nwho is leader?');
   const headlines = pressToEnd();
   expect(headlines.at(-3)).toMatch(/^broken \| .*S2 votes for S3 anyway$/);
-  expect(headlines.at(-1)).toMatch(/^answer \| who is leader\? \| .*S3/);
+  expect(headlines.at(-1)).toMatch(/^answer \| Who is leader\? \| .*S3/);
 });
 
 it('keeps the text after an action, and returns to the question that was left', () => {
@@ -166,7 +166,7 @@ it('gives long logs the place of the cluster', () => {
 it('asks for the last safe entry, and stays at the last answer', () => {
   present('S1 becomes leader\nwhich entries are safe?');
   const [question, answer] = pressToEnd().slice(-2);
-  expect(question).toContain('which entries are safe? Choose the last one.');
+  expect(question).toContain('Which entries are safe? Choose the last one.');
 
   expect(press(1)).toBe(answer);
   expect(getState().notice?.text).toBe(en.scenePlayback.scriptEnded);

@@ -1,13 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { QuizItem } from '../../../src/run/questions/answer.ts';
 import { quizToCsv, quizToGift } from '../../../src/run/questions/quiz-files.ts';
+import type { QuizItem } from '../../../src/run/questions/quiz-item.ts';
 import { computeMoodleGrade, importGift } from './moodle.ts';
 
 const WORDS = { moment: 'This moment', typeIndex: 'Type a number.' };
 const LINK = 'https://example.org/#/scene/x?s=1';
+const saying = (text: string): Pick<QuizItem, 'premises'> => ({ premises: [{ kind: 'paragraph', text }] });
 const ITEM: QuizItem = {
-  text: 'Look.',
+  ...saying('Look.'),
+  caveat: null,
   question: 'Who?',
   choices: [],
   key: null,
@@ -41,12 +43,18 @@ describe('questions for Moodle', () => {
     expect(question.stem).not.toContain('href');
   });
 
-  it('ask for an index as a number, with the picture that it is read from', () => {
+  it('ask for an index as a number', () => {
     for (const index of [0, 7, 100]) {
       const question = imported({ key: { kind: 'index', index } });
       expect(question).toMatchObject({ kind: 'number', answers: [{ html: String(index), share: 1 }] });
-      expect(question.stem).toContain(`Type a number.</p><p><a href="${LINK}">This moment</a>`);
+      expect(question.stem).toContain('Type a number.');
     }
+  });
+
+  it('have the link in their text if they cannot stand alone', () => {
+    const { stem, feedback } = imported({ caveat: 'See the timers.' });
+    expect(stem).toContain(`See the timers.</p><p><a href="${LINK}">This moment</a>`);
+    expect(feedback).toBe('');
   });
 
   it('allow multiple servers: all correct ones earn the full mark, and a wrong one cancels it', () => {
@@ -90,7 +98,7 @@ it('any text reaches Moodle unchanged, and none breaks the import or is interpre
   const asShown = (text: string): string => text.trim().replace(/\s*\n\s*/g, '\n');
   fc.assert(
     fc.property(fc.array(texts, { minLength: 2, maxLength: 4 }), texts, texts, (choices, question, because) => {
-      const read = imported({ text: '', link: '', question, choices, because, key: { kind: 'choice', right: 0 } });
+      const read = imported({ premises: [], link: '', question, choices, because, key: { kind: 'choice', right: 0 } });
       expect(read.answers.map(({ html }) => htmlToText(html))).toEqual(choices.map(asShown));
       expect(read.answers.map(({ share }) => share)).toEqual(choices.map((_, place) => (place === 0 ? 1 : 0)));
       expect(htmlToText(read.stem.replace(/^<p><b>|<\/b><\/p>$/g, ''))).toBe(asShown(question));
@@ -102,7 +110,8 @@ it('any text reaches Moodle unchanged, and none breaks the import or is interpre
 
 const HEAD = ['Text', 'Question', 'Right', 'Because', 'Link'];
 const ASKS_INDEX: QuizItem = {
-  text: '',
+  premises: [],
+  caveat: null,
   question: 'Which index?',
   choices: [],
   key: { kind: 'index', index: 7 },
@@ -133,7 +142,7 @@ function table(...items: readonly Partial<QuizItem>[]): readonly (readonly strin
 
 describe('questions for a spreadsheet', () => {
   it('have a line each, with a column for each choice', () => {
-    expect(table({}, { text: '谁能胜出？', choices: ['Yes', 'No'], right: 'No' })).toEqual([
+    expect(table({}, { ...saying('谁能胜出？'), choices: ['Yes', 'No'], right: 'No' })).toEqual([
       ['Text', 'Question', 'A', 'B', 'Right', 'Because', 'Link'],
       ['', 'Which index?', '', '', 'index 7', '', ''],
       ['谁能胜出？', 'Which index?', 'Yes', 'No', 'No', '', ''],
@@ -141,21 +150,21 @@ describe('questions for a spreadsheet', () => {
   });
 
   it('are separated by semicolons where the comma is the decimal separator', () => {
-    expect(quizToCsv(HEAD, [{ ...ASKS_INDEX, text: 'S1 leads; S2 follows' }], ';')).toContain(
+    expect(quizToCsv(HEAD, [{ ...ASKS_INDEX, ...saying('S1 leads; S2 follows') }], ';')).toContain(
       '"S1 leads; S2 follows";Which index?;index 7;;',
     );
   });
 
   it('keep quotes, commas and line breaks in their cells', () => {
-    const [, row] = table({ text: 'say "no",\nthen go', because: '"' });
+    const [, row] = table({ ...saying('say "no",\nthen go'), because: '"' });
     expect(row).toEqual(['say "no",\nthen go', 'Which index?', 'index 7', '"', '']);
   });
 
   it.each(['=1+1', '+1', '-1', '@SUM(A1)', ' =1+1', '＝1+1', '1/2', '3-4'])('%s stays text', (text) => {
-    expect(table({ text })[1]?.[0]).toBe(`'${text}`);
+    expect(table(saying(text))[1]?.[0]).toBe(`'${text}`);
   });
 
   it.each(['7', '1 - 2 servers', 'x = 1', '(2,1,0)'])('%s needs no escaping', (text) => {
-    expect(table({ text })[1]?.[0]).toBe(text);
+    expect(table(saying(text))[1]?.[0]).toBe(text);
   });
 });

@@ -1,8 +1,14 @@
-import { downloadFile, getCsvSeparator, titleToFileName } from '../../../page/api/sharing.ts';
+import {
+  downloadFile,
+  getCsvSeparator,
+  PrintedAnswer,
+  PrintedQuestion,
+  titleToFileName,
+} from '../../../page/api/sharing.ts';
 import { useText } from '../../../page/api/state.ts';
 import { Button, openPrintDialog, PrintOnlyContent, SandboxWarning } from '../../../page/api/ui.ts';
-import type { QuizItem } from '../../../run/questions/answer.ts';
 import { quizToCsv, quizToGift } from '../../../run/questions/quiz-files.ts';
+import type { QuizItem } from '../../../run/questions/quiz-item.ts';
 export interface SheetItem extends QuizItem {
   readonly stopIndex: number;
 }
@@ -44,33 +50,19 @@ export function QuestionSheet({ title, items }: Props) {
 }
 
 function PrintableQuizSheet({ title, items }: Props) {
-  const { quiz, presentation } = useText();
+  const { quiz } = useText();
   return (
     <PrintOnlyContent className="quiz-sheet">
       <h1>{title}</h1>
       <p>{quiz.sheetHead}</p>
       <ol>
-        {items.map(({ stopIndex, text, question, choices, key, right, because, link }) => (
-          <li key={stopIndex}>
-            <p>{text}</p>
-            <p>
-              <b>{question}</b>
-            </p>
-            <ol>
-              {choices.map((choice, index) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: a choice is identified by its index
-                <li key={index} className={key?.kind === 'choice' && key.right === index ? 'quiz-right' : undefined}>
-                  {presentation.letter(index)}. {choice}
-                </li>
-              ))}
-            </ol>
-            <p className="quiz-key">
-              {right !== null && <b>{right}. </b>}
-              {because} {/* Links to custom runs are too long to type. */ link.includes('#/scene/') && link}
-            </p>
-          </li>
+        {items.map((item, index) => (
+          <PrintedQuestion key={item.stopIndex} number={index + 1} item={item} />
         ))}
       </ol>
+      {items.map((item, index) => (
+        <PrintedAnswer key={item.stopIndex} number={index + 1} item={item} />
+      ))}
     </PrintOnlyContent>
   );
 }

@@ -10,7 +10,7 @@ import {
   useText,
 } from '../../../page/api/state.ts';
 import { Button } from '../../../page/api/ui.ts';
-import type { QuizItem } from '../../../run/questions/answer.ts';
+import type { QuizItem } from '../../../run/questions/quiz-item.ts';
 
 interface QuizItemWithResult extends QuizItem {
   readonly stopIndex: number;

@@ -5,6 +5,7 @@ import { buildQuizItems } from '../../../page/api/sharing.ts';
 import {
   type AppState,
   appStore,
+  getHostNamer,
   type TextContext,
   useAppState,
   useTextContext,
@@ -12,9 +13,7 @@ import {
   withLoadError,
 } from '../../../page/api/state.ts';
 import { Button, SelectField } from '../../../page/api/ui.ts';
-import type { Scenario } from '../../../run/scenario/types.ts';
-import { fillTemplate } from '../../../texts/text.ts';
-import { DIFFICULTY_LEVELS, formatLogTerms, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
+import { DIFFICULTY_LEVELS, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
 import {
   createRandomQuestionSource,
   loadRandomQuestionScenario,
@@ -26,7 +25,7 @@ import {
   type RandomQuestionSource,
   useQuizScore,
 } from '../state/quiz-session.ts';
-import { getPractiseTexts, type PractiseTexts } from '../texts/index.ts';
+import { getPractiseTexts } from '../texts/index.ts';
 import { QuestionSheet, type SheetItem } from './question-sheet.tsx';
 
 const QUESTIONS_PER_SHEET = 10;
@@ -89,24 +88,14 @@ async function generateSheetItems(
   let source = first;
   while (items.length < QUESTIONS_PER_SHEET) {
     const scenario = await loadRandomQuestionScenario(source.order);
-    const [item] = await buildQuizItems({ ...withReplacedScenario(state, scenario), source }, words);
-    if (item !== undefined) {
-      const text = [item.text, describeInitialLogs(scenario, getPractiseTexts(state.language))].join(' ').trim();
-      items.push({ ...item, text, stopIndex: items.length });
-    }
+    const [item] = await buildQuizItems(
+      { ...withReplacedScenario(state, scenario), source },
+      { ...words, name: getHostNamer(scenario) },
+    );
+    if (item !== undefined) items.push({ ...item, stopIndex: items.length });
     source = nextRandomQuestionSource(source);
   }
   return items;
-}
-
-/** Describes the servers' initial logs as text, because a printed sheet has no diagram. Empty if there are none. */
-function describeInitialLogs({ servers }: Scenario, text: PractiseTexts): string {
-  if (typeof servers === 'number') return '';
-  const logs = servers.map(({ id, state }) => {
-    const terms = (state?.log ?? []).map((entry) => (typeof entry === 'number' ? entry : entry.term));
-    return `${id}${text.common.signs.colon}${formatLogTerms(terms) || text.common.none}`;
-  });
-  return fillTemplate(text.randomQuestions.logsAre, { logs: logs.join(text.common.signs.saying) });
 }
 
 /** Shows the quiz score and, once the question is answered, a button for the next one. */

@@ -160,7 +160,7 @@ function toList(server: ServerId | null): ServerId[] {
   return server === null ? [] : [server];
 }
 
-function formatTerm(term: number | null): string {
+export function formatTerm(term: number | null): string {
   return term === null ? '' : ` in term ${term}`;
 }
 
@@ -176,7 +176,7 @@ function formatEntries(entries: readonly EntryReference[]): string {
   return entries.length === 0 ? '' : ` ${entries.map(formatEntryReference).join(', ')}`;
 }
 
-function formatEntryReference(entry: EntryReference): string {
+export function formatEntryReference(entry: EntryReference): string {
   switch (entry.by) {
     case 'command':
       return formatCommandLabel({ kind: 'client', operation: entry.operation });

@@ -48,7 +48,7 @@ export const figures = {
     title: labels.course,
     link: 'Link for your students',
     noSecret:
-      'The link and the embed code leave out your notes. The answers are computed in the browser, so they are no secret.',
+      'The link and the embed code leave out your notes and comments. The answers are computed in the browser, so they are no secret.',
     frames: 'Embed code for your course page',
     copy: 'Copy',
     copied: 'Copied.',
@@ -56,6 +56,8 @@ export const figures = {
     questions: 'Questions for Moodle or printing',
     coming: 'Running the scenes to work out the answers…',
     aboutQuestions: 'Use GIFT for Moodle and CSV for spreadsheets. The browser’s print dialog can save a PDF.',
+    needLink: (count: number) =>
+      `${count} of the questions may need timing or a picture that the export lacks. Such a question says so, and links to its moment if this site is online.`,
     plan: 'The plan',
     columns: ['Minute', 'Scene', 'Questions'] as readonly string[],
   },

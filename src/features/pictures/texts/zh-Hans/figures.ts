@@ -44,7 +44,7 @@ export const figures: typeof english = {
   course: {
     title: labels.course,
     link: '给学生的链接',
-    noSecret: '链接和嵌入代码不含您的备注。答案是在浏览器中算出的，所以并不保密。',
+    noSecret: '链接和嵌入代码不含您的备注和注释。答案是在浏览器中算出的，所以并不保密。',
     frames: '嵌入课程页面的框架代码',
     copy: '复制',
     copied: '已复制。',
@@ -52,6 +52,8 @@ export const figures: typeof english = {
     questions: '题目：用于 Moodle 或打印',
     coming: '正在运行各个场景，以得出题目的答案。',
     aboutQuestions: 'Moodle 可以导入 GIFT，电子表格可以打开 CSV。浏览器的打印窗口可以存为 PDF。',
+    needLink: (count) =>
+      `有 ${count} 道题可能需要导出内容中没有的时间信息或图。这些题会注明这一点；如果本站已上线，还会附上那一时刻的链接。`,
     plan: '时间安排',
     columns: ['分钟', '场景', '题数'],
   },

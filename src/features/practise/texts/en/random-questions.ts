@@ -67,5 +67,4 @@ export const randomQuestions = {
   start: 'Ask me',
   next: 'Next question',
   sheet: 'Ten random questions for a worksheet or a course',
-  logsAre: 'The logs, showing each entry’s term: {logs}.',
 } as const;

@@ -56,5 +56,4 @@ export const randomQuestions = {
   start: '出题',
   next: '下一题',
   sheet: '十道随机题，用于试卷或课程',
-  logsAre: '各日志写成条目的任期：{logs}。',
 } as const;

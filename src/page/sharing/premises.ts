@@ -1,0 +1,209 @@
+import { groupBy } from '../../base/arrays.ts';
+import { type ClusterEnvelope, ELECTION_TIMER } from '../../engine/cluster/types.ts';
+import { messagesInFlight } from '../../engine/simulation/world.ts';
+import { listNotRaftReasons } from '../../picture/figure/not-raft.ts';
+import { DEFAULT_SWITCHES, SWITCH_NAMES } from '../../raft/switches.ts';
+import type { RunStop } from '../../run/questions/answer.ts';
+import {
+  findHiddenValues,
+  type HiddenValues,
+  hidesServerState,
+  NOTHING_HIDDEN,
+} from '../../run/questions/hidden-values.ts';
+import type { Premise, QuizItem } from '../../run/questions/quiz-item.ts';
+import { isClaimChoice, type Scenario } from '../../run/scenario/types.ts';
+import { findPartition } from '../../run/story/network.ts';
+import { ClusterView } from '../../run/timeline/cluster-view.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { formatHostList, formatPartitionGroups } from '../../texts/describe/event-context.ts';
+import { describeWireMessage } from '../../texts/describe/message.ts';
+import type { TextContext } from '../store/text.ts';
+import { buildPremiseTable } from './premise-table.ts';
+
+/** Says what the reader of an exported question would have seen on the page. */
+
+interface AskedQuestion {
+  readonly scenario: Scenario;
+  readonly timeline: Timeline;
+  readonly stop: RunStop;
+  readonly earlierStops: readonly RunStop[];
+  readonly askedStep: number;
+  readonly revealStep: number;
+}
+
+export function buildPremises(question: AskedQuestion, texts: TextContext): Pick<QuizItem, 'premises' | 'caveat'> {
+  const { scenario, timeline, stop, askedStep } = question;
+  const labels = texts.text.premises;
+  const steps = describeSteps(question, texts);
+  const remark = toParagraph(texts.localize(stop.parts === undefined ? stop.text : { en: stop.parts.said }));
+  // A small protocol has no table of servers.
+  if (scenario.lesson !== undefined) return { premises: [...steps, ...remark], caveat: labels.caveats.picture };
+
+  const view = new ClusterView(timeline.spec, timeline.worldAt(askedStep));
+  const hidden = findHiddenValues(stop, view.serverIds);
+  const columns = [...(scenario.view?.columns ?? []), ...(stop.focus?.columns ?? [])];
+  const now = buildPremiseTable(labels.now, { ...texts, view, hidden, columns });
+  const hasActed = [...question.earlierStops, stop].some(({ parts }) => Boolean(parts?.action));
+  const start = buildStartingTable(hasActed ? labels.atStart : labels.now, question, texts);
+
+  const premises = [describeRules(question, view, texts)];
+  if (start !== null) premises.push(start);
+  premises.push(...steps);
+  if (start === null || hasActed) premises.push(now.table);
+  premises.push(...toParagraph(describeCuts(view, texts)));
+  if (!hidesServerState(hidden)) premises.push(...describeMessages(view, stop, texts));
+  premises.push(...toParagraph(describeAssumptions(view, stop, hidden, texts)), ...remark);
+
+  if (!now.isComplete) return { premises, caveat: labels.caveats.picture };
+  return { premises, caveat: dependsOnTiming(question, hidesServerState(hidden)) ? labels.caveats.timing : null };
+}
+
+function toParagraph(text: string): Premise[] {
+  return text === '' ? [] : [{ kind: 'paragraph', text }];
+}
+
+/** The state that a script begins with is given, so none of it is hidden. Null if all servers begin empty. */
+function buildStartingTable(heading: string, { timeline, stop }: AskedQuestion, texts: TextContext): Premise | null {
+  const view = new ClusterView(timeline.spec, timeline.worldAt(0));
+  const isEmpty = view.serverIds.every((id) => view.server(id)?.currentTerm === 0);
+  if (stop.parts === undefined || isEmpty) return null;
+
+  return buildPremiseTable(heading, { ...texts, view, hidden: NOTHING_HIDDEN, columns: [] }).table;
+}
+
+function describeRules(
+  { scenario, timeline, askedStep }: AskedQuestion,
+  view: ClusterView,
+  texts: TextContext,
+): Premise {
+  const { premises, topbar, common } = texts.text;
+  const broken = listNotRaftReasons(scenario, timeline, askedStep, texts.text, true);
+  const items = [...describeSwitches(view, texts), ...broken.map((rule) => topbar.notRaft + common.signs.colon + rule)];
+
+  return items.length === 0
+    ? { kind: 'paragraph', text: premises.basicRaft }
+    : { kind: 'list', text: premises.settings, items };
+}
+
+/** An action can change the switches of single servers during a run. */
+function describeSwitches(view: ClusterView, { text, name }: TextContext): string[] {
+  const { switches, options } = text.dialogs.settings;
+  const settings: string[] = [];
+
+  for (const key of SWITCH_NAMES) {
+    for (const servers of groupBy(view.serverIds, (id) => String(view.config(id)[key]))) {
+      const value = view.config(servers[0])[key];
+      if (value === DEFAULT_SWITCHES[key]) continue;
+
+      let setting = switches[key];
+      if (typeof value !== 'boolean') setting += text.common.signs.colon + (options[value] ?? value);
+      if (servers.length < view.serverIds.length)
+        setting = text.premises.onlyOn(setting, formatHostList(servers, { name, texts: text }));
+      settings.push(setting);
+    }
+  }
+  return settings;
+}
+
+function describeSteps({ earlierStops, stop }: AskedQuestion, texts: TextContext): Premise[] {
+  const { steps, scriptSteps } = texts.text.premises;
+  const told = earlierStops.map((earlier) => describeStep(earlier, texts));
+  // One line can act and then ask.
+  if (stop.parts !== undefined) told.push(describeStep(stop, texts));
+
+  const items = told.filter((step) => step !== '');
+  return items.length === 0 ? [] : [{ kind: 'steps', text: stop.parts === undefined ? steps : scriptSteps, items }];
+}
+
+/** Leaves out a script's checks and verdicts, which state what a question may ask. */
+function describeStep(stop: RunStop, { text, localize }: TextContext): string {
+  if (stop.parts === undefined) return localize(stop.text);
+
+  const { action, said, question } = stop.parts;
+  const comment = question === '' ? localize({ en: said }) : '';
+  const isRepeated = stop.isAttempt !== true && [' ', '.', ','].some((sign) => comment.startsWith(action + sign));
+
+  const sentences: string[] = [];
+  // A script's lines are English in every language.
+  if (action !== '' && !isRepeated) sentences.push(/[.?!。]$/.test(action) ? action : `${action}.`);
+  if (action !== '' && stop.isAttempt === true) sentences.push(text.premises.refused);
+  if (comment !== '') sentences.push(comment);
+  return sentences.join(' ');
+}
+
+function describeCuts(view: ClusterView, { text, name }: TextContext): string {
+  const context = { name, texts: text };
+  const groups = findPartition(view.world);
+  if (groups !== null) return groups.length > 1 ? text.premises.partition(formatPartitionGroups(groups, context)) : '';
+
+  const sentences: string[] = [];
+  for (const from of view.serverIds) {
+    const unreachable = view.serverIds.filter((to) => to !== from && view.isCut(from, to));
+    if (unreachable.length > 0) sentences.push(text.premises.cut(name(from), formatHostList(unreachable, context)));
+  }
+  return sentences.join(text.betweenSentences);
+}
+
+/** A script's steps do not say which messages are left over. A timed scene's own texts name those that matter. */
+function describeMessages(view: ClusterView, { parts }: RunStop, { text, name }: TextContext): Premise[] {
+  if (parts === undefined) return [];
+
+  // A reply to a client would tell what is committed.
+  const pending = messagesInFlight(view.world).filter(
+    ({ message, doomed }) => !doomed && message.type !== 'ClientResponse',
+  );
+  const describe = ({ message }: ClusterEnvelope): string => describeWireMessage(message, text);
+  const items = groupBy(pending, (envelope) => `${envelope.from} ${describe(envelope)}`).map((alike) => {
+    const recipients = formatHostList([...new Set(alike.map(({ to }) => to))], { name, texts: text });
+    return text.cluster.message(name(alike[0].from), recipients, describe(alike[0]), false);
+  });
+  return items.length === 0 ? [] : [{ kind: 'list', text: text.premises.inFlight, items }];
+}
+
+/** Says what a script's key takes for granted, which its question does not. */
+function describeAssumptions(
+  view: ClusterView,
+  { parts }: RunStop,
+  hidden: HiddenValues,
+  { text }: TextContext,
+): string {
+  if (parts === undefined) return '';
+
+  const { premises } = text;
+  const isHealthy = view.serverIds.every((id) => view.isRunning(id)) && findPartition(view.world)?.length === 1;
+  const asksWhoCanWin = parts.asked.some(
+    (asked) => asked.kind === 'whoCanWin' || (asked.kind === 'canWin' && asked.meansOpenElection !== true),
+  );
+
+  const sentences: string[] = [];
+  if (hidesServerState(hidden)) sentences.push(premises.whoTakesPart);
+  if (hidden.role.length > 0) sentences.push(premises.ownRole);
+  if (asksWhoCanWin) sentences.push(premises.winning);
+  if (parts.future === 'any') sentences.push(premises.faultsChange);
+  if (parts.future === 'sameFaults' && !isHealthy) sentences.push(premises.faultsStay);
+  return sentences.join(text.betweenSentences);
+}
+
+const TIME_IN_CONDITION = /\b(?:time|leaseUntil|TimerFired|\w+[a-z][MU]s)\b/;
+
+function dependsOnTiming(
+  { timeline, stop, earlierStops, askedStep, revealStep }: AskedQuestion,
+  isStateHidden: boolean,
+): boolean {
+  if (stop.parts !== undefined) {
+    // Whether a lease or a promise not to vote has run out is in no table.
+    const { reads, stickiness, checkQuorum } = timeline.spec.raft;
+    const usesClocks = reads === 'lease' || stickiness || checkQuorum;
+    if (usesClocks && stop.parts.future === 'sameFaults') return true;
+    return isStateHidden && [...earlierStops, stop].some(({ parts }) => parts?.letsTimePass === true);
+  }
+
+  const conditions = (stop.choices ?? []).filter(isClaimChoice).map(({ holds }) => holds);
+  if (conditions.some((condition) => TIME_IN_CONDITION.test(condition))) return true;
+
+  let timesOut = false;
+  timeline.visitEvents(askedStep + 1, revealStep, (_, events) => {
+    timesOut ||= events.some(({ fact }) => fact.type === 'TimerFired' && fact.timer === ELECTION_TIMER && !fact.byHand);
+  });
+  return timesOut;
+}

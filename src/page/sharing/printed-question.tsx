@@ -1,0 +1,138 @@
+import './printed-question.css';
+import { Children, type ReactNode } from 'react';
+import type { Premise, QuizItem } from '../../run/questions/quiz-item.ts';
+import { isLocalUrl } from '../controls/page-url.ts';
+import { useText } from '../store/text.ts';
+import { fitsInQrCode, QrCode } from './qr-code.tsx';
+
+/** A question and its answer on paper, for handouts, worksheets and their keys. */
+
+interface Props {
+  readonly number: number;
+  readonly item: QuizItem;
+}
+
+/** `children` are pictures of the moment. */
+export function PrintedQuestion({ number, item, children }: Props & { readonly children?: ReactNode }) {
+  const { premises } = useText();
+  return (
+    <li className="printed-item">
+      <h3>{premises.question(number)}</h3>
+      {item.premises.map((premise) => (
+        <PrintedPremise key={premise.text} premise={premise} />
+      ))}
+      {children}
+      <div className="printed-question">
+        <p>{item.question}</p>
+        <AnswerSpace choices={item.choices} answerKey={item.key} />
+        {item.caveat !== null && <Caveat caveat={item.caveat} link={item.link} />}
+      </div>
+    </li>
+  );
+}
+
+/** Steps and cells can repeat, so `Children.map` keys them by their position. */
+function PrintedPremise({ premise }: { readonly premise: Premise }) {
+  const List = premise.kind === 'steps' ? 'ol' : 'ul';
+  return (
+    <div className="printed-premise">
+      <p>{premise.text}</p>
+      {'items' in premise && (
+        <List>
+          {Children.map(premise.items, (item) => (
+            <li>{item}</li>
+          ))}
+        </List>
+      )}
+      {premise.kind === 'table' && (
+        <table>
+          <thead>
+            <tr>
+              {Children.map(premise.head, (heading) => (
+                <th>{heading}</th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {premise.rows.map((cells) => (
+              <tr key={cells[0]}>
+                {Children.map(cells, (cell) => (
+                  <td>{cell}</td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </div>
+  );
+}
+
+function AnswerSpace({
+  choices,
+  answerKey,
+}: {
+  readonly choices: QuizItem['choices'];
+  readonly answerKey: QuizItem['key'];
+}) {
+  const { presentation, premises } = useText();
+  if (choices.length > 0)
+    return Children.map(choices, (choice, index) => (
+      <p>
+        {presentation.letter(index)}. {choice}
+      </p>
+    ));
+
+  if (answerKey?.kind === 'servers')
+    return (
+      <p>
+        {premises.tickServers}
+        {answerKey.options.map(({ name }) => (
+          <span key={name} className="printed-option">
+            {name}
+          </span>
+        ))}
+      </p>
+    );
+
+  return <div className="printed-lines">{answerKey?.kind === 'index' && premises.writeIndex}</div>;
+}
+
+/** Nobody types a longer link. */
+const MAX_PRINTED_LINK_LENGTH = 120;
+
+function Caveat({ caveat, link }: Pick<QuizItem, 'caveat' | 'link'>) {
+  const { embed } = useText();
+  const isReachable = !isLocalUrl(link);
+  const isShort = link.length <= MAX_PRINTED_LINK_LENGTH;
+  return (
+    <div className="printed-caveat">
+      <span>
+        {isReachable ? <a href={link}>{caveat}</a> : caveat} {isReachable && isShort && link}
+      </span>
+      {isReachable && fitsInQrCode(link) && <QrCode url={link} label={embed.qrImage(link)} />}
+    </div>
+  );
+}
+
+/** `title` names the question's scene. It can give the answer away, so only the key has it. */
+export function PrintedAnswer({ number, item, title }: Props & { readonly title?: string }) {
+  const { presentation } = useText();
+  const { question, right, because, key } = item;
+  return (
+    <div className="printed-key">
+      <p>
+        {number}. {question} <small>{title}</small>
+      </p>
+      {right !== null && (
+        <p>
+          <b>
+            {key?.kind === 'choice' && `${presentation.letter(key.right)}. `}
+            {right}
+          </b>
+        </p>
+      )}
+      <p>{because}</p>
+    </div>
+  );
+}
