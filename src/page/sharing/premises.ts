@@ -37,7 +37,10 @@ export function buildPremises(question: AskedQuestion, texts: TextContext): Pick
   const steps = describeSteps(question, texts);
   const remark = toParagraph(texts.localize(stop.parts === undefined ? stop.text : { en: stop.parts.said }));
   // A small protocol has no table of servers.
-  if (scenario.lesson !== undefined) return { premises: [...steps, ...remark], caveat: labels.caveats.picture };
+  if (scenario.lesson !== undefined) {
+    const protocol = toParagraph(labels.otherProtocol(scenario.lesson.protocol));
+    return { premises: [...protocol, ...steps, ...remark], caveat: labels.caveats.picture };
+  }
 
   const view = new ClusterView(timeline.spec, timeline.worldAt(askedStep));
   const hidden = findHiddenValues(stop, view.serverIds);
@@ -171,6 +174,9 @@ function describeAssumptions(
 
   const { premises } = text;
   const isHealthy = view.serverIds.every((id) => view.isRunning(id)) && findPartition(view.world)?.length === 1;
+  // Under an unsafe rule, only what a server has committed counts.
+  const hasRaftRules = view.spec.broken.length === 0 && view.spec.rules === undefined;
+  const asksAboutCommitment = parts.asked.some(({ kind }) => kind === 'isCommitted' || kind === 'listCommitted');
   const asksWhoCanWin = parts.asked.some(
     (asked) => asked.kind === 'whoCanWin' || (asked.kind === 'canWin' && asked.meansOpenElection !== true),
   );
@@ -178,8 +184,9 @@ function describeAssumptions(
   const sentences: string[] = [];
   if (hidesServerState(hidden)) sentences.push(premises.whoTakesPart);
   if (hidden.role.length > 0) sentences.push(premises.ownRole);
+  if (asksAboutCommitment && hasRaftRules) sentences.push(premises.commitment);
   if (asksWhoCanWin) sentences.push(premises.winning);
-  if (parts.future === 'any') sentences.push(premises.faultsChange);
+  if (parts.future === 'any') sentences.push(premises.faultsChange, premises.fates);
   if (parts.future === 'sameFaults' && !isHealthy) sentences.push(premises.faultsStay);
   return sentences.join(text.betweenSentences);
 }

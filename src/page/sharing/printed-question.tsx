@@ -18,10 +18,10 @@ export function PrintedQuestion({ number, item, children }: Props & { readonly c
   return (
     <li className="printed-item">
       <h3>{premises.question(number)}</h3>
+      {children}
       {item.premises.map((premise) => (
         <PrintedPremise key={premise.text} premise={premise} />
       ))}
-      {children}
       <div className="printed-question">
         <p>{item.question}</p>
         <AnswerSpace choices={item.choices} answerKey={item.key} />

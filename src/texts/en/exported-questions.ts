@@ -25,6 +25,9 @@ export const premises = {
   whoTakesPart: 'An election or a commit involves all reachable servers, unless its step names some.',
   ownRole: 'A server’s role is the one that it believes it has.',
   winning: 'A server can win if it could get enough votes by starting new elections.',
+  commitment: 'What counts is whether an entry is committed, and not whether a server knows it.',
+  fates: 'An entry is safe if every future leader will have it, doomed if none will, and lost once no server has it.',
+  otherProtocol: (protocol: string) => `The processes do not run Raft, but the protocol “${protocol}”.`,
   faultsStay: 'Unless the question says so, no server restarts or resumes, and no connection is restored.',
   faultsChange: 'From here on, any server may crash or restart, and any connection may be cut or restored.',
   caveats: {

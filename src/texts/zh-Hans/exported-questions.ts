@@ -26,6 +26,9 @@ export const premises: Messages['premises'] = {
   whoTakesPart: '除非步骤指明了服务器，选举和提交都涉及所有能联系到的服务器。',
   ownRole: '服务器的角色以它自己认为的为准。',
   winning: '如果一台服务器发起新的选举能得到足够的选票，就算它能获胜。',
+  commitment: '这里问的是条目是否已提交，而不是有没有服务器知道。',
+  fates: '今后每个领导者都会有的条目是安全的，都不会有的条目注定丢失，没有任何服务器保存的条目已经丢失。',
+  otherProtocol: (protocol) => `这些进程运行的不是 Raft，而是协议“${protocol}”。`,
   faultsStay: '除非题目另有说明，否则没有服务器重启或恢复运行，也没有连接恢复。',
   faultsChange: '此后任何服务器都可能崩溃或重启，任何连接都可能断开或恢复。',
   caveats: {

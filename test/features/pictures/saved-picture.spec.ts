@@ -102,8 +102,8 @@ test('a lecture is exported for a course: its questions, a handout without answe
   expect(reasons.filter((reason) => reason !== '' && handout.includes(reason))).toEqual([]);
   expect(handout, 'a link that others cannot open').not.toContain('127.0.0.1');
   await page.emulateMedia({ media: 'print' });
-  // The page's styles must not override the colours of the text in the cells.
-  const fills = await page.locator('.printed-logs text[fill]').evaluateAll((all) =>
+  // The page's styles must not override the colours of the text in the pictures.
+  const fills = await page.locator('.printed-pictures text[fill]').evaluateAll((all) =>
     all.map((element) => {
       const { style } = document.createElement('span');
       style.color = element.getAttribute('fill') ?? '';
