@@ -167,13 +167,13 @@ test('a script goes into the playlist, is presented and polled, survives a live 
     await pressUntil(page, 'ArrowRight', () => button(page, en.scenePlayback.toScript).isHidden());
     await expect(headline).toHaveText('Three servers have x=1, and the leader fails.');
 
-    await expectAfterPress('who can win?');
-    await expect(phone.getByText('who can win?')).toBeVisible();
+    await expectAfterPress('Who can win?');
+    await expect(phone.getByText('Who can win?')).toBeVisible();
     await expectAfterPress(/^S2 and S3 can win now/);
     await expect(page.locator('.log-answer')).toContainText(en.scriptTexts.logs.votesFrom);
 
-    await expectAfterPress('can S4 win?');
-    await expect(phone.getByText('can S4 win?')).toBeVisible();
+    await expectAfterPress('Can S4 win?');
+    await expect(phone.getByText('Can S4 win?')).toBeVisible();
     await phone.getByRole('button', { name: en.scriptTexts.stops.no }).last().click();
     await expect(page.locator('.class-head')).toContainText('1 answer');
     await page.keyboard.press('ArrowRight');

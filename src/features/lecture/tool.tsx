@@ -139,12 +139,11 @@ function EditPlaylistButton({ list, index }: ToolSlotProps['ownPlaylist']) {
 
   const edit = (): void =>
     void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.editPlaylistScene(list, index));
+  const hasUnsavedEdit = findUnsavedEdit(scene) !== null;
+  const getName = hasUnsavedEdit ? labels.editUnsavedScene : labels.editScene;
   return (
-    <>
-      {findUnsavedEdit(scene) !== null && <small>{labels.unsaved}</small>}
-      <Button className="place-link" aria-label={labels.editScene(getTitle(scene))} onClick={edit}>
-        {labels.edit}
-      </Button>
-    </>
+    <Button className="place-link" aria-label={getName(getTitle(scene))} onClick={edit}>
+      {hasUnsavedEdit ? labels.editUnsaved : labels.edit}
+    </Button>
   );
 }

@@ -110,7 +110,9 @@ function readLinkedScreen() {
   if (route !== null) return { route };
 
   const { line: _, ...position } = readMoment();
-  return { route, ...position, ...getPlaylistLinkView(app()) };
+  // A changed scene arrives as a run of its own, outside the course.
+  const isUnchangedScene = app().source.kind === 'scene' && app().branches.length === 1;
+  return isUnchangedScene ? { route, ...position, ...getPlaylistLinkView(app()) } : { route, ...position };
 }
 
 /** Rule 4. The link of a scene that is being written opens its start, for its readers. */

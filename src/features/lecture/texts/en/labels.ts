@@ -3,7 +3,8 @@ export const labels = {
   addAsNew: 'Add as a new scene',
   replaceScript: 'Replace the saved scene',
   addRun: 'Add your own run',
-  unsaved: 'unsaved changes',
   edit: 'Edit',
   editScene: (title: string) => `Edit ${title}`,
+  editUnsaved: 'Edit (unsaved)',
+  editUnsavedScene: (title: string) => `Edit (unsaved) ${title}`,
 };
