@@ -105,9 +105,9 @@ function AddScriptButton() {
   const isOffered = useAppState((state) => getCurrentRun(state).kind === 'script' && !isPresentationMode(state));
   const isSaved = useAppState(({ source }) => source.kind === 'own');
   const isEdited = useAppState(({ source }) => source.kind === 'custom' && source.editOf !== undefined);
-  // A phone's editor has no line to spare.
+  // A phone's editor has no line to spare, but a change to a saved scene needs its buttons.
   const isPhone = ['phone', 'sideways'].includes(useLayout().screen);
-  if (!isOffered || isSaved || isPhone) return null;
+  if (!isOffered || isSaved || (isPhone && !isEdited)) return null;
 
   const save = (mode: Editing.SaveMode): void =>
     void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.saveScriptToPlaylist(mode));

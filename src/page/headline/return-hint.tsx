@@ -18,5 +18,10 @@ export default function ReturnHint() {
   const { scenePlayback } = useText();
   const isScript = useAppState((state) => getCurrentRun(state).base === 'script');
   const isLast = useAppState(isAtLastRow);
-  return isLast && <p role="status">{isScript ? scenePlayback.arrowToScript : scenePlayback.arrowToScene}</p>;
+  // It keeps its room, so that the picture does not move when it appears.
+  return (
+    <p role="status" style={{ visibility: isLast ? 'visible' : 'hidden' }}>
+      {isScript ? scenePlayback.arrowToScript : scenePlayback.arrowToScene}
+    </p>
+  );
 }

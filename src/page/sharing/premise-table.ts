@@ -53,6 +53,7 @@ export function buildPremiseTable(heading: string, input: TableInput): { table: 
   if (indexes.length > 0) sentences.push(text.premises.entries);
   else if (hidden.log.length === 0) sentences.push(text.premises.emptyLogs);
   if (rows.flat().includes(HIDDEN_CELL)) sentences.push(text.premises.covered);
+  if (hidden.log.length > 0) sentences.push(text.premises.coveredLog);
 
   const head = columns.map((column) => column.heading);
   const table: Premise = { kind: 'table', text: sentences.join(text.betweenSentences), head, rows };

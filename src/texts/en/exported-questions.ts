@@ -11,6 +11,7 @@ export const premises = {
   refused: 'This does not succeed.',
   entries: 'Each log entry shows its term, followed by its command if that is known.',
   covered: 'A ? hides a value.',
+  coveredLog: 'A hidden log can have any length.',
   emptyLogs: 'All logs are empty.',
   index: (index: number) => `index ${index}`,
   members: 'configuration',

@@ -12,6 +12,7 @@ export const premises: Messages['premises'] = {
   refused: '这一步没有成功。',
   entries: '每个日志条目先写任期，再写命令（如果已知）。',
   covered: '“?”表示该值被隐藏。',
+  coveredLog: '被隐藏的日志可以是任意长度。',
   emptyLogs: '所有日志都是空的。',
   index: (index) => `索引 ${index}`,
   members: '配置',

@@ -21,7 +21,7 @@ it('says that → returns at the last row of a presented what-if, and only there
 
   const announced: boolean[] = [];
   while (getCurrentRun(app()).kind === 'whatIf') {
-    announced.push(screen.queryByText(en.scenePlayback.arrowToScript) !== null);
+    announced.push(screen.queryByRole('status')?.textContent === en.scenePlayback.arrowToScript);
     act(() => navigateByArrowKey(1));
     await mountLazyComponents();
   }
