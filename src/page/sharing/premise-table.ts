@@ -118,7 +118,7 @@ function describeEntry(log: Log, index: number, input: TableInput): string {
     command.kind === 'configuration'
       ? describeConfiguration(command.configuration, input)
       : formatEntryLabel(view.spec, index, entry, name);
-  return label === '' ? String(term) : term + text.common.signs.colon + label;
+  return label === '' ? String(term) : String(term) + text.common.signs.colon + label;
 }
 
 function describeConfiguration({ voters, old, learners }: Configuration, { text, name }: TextContext): string {

@@ -99,7 +99,7 @@ function describeSwitches(view: ClusterView, { text, name }: TextContext): strin
       if (value === DEFAULT_SWITCHES[key]) continue;
 
       let setting = switches[key];
-      if (typeof value !== 'boolean') setting += text.common.signs.colon + (options[value] ?? value);
+      if (typeof value !== 'boolean') setting += text.common.signs.colon + (options[value] ?? String(value));
       if (servers.length < view.serverIds.length)
         setting = text.premises.onlyOn(setting, formatHostList(servers, { name, texts: text }));
       settings.push(setting);
