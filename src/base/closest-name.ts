@@ -8,11 +8,16 @@ export function findClosestName(name: string, names: readonly string[]): string 
   const lower = name.toLowerCase();
   const same = names.find((other) => other.toLowerCase() === lower);
   if (same !== undefined) return same;
-  const close = names.find((other) => editDistance(lower, other.toLowerCase()) <= (name.length > 5 ? 2 : 1));
+  const close = names.find((other) => isWithinEdits(lower, other.toLowerCase(), name.length > 5 ? 2 : 1));
   if (close !== undefined || name.length <= 2) return close ?? null;
 
   const longer = names.find((other) => other.toLowerCase().startsWith(lower));
   return longer ?? names.find((other) => /[A-Z][a-z]*$/.exec(other)?.[0].toLowerCase() === lower) ?? null;
+}
+
+/** Whether at most `maxEdits` edits turn one string into the other. A much longer string is rejected at once. */
+export function isWithinEdits(a: string, b: string, maxEdits: number): boolean {
+  return Math.abs(a.length - b.length) <= maxEdits && editDistance(a, b) <= maxEdits;
 }
 
 /** Returns the Levenshtein distance between two strings. */

@@ -56,28 +56,33 @@ const CHINESE_TEXT = /[\u3000-\u303f\uff01-\uff65…]|(?<=[a-z\d])[\u4e00-\u9fff
 /** Punctuation that closes a sentence or a bracket, and more words after it. */
 const FOLLOWING_WORDS = /[.!?>\])][.,]?\s+(?=\p{L})/gu;
 /** Matches another parameter or the time of an action. If one follows, the link has not ended yet. */
-const LINK_SYNTAX = /&[\w-]+=|@e?\d/i;
+const LINK_SYNTAX = /&[\w-]+=|@e?\d/gi;
 
 function cutFollowingText(text: string): string {
   const link = text.replace(SUFFIX, '');
   // If the link ends in a `find` condition, do not cut at punctuation: a condition can contain brackets and spaces.
   const patterns = /[?&]find=[^&]*(?:&&[^&]*)*$/i.test(link) ? [CHINESE_TEXT] : [CHINESE_TEXT, FOLLOWING_WORDS];
+  const lastSyntax = [...link.matchAll(LINK_SYNTAX)].at(-1)?.index ?? -1;
   const ends = patterns
     .flatMap((pattern) => [...link.matchAll(pattern)])
     .map(({ index }) => index)
-    .filter((index) => !LINK_SYNTAX.test(link.slice(index)));
+    .filter((index) => index > lastSyntax);
   return link.slice(0, Math.min(link.length, ...ends));
 }
 
 /** Removes the full stop, quotes or bracket of the sentence in which the link stood. */
 function trimPunctuation(text: string): string {
-  const count = (within: string, sign: string): number => within.split(sign).length - 1;
-  let rest = text.trim();
-  while (
-    /[.,;:!?>'*/`”’\s\]]$/.test(rest) ||
-    (rest.endsWith(')') && count(rest, ')') > count(rest, '(')) ||
-    (rest.endsWith('"') && count(rest, '"') % 2 === 1)
-  )
-    rest = rest.slice(0, -1);
-  return rest;
+  const trimmed = text.trim();
+  const count = (sign: string): number => trimmed.split(sign).length - 1;
+  let unopenedBrackets = count(')') - count('(');
+  let hasOddQuote = count('"') % 2 === 1;
+
+  let end = trimmed.length;
+  for (; end > 0; end--) {
+    const sign = trimmed.charAt(end - 1);
+    if (sign === ')' && unopenedBrackets > 0) unopenedBrackets--;
+    else if (sign === '"' && hasOddQuote) hasOddQuote = false;
+    else if (!/[.,;:!?>'*/`”’\s\]]/.test(sign)) break;
+  }
+  return trimmed.slice(0, end);
 }

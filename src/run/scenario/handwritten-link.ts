@@ -89,7 +89,8 @@ const normalizeWord = (word: string): string => word.toLowerCase().replace(/[-_\
 
 /** Finds the word that matches the input, ignoring letter case, hyphens, underscores and spaces. */
 export function findWordIgnoringCase<W extends string>(written: string, words: readonly W[]): W | undefined {
-  return words.find((word) => normalizeWord(word) === normalizeWord(written));
+  const wanted = normalizeWord(written);
+  return words.find((word) => normalizeWord(word) === wanted);
 }
 
 /** The parameters of a link by name, and the warnings collected while parsing them. */
@@ -103,10 +104,10 @@ class LinkParams {
     if (kind === 'scene') names.push(...GENERATED_PARAMS);
     else if (kind === 'run' || kind === 'search') names.push(...SWITCH_NAMES);
     // `&&` is an operator in a condition, unless another parameter name follows.
-    for (const written of query.split(/&+(?=\s*[\w-]+\s*=(?!=))|(?<!&)&(?!&)|[;?]/).map((part) => part.trim())) {
+    for (const written of query.split(/(?<!&)&+(?=\s*[\w-]+\s*=(?!=))|(?<!&)&(?!&)|[;?]/).map((part) => part.trim())) {
       const [, given = '', value = ''] = /^([^=:]*)[=:]?(.*)$/s.exec(written) ?? [];
-      const name = findWordIgnoringCase(PARAM_ALIASES.get(normalizeWord(given)) ?? given, names);
       if (written === '' || isTrackingParameter(given)) continue;
+      const name = findWordIgnoringCase(PARAM_ALIASES.get(normalizeWord(given)) ?? given, names);
       const before = this.values.get(name ?? '');
       if (name === undefined) this.slips.push({ kind: 'name', written, known, meant: findClosestParam(given, names) });
       else if (before === undefined) this.values.set(name, value.trim());
@@ -291,7 +292,7 @@ function parseView(params: LinkParams): LinkViewOptions {
 function parseRange(text: string): number | [number, number] | null {
   const [first = '', second, ...more] = text.split(/\.\.|[-–]/);
   if (second === undefined) return parseLinkTimeMs(first);
-  const low = parseLinkTimeMs(first) ?? parseLinkTimeMs(first + (/[a-z]+$/i.exec(second)?.[0] ?? ''));
+  const low = parseLinkTimeMs(first) ?? parseLinkTimeMs(first + (/(?<![a-z])[a-z]+$/i.exec(second)?.[0] ?? ''));
   const high = parseLinkTimeMs(second);
   return low === null || high === null || more.length > 0 ? null : [low, high];
 }
@@ -332,7 +333,8 @@ function buildScenario(params: LinkParams): Scenario {
   const percent = (text: string) => (/^\d+(\.\d+)?%?$/.test(text) ? Number.parseFloat(text) : null);
   change('loss', params.read('loss', 'number', percent), inNetwork('lossPercent'));
 
-  for (const written of params.text('break')?.split(/\s*,\s*/) ?? []) {
+  for (const item of params.text('break')?.split(',') ?? []) {
+    const written = item.trim();
     const rule = findWordIgnoringCase(written, BROKEN_RULE_NAMES);
     if (rule === undefined)
       params.slips.push({

@@ -117,7 +117,7 @@ function cleanedPrefixes(text: string): string[] {
     const [path = '', ...query] = text
       .slice(0, end)
       .replace(/[^\w/?=&,-]/g, '')
-      .replace(/[^A-Za-z0-9]+$/, '')
+      .replace(/(?<![^A-Za-z0-9])[^A-Za-z0-9]+$/, '')
       .split(/[?&]/);
     return query.length === 0 ? path : `${path}?${query.join('&')}`;
   });

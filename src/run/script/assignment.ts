@@ -11,7 +11,7 @@ import { findServer } from './vocabulary.ts';
 /** Reads a line such as `set A.matchIndex[B] = 3`. The fields have the names that conditions use. */
 
 const OPENING = /^(?:then,? +)?set +([\p{L}\p{N}_-]+)\.(?=\p{L})/iu;
-const ASSIGNMENT = /^(\w+) *(?:\[ *([^\]]*?) *\](?:\.(\w+))?)? *(?::=|=(?!=)|to\b) *(.*?)\.?$/;
+const ASSIGNMENT = /^(\w+) *(?:\[([^\]]*)\](?:\.(\w+))? *)?(?::=|=(?!=)|to\b)(.*?)[.;,。]?$/;
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const NONE = /^(?:none|null|nobody)$/i;
 
@@ -60,8 +60,9 @@ export function parseAssignment({ text, column }: SourceLine, names: readonly st
   if (field === undefined)
     throw new ScriptError({ key: 'unknownField', found, expected: FIELDS.join(', ') }, column + opening.length);
 
-  const [, , subscript, part, value = ''] = ASSIGNMENT.exec(rest) ?? [];
-  const edit = value === '' ? null : parseEdit(field, { subscript, part, value }, resolve);
+  const [, , subscript, part, written = ''] = ASSIGNMENT.exec(rest) ?? [];
+  const value = written.trim();
+  const edit = value === '' ? null : parseEdit(field, { subscript: subscript?.trim(), part, value }, resolve);
   if (edit !== null) return { kind: 'set', server, edit };
 
   const usage = USAGES[field].replace('{other}', names.find((_, index) => index + 1 !== server) ?? name);

@@ -1,4 +1,4 @@
-import { editDistance } from '../../base/closest-name.ts';
+import { editDistance, isWithinEdits } from '../../base/closest-name.ts';
 import { listAddedServers } from './added-servers.ts';
 import { type PartialMatch, readClauses } from './clauses.ts';
 import { castExample, castServers } from './example-cast.ts';
@@ -23,6 +23,7 @@ const ADVICE: readonly (readonly [ProblemKey, ...string[]])[] = [
   ['howToPause', 'pause resume freeze frozen hang'],
   ['noTime', 'wait sleep second ms'],
   ['noTime', 'time', 'pass'],
+  ['howToDeliverCopy', 'duplicate copy', 'arrive deliver'],
   ['noRetries', 'retry resend session'],
   ['whichReply', 'commit set', 'reply response answer ack', 'lost dropped delayed'],
   ['noReach', "cannot can't longer", 'reach contact talk'],
@@ -82,7 +83,7 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
     if (nearest !== null) return new ScriptError({ key: 'unknownWord', found: suspect.text, nearest }, suspect.column);
   }
   if (misnamed !== null) return blameServer(source, misnamed, names);
-  if (token !== undefined && /\p{L}.*=./u.test(token.text) && /[^\0-\x7f−←]|\w{33}/.test(token.text))
+  if (token !== undefined && /^\P{L}*\p{L}.*=./u.test(token.text) && /[^\0-\x7f−←]|\w{33}/.test(token.text))
     return new ScriptError({ key: 'badCommand', found: token.text }, token.column);
 
   return showSimilarLine(source, tokens, progress, names);
@@ -127,10 +128,11 @@ function isQuestion(tokens: readonly Token[]): boolean {
 }
 
 function findAdvice(tokens: readonly Token[]): { key: ProblemKey; cue: Token } | null {
-  const findCue = (words: string): Token | undefined =>
-    tokens.find(({ stems, word }) =>
-      [...stems, word.replace(/^\d+m?s$/, 'ms')].some((stem) => words.split(' ').includes(stem)),
-    );
+  const spellings = tokens.map(({ stems, word }) => [...stems, word.replace(/^\d+m?s$/, 'ms')]);
+  const findCue = (group: string): Token | undefined => {
+    const cues = group.split(' ');
+    return tokens[spellings.findIndex((stems) => stems.some((stem) => cues.includes(stem)))];
+  };
 
   for (const [key, ...groups] of ADVICE) {
     const [cue, ...others] = groups.map(findCue);
@@ -166,7 +168,7 @@ function isTypo(written: string, meant: string): boolean {
 
   const sortLetters = (word: string): string => word.split('').sort().join('');
   const maxDistance = written.length > 6 || sortLetters(written) === sortLetters(meant) ? 2 : 1;
-  return editDistance(written, meant) <= maxDistance;
+  return isWithinEdits(written, meant, maxDistance);
 }
 
 function correctTypo(

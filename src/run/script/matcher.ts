@@ -12,7 +12,8 @@ import { findServer, isKeyword } from './vocabulary.ts';
 type Match = Reading<Captures>;
 type SlotReading = Reading<Partial<Captures>>;
 
-const TITLES = ['server', 'node', 'follower', 'candidate', 'leader', 'peer'];
+const ROLES = ['follower', 'candidate', 'leader'];
+const TITLES = ['server', 'node', 'peer', ...ROLES];
 
 /** Matches spellings against the clause that begins at one token of a line. It finds all readings, not the first. */
 export class ClauseMatcher {
@@ -148,12 +149,20 @@ export class ClauseMatcher {
     return { value: { subjects: topic, topic, isAttempt }, end: isAttempt ? verb + 2 : verb };
   }
 
+  /** In "A sends a heartbeat" and "is B a candidate?", the word "a" is not the server A. */
+  private isArticle(position: number): boolean {
+    if (this.tokens[position]?.text !== 'a') return false;
+
+    const noun = this.tokens[position + 1]?.word ?? '';
+    const followsServer = findServer(this.names, this.tokens[position - 1]?.word ?? '') !== null;
+    return noun === 'heartbeat' || (followsServer && ROLES.includes(noun));
+  }
+
   private readServer(start: number): Reading<ServerId> | null {
     const token = this.tokens[start];
     if (token === undefined) return null;
 
-    // In "A sends a heartbeat", the article is not the server A.
-    if (token.text === 'a' && this.tokens[start + 1]?.word === 'heartbeat') return null;
+    if (this.isArticle(start)) return null;
 
     // If a server is called "leader", as in Figure 7, only "the leader" is whoever leads.
     const namesake = findServer(this.names, 'leader');

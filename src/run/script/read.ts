@@ -8,6 +8,7 @@ import { isAssignment } from './assignment.ts';
 import { castServers } from './example-cast.ts';
 import { type ParsedLine, parseLine, readEachLine } from './parse.ts';
 import { ScriptError, type ScriptProblem } from './problems.ts';
+import { rejectGuessedLabel } from './setup/headings.ts';
 import { isNamelessLog, parseIndexRow, rejectNamelessLog } from './setup/index-row.ts';
 import { parseSetupLine, type SetupLine, SYMBOLIC_NAME } from './setup/lines.ts';
 import { readServers, type ScriptServers } from './setup/servers.ts';
@@ -86,20 +87,29 @@ function separateSetup(
       instructionSources.push(source);
       return;
     }
+
+    rejectGuessedLabel(line, firstStep !== undefined);
     if (firstStep !== undefined) {
       // One misread line above a table of logs would otherwise put a mistake on every row.
       if (problems.some(({ key }) => key === 'lateSetup')) return;
       throw new ScriptError({ key: 'lateSetup', expected: firstStep.line });
     }
 
-    const isUnique = ['servers', 'leader', 'committed', 'indexes'].includes(line.kind);
-    if (isUnique && setup.some(({ kind }) => kind === line.kind))
-      throw new ScriptError({ key: 'twice', found: line.name });
+    rejectRepeatedSetting(line, setup);
     // Below a log, the numbers could be the terms of another one.
     if (line.kind === 'indexes' && setup.some(({ kind }) => kind === 'log')) rejectNamelessLog(source, allLines);
     setup.push(line);
   });
   return { setup, instructionSources };
+}
+
+function rejectRepeatedSetting(line: SetupLine, earlier: readonly SetupLine[]): void {
+  const isUnique = ['servers', 'leader', 'committed', 'indexes'].includes(line.kind);
+  const first = earlier.find(({ kind }) => kind === line.kind);
+  if (!isUnique || first === undefined) return;
+
+  if (line.kind === 'servers') throw new ScriptError({ key: 'membersTwice', expected: first.line });
+  throw new ScriptError({ key: 'twice', found: line.name });
 }
 
 /** Returns null for an instruction. Throws for a row that is meant as part of a table, but cannot be read as one. */

@@ -1,4 +1,5 @@
 import { stripMarkdownFence } from '../scenario/parse.ts';
+import { LIMITS } from '../scenario/schema.ts';
 import { convertLatexRow } from './latex-table.ts';
 
 /** Splits a script into lines, and undoes what editors, chats, word processors and our own output do to text. */
@@ -48,9 +49,11 @@ export function normalizeScriptText(text: string): string {
 }
 
 /** In Figure 7's "(a) 1 1 4", the letter is a server. */
-const LETTER_MARKER = String.raw`(?:\(?[a-z]\)|[a-z]\.)\s+(?![\s\d,[\]]+$)`;
+const LETTER_MARKER = String.raw`(?:\(?[a-z]\)|[a-z]\.)(?!\s[\s\d,[\]]+$)\s+`;
+/** Word pastes its bullets as private-use characters of the Symbol and Wingdings fonts. */
+const BULLET = String.raw`[-+•◦‣·–—●○▪■\uf0b7\uf0a7\uf0d8]`;
 const LIST_MARKER = new RegExp(
-  String.raw`^[\s>]*(?:[-+•◦‣·–—]\s*|\*\s+|(?:step\s*)?\(?\d{1,4}[.):、]\s*|${LETTER_MARKER})?`,
+  String.raw`^[\s>]*(?:${BULLET}\s*|\*\s+|(?:step\s*)?\(?\d{1,4}[.):、]\s*|${LETTER_MARKER})?`,
   'i',
 );
 /** Chinese puts the same sign after the number of a line, and between the servers in "1、2 crash". */
@@ -70,12 +73,18 @@ const SENDING_VERB = /\b(?:replicat|cop[yi]|sen[dt]|g[eo]t|push|heartbeat|broadc
 
 /** Removes the verdict from a line that was copied from the output. Only an answer begins with an arrow. */
 export function stripVerdict(line: string): string {
-  for (const { 0: mark, index } of line.matchAll(/\s\(?[✓✗]|\s\s→/g)) {
-    const before = line.slice(0, index);
-    const isAnswer = before.includes('?') || (QUESTION_WORD.test(before) && !SENDING_VERB.test(before));
-    if (isAnswer || !mark.endsWith('→')) return before.trimEnd();
+  const mark = line.search(/\s\(?[✓✗]/);
+  const unmarked = mark < 0 ? line : line.slice(0, mark).trimEnd();
+  const questionMark = unmarked.indexOf('?');
+  const questionWord = unmarked.search(QUESTION_WORD);
+  const sendingVerb = unmarked.search(SENDING_VERB);
+
+  for (const { index } of unmarked.matchAll(/\s\s→/g)) {
+    const precedes = (position: number): boolean => position >= 0 && position < index;
+    const isAnswer = precedes(questionMark) || (precedes(questionWord) && !precedes(sendingVerb));
+    if (isAnswer) return unmarked.slice(0, index).trimEnd();
   }
-  return line;
+  return unmarked;
 }
 
 /** Whether several lines begin like "1、", and one of them cannot be a list of servers. */
@@ -94,16 +103,37 @@ function simplifyCharacters(line: string): string {
 }
 
 const NARRATION_KEYWORD = /^(say|note) *:/i;
-/** After "note:", this is the starting log of a server with that name. */
-const LOG_OR_NOTHING = /^(?:[\s\d,;|[\]()_–—-]*|\s*(?:\(?empty\)?|none))\s*(?:(?<=[\d\]-]\s*)(?:#|\/\/).*)?$/i;
+const SERVERS_KEYWORD = /^[^\p{L}#/]*(?:servers?|nodes|cluster|members) *[:=]/iu;
+const ROLE_LABEL = /\((?:leader|follower)(?:[ ,(]+(?:(?:in|of|for) +)?term +\d+\)?)?\)/i;
+const PLAIN_LOG = /^(?:[\s\d,;|[\]()_–—-]*|\(?empty\)?|none)$/i;
+const LOG_WORDS = /\b(?:and|empty|none|null|nil)\b/gi;
+
+/** Returns the words of the `servers:` line, in lower case. */
+function findDeclaredNames(lines: readonly string[]): ReadonlySet<string> {
+  const declaration = lines.find((line) => SERVERS_KEYWORD.test(line)) ?? '';
+  const [names = ''] = declaration.split(COMMENT, 1);
+  return new Set(names.toLowerCase().match(/[\w-]+/g));
+}
+
+/** Whether the text after "say:" or "note:" is the starting log of a server with that name. */
+function isStartingLog(text: string, isDeclaredServer: boolean): boolean {
+  const [content = ''] = text.split(/#|\/\//, 1);
+  const log = content.replace(ROLE_LABEL, '').trim();
+  if (isDeclaredServer) return !/\p{L}/u.test(log.replace(LOG_WORDS, ''));
+
+  // "say: #1 fails" and "say: (leader)" are narration.
+  const isAnnotated = log !== text.trim();
+  return PLAIN_LOG.test(log) && (!isAnnotated || /[\d\]-]$/.test(log));
+}
 
 /** `plain` is the simplified line, without its list marker. */
-function readNarration(raw: string, plain: string, line: number): NarrationLine | null {
-  const [prefix, keyword] = NARRATION_KEYWORD.exec(plain) ?? [];
-  if (prefix === undefined || LOG_OR_NOTHING.test(plain.slice(prefix.length))) return null;
+function readNarration(raw: string, plain: string, line: number, declared: ReadonlySet<string>): NarrationLine | null {
+  const [prefix, keyword = ''] = NARRATION_KEYWORD.exec(plain) ?? [];
+  const kind = keyword.toLowerCase() === 'say' ? 'say' : 'note';
+  if (prefix === undefined || isStartingLog(plain.slice(prefix.length), declared.has(kind))) return null;
 
   const text = raw.replace(/^.*?(?:say|note|ｓａｙ|ｎｏｔｅ)\s*[:：]/i, '').trim();
-  return { kind: keyword?.toLowerCase() === 'say' ? 'say' : 'note', line, text };
+  return { kind, line, text };
 }
 
 /** Returns null for a comment without text. */
@@ -121,7 +151,9 @@ export function splitLines(text: string): SplitScript {
   let firstComment: SourceLine | null = null;
 
   const inBlock = stripMarkdownFence(text).split('\n');
-  const isNumbered = isNumberedWithCommas(inBlock.map(simplifyCharacters));
+  const simplified = inBlock.map(simplifyCharacters);
+  const isNumbered = isNumberedWithCommas(simplified);
+  const declared = findDeclaredNames(simplified);
   for (const [index, raw] of inBlock.entries()) {
     const withTabs = convertLatexRow(simplifyCharacters(raw));
     const plain = withTabs.replaceAll('\t', ' ');
@@ -130,7 +162,7 @@ export function splitLines(text: string): SplitScript {
     const marker = !isNumbered && SERVER_LIST.test(plain) ? /^ */ : LIST_MARKER;
     const start = marker.exec(plain)?.[0].length ?? 0;
     const position = { line: index + 1, column: start + 1 };
-    const narrated = readNarration(raw, plain.slice(start), position.line);
+    const narrated = readNarration(raw, plain.slice(start), position.line, declared);
     if (narrated !== null) {
       narration.push(narrated);
       continue;
@@ -141,7 +173,8 @@ export function splitLines(text: string): SplitScript {
     const [content = ''] = stripVerdict(plain.slice(start)).split(COMMENT, 1);
     if (!/[\p{L}\p{N}]/u.test(content)) continue;
 
-    const line = { ...position, text: content.trimEnd() };
+    // One character beyond the limit is enough to report the line, and keeps the rest from every later pattern.
+    const line = { ...position, text: content.trimEnd().slice(0, LIMITS.scriptLineLength + 1) };
     const cells = withTabs.slice(start, start + line.text.length).split('\t');
     lines.push(cells.length > 1 ? { ...line, cells } : line);
   }

@@ -254,6 +254,17 @@ export const scriptTexts = {
     noReach: 'To cut one direction, write “{A} cannot reach {B}”. To cut both, write “{A} is cut off from {B}”.',
     howToLoseDisk: 'Write “{A} loses its disk”, and then “{A} restarts”.',
     howToPause: 'To freeze a server, write “{A} pauses”, and later “{A} resumes”.',
+    learnerInSetup:
+      'A cluster starts without learners. Leave {expected} out of “servers:”, and write “the leader adds {expected} as a learner” after an election.',
+    howToDeliverCopy:
+      'The copy of a duplicated message is delayed. To deliver it, write “the delayed message arrives at {A}”.',
+    membersTwice:
+      'Line {expected} already names the members. List only the first members there, and add others with a step such as “{A} adds {D}”.',
+    howToNarrate:
+      'Write “say:” and a sentence for the class, or “note:” and a sentence for the speaker. A comment begins with #.',
+    howToAsk:
+      'Write the question by itself, without “{found}:”, as in “can {A} win?”. To word it your own way, put a “say:” line above it.',
+    howToTitle: '“{found}:” is not a setting. For a title, begin the script with a comment, as in “# A lost write”.',
     howToHandOver: 'For a leadership transfer, write “{A} hands over to {B}”.',
     noOnly: '“{found}” cannot be checked. Check each part separately, as in “{A} has x=1” and “{B} does not have x=1”.',
     noPreVote: 'Pre-votes are off. Add the line “with: preVote” before the first step.',

@@ -236,6 +236,13 @@ export const scriptTexts = {
     noReach: '要切断一个方向，请写“{A} cannot reach {B}”。要双向切断，请写“{A} is cut off from {B}”。',
     howToLoseDisk: '请写“{A} loses its disk”，然后写“{A} restarts”。',
     howToPause: '要冻结服务器，请写“{A} pauses”，之后再写“{A} resumes”。',
+    learnerInSetup:
+      '集群开始时没有学习者。不要把 {expected} 写进“servers:”，而是在选举之后写“the leader adds {expected} as a learner”。',
+    howToDeliverCopy: '重复消息的副本处于延迟状态。要送达它，请写“the delayed message arrives at {A}”。',
+    membersTwice: '第 {expected} 行已经给出了成员。那里只写初始成员，其他服务器用“{A} adds {D}”这样的步骤加入。',
+    howToNarrate: '给学生看的话写在“say:”之后，给讲者看的话写在“note:”之后。注释以 # 开头。',
+    howToAsk: '请直接写问题，不加“{found}:”，例如“can {A} win?”。想用自己的措辞，可在上面加一行“say:”。',
+    howToTitle: '“{found}:”不是设置项。要加标题，请在脚本开头写一行注释，例如“# A lost write”。',
     howToHandOver: '要转移领导权，请写“{A} hands over to {B}”。',
     noOnly: '无法检查“{found}”。请分别写出，例如“{A} has x=1”和“{B} does not have x=1”。',
     noPreVote: '预投票未开启。请在第一步之前加上一行“with: preVote”。',

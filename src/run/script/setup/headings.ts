@@ -1,6 +1,6 @@
-import { editDistance } from '../../../base/closest-name.ts';
+import { isWithinEdits } from '../../../base/closest-name.ts';
 import { SWITCH_NAMES } from '../../../raft/switches.ts';
-import { ScriptError } from '../problems.ts';
+import { type ProblemKey, ScriptError } from '../problems.ts';
 import type { SourceLine } from '../source-lines.ts';
 import { listStems } from '../tokens.ts';
 import { EMPTY_CELL, type SetupLine, SYMBOLIC_NAME, splitItems } from './lines.ts';
@@ -65,7 +65,7 @@ function isHeading(name: string): boolean {
 
 function rejectMisspeltSetting(found: string): void {
   const word = found.toLowerCase();
-  const setting = SETTINGS.find((name) => editDistance(word, name.toLowerCase()) <= (name.length > 5 ? 2 : 1));
+  const setting = SETTINGS.find((name) => isWithinEdits(word, name.toLowerCase(), name.length > 5 ? 2 : 1));
   if (setting !== undefined && setting[0] === word[0])
     throw new ScriptError({ key: 'misspeltSetting', found, expected: setting });
 }
@@ -91,4 +91,21 @@ export function requireServerLine(line: SetupLine, logs: readonly SetupLine[], o
 
   const isLog = terms.length > 1 || hasSibling || isSymbol || isShortLog(line, logs);
   if (isHeading(found) || !isLog) throw new ScriptError({ key: 'notAServer', found });
+}
+
+/** Labels that people expect a script to have, each with the error that names the line to write instead. */
+const GUESSED_LABELS: readonly (readonly [label: RegExp, key: ProblemKey])[] = [
+  [/^(?:title|name|description)$/i, 'howToTitle'],
+  [/^(?:ask|question|quiz)$/i, 'howToAsk'],
+  [/^learners?$/i, 'learnerInSetup'],
+  [/^(?:say|says|notes?|text|narration|comments?)$/i, 'howToNarrate'],
+];
+
+/** Throws for a line such as "title: Figure 8", which has the form of a starting log but cannot be one. */
+export function rejectGuessedLabel({ kind, name, value }: SetupLine, isAfterSteps: boolean): void {
+  const hasWords = splitItems(value).some((item) => /\p{L}/u.test(item) && !EMPTY_CELL.test(item));
+  if (kind !== 'log' || !(hasWords || isAfterSteps)) return;
+
+  const key = GUESSED_LABELS.find(([label]) => label.test(name))?.[1];
+  if (key !== undefined) throw new ScriptError({ key, found: name, expected: splitItems(value)[0] ?? 'D' });
 }

@@ -6,7 +6,7 @@ import { parseSetupLine, type SetupLine, splitItems, stripCellMarkup } from './l
 
 /** Rows of numbers that belong to no server: the header of a table of logs, and a log without a name. */
 
-const NUMBERS = String.raw`(?<value>[([{]? *\d[\d ,;|_]*[)\]}]?)`;
+const NUMBERS = String.raw`(?<value>(?:[([{] *)?\d[\d ,;|_]*[)\]}]?)`;
 const INDEX_LABEL = '(?:log )?(?:index|indexes|indices|idx|entry|slot|pos|position)';
 /** The cell above the names. With a colon, it would be the `servers:` line. */
 const CORNER_LABEL = String.raw`(?:server|node)(?: *[/\\] *${INDEX_LABEL})?(?! *:)`;

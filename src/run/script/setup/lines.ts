@@ -50,7 +50,7 @@ export const SETUP_LINES = {
 };
 
 const OWNER = String.raw`(?<name>(?:server|node) +[\p{L}\p{N}_-]+|\p{L}[\p{L}\p{N}_-]*)`;
-const TERMS = String.raw`[([{]? *(?:_[ ,;|]+)*\d[\d ,;|_–—−∅-]*[)\]}]?|\[ *\]|[-–—−∅]|empty`;
+const TERMS = String.raw`(?:[([{] *)?(?:_[ ,;|]+)*\d[\d ,;|_–—−∅-]*[)\]}]?|\[ *\]|[-–—−∅]|empty`;
 
 /** The ways to write a starting log. Those without a colon or the word "log" have nothing but terms after the name. */
 const LOG_PATTERNS = [
@@ -85,7 +85,7 @@ const LABELLED_LOGS = [
   String.raw`(?<row>[^(]*[^( ]) *\(${ROLE}\)(?<rest>.*)`,
   String.raw`[| ]*${ROLE} +(?<row>\(?(?:\p{L}|\p{L}+\d)\)? *[:|].*)`,
   // As in Figure 7, the server has no other name.
-  String.raw`[| ]*(?=leader)${ROLE}(?<rest> *[:| ][ |]*[([{]? *\d+[ ,;|]+[\d_].*)`,
+  String.raw`[| ]*(?=leader)${ROLE}(?<rest> *[:| ][ |]*(?:[([{] *)?\d+[ ,;|]+[\d_].*)`,
 ].map((pattern) => new RegExp(`^${pattern}$`, 'iu'));
 
 function parseLabelledLog(source: SourceLine, text: string): SetupLine | null {

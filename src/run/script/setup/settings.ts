@@ -24,6 +24,21 @@ const SHORTHANDS = new Map(
   }),
 );
 
+/** What the literature calls these switches. Followers answer reads in both modes, of which ReadIndex is the basic one. */
+const PHRASES: readonly (readonly [phrase: RegExp, item: string])[] = [
+  [/\b(?:lease(?:-based)? reads?|leader leases?)\b/i, 'reads=lease'],
+  [/\b(?:(?:follower|read ?index) reads?|read index)\b/i, 'reads=readIndex'],
+  [/\blocal reads?\b/i, 'reads=local'],
+  [/\bjoint consensus\b/i, 'membership=joint'],
+  [/\bcheck quorum\b/i, 'checkQuorum'],
+  [/\bpre vote\b/i, 'preVote'],
+  [/\bleader(?:ship)? transfer\b/i, 'leadershipTransfer'],
+];
+
+function splitSwitches(value: string): string[] {
+  return splitItems(PHRASES.reduce((text, [phrase, item]) => text.replace(phrase, item), value));
+}
+
 /** Reads the `with:` lines. A switch overrides the preset, in whichever order they stand. */
 export function readSwitches(setup: readonly SetupLine[], problems: ScriptProblem[]): Switches {
   const presets: Switches[] = [];
@@ -31,7 +46,7 @@ export function readSwitches(setup: readonly SetupLine[], problems: ScriptProble
 
   const lines = setup.filter(({ kind }) => kind === 'with');
   readEachLine(lines, problems, (line) => {
-    for (const item of splitItems(line.value)) {
+    for (const item of splitSwitches(line.value)) {
       const column = findColumn(line, item);
       const preset = PRESETS.find(({ id }) => id === findWordIgnoringCase(item.replace(/^preset=/i, ''), PRESET_IDS));
       if (preset !== undefined) {
