@@ -1,11 +1,12 @@
 import { parseArgs } from 'node:util';
 import { formatFixedMs } from '../../src/base/time.ts';
 import { BROKEN_RULE_NAMES } from '../../src/engine/broken-rules/broken-rules.ts';
+import { formatAddress } from '../../src/engine/cluster/names.ts';
 import type { ClusterSpec } from '../../src/engine/cluster/types.ts';
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../src/engine/safety/healing.ts';
-import { describeViolation } from '../../src/engine/safety/invariants.ts';
 import { SWARM_FAULTS } from '../../src/engine/safety/swarm/faults.ts';
 import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
+import { formatViolation } from '../../src/package/cli/violations.ts';
 import { COVERAGE_SITUATIONS, CoverageTally } from '../../test/engine/safety/swarm/tally.ts';
 
 // npm run more -- random-clusters --seeds 1..10000: simulates random clusters and faults, checks all invariants after
@@ -52,7 +53,7 @@ function play(seed: number): void {
   for (const [situation, count] of tally.counts) add(situation, count);
   // The tests of broken rules replay only the faulty phase, so a later violation is of no use to them.
   const shown = violations.filter(({ step }) => adjust === undefined || step <= faultySteps);
-  for (const violation of shown) console.log(`seed ${seed}: ${describeViolation(violation)}`);
+  for (const violation of shown) console.log(`seed ${seed}: ${formatViolation(violation, formatAddress)}`);
   if (violations.length > 0) violated++;
   if (!healing.ok) {
     stuck++;

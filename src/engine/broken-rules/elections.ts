@@ -92,7 +92,10 @@ export const BROKEN_ELECTION_RULES = {
     },
   },
 
-  /** A vote from an older term still binds the server in a newer one. This causes one extra election. */
+  /**
+   * A server checks its old vote before it adopts a request's newer term. It clears that vote, but refuses the request,
+   * which can cost several elections.
+   */
   keepVoteInNewTerm: {
     breaks: 'newerTermRule',
     decides: refusesVote((v, before) => before.votedFor !== null && before.votedFor !== v.candidateId),

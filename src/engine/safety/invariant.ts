@@ -9,10 +9,32 @@ import type { MonitorFacts } from './facts/facts.ts';
  */
 export type StaleReadExcuse = 'localRead' | 'leaseWithoutStickiness' | 'leaseByWrongClocks';
 
+/** The further ways in which the invariants with several clauses can fail. */
+export type InvariantClause =
+  | 'formerLeader'
+  | 'termDecreased'
+  | 'voteForgotten'
+  | 'voteNotOnDisk'
+  | 'voteOfOlderTerm'
+  | 'commitPastLog'
+  | 'appliedPastCommit'
+  | 'snapshotPastApplied'
+  | 'entryOfFutureTerm'
+  | 'logHasGap'
+  | 'nextIndexOutOfRange'
+  | 'snapshotTermDiffers'
+  | 'snapshotsDiffer'
+  | 'otherConfiguration'
+  | 'snapshotConfiguration'
+  | 'severalVotersChanged'
+  | 'jointMismatch';
+
 /** The evidence that an invariant is violated. */
 export interface Counterexample {
   /** The servers involved. The one that took the step comes first. */
   readonly servers: readonly ServerId[];
+  /** The clause that has failed, unless it is the main one of the invariant. It is not published. */
+  readonly clause?: InvariantClause | undefined;
   /** The values compared, by name. */
   readonly values: { readonly [name: string]: number | string | boolean | null };
   /** The log index concerned, where there is one. */

@@ -1,5 +1,3 @@
-import { formatAddress } from '../cluster/names.ts';
-import { CLAUSE_STATEMENTS, findFailedClause } from './clauses.ts';
 import type { Counterexample, Invariant } from './invariant.ts';
 import { CLIENT_INVARIANTS } from './invariants/clients.ts';
 import { COMMIT_INVARIANTS } from './invariants/commits.ts';
@@ -73,25 +71,4 @@ export interface Violation extends Counterexample {
   readonly step: number;
   /** Virtual time of that step, microseconds. */
   readonly atUs: number;
-}
-
-function formatValue(name: string, value: Counterexample['values'][string]): string {
-  if (value === null) return 'none';
-  return typeof value === 'number' && /client$/i.test(name) ? formatAddress(value) : String(value);
-}
-
-/** Returns a one-line English description: the clause that failed, the time, the servers and the compared values. */
-export function describeViolation(violation: Violation): string {
-  const { invariant, step, atUs, servers, values, index, term } = violation;
-  const { code, title } = INVARIANTS[invariant];
-  const clause = findFailedClause(invariant, values);
-  const statement = clause === null ? INVARIANTS[invariant].statement : CLAUSE_STATEMENTS[clause];
-
-  const where: string[] = [];
-  if (index !== undefined) where.push(`index ${index}`);
-  if (term !== undefined) where.push(`term ${term}`);
-  for (const [name, value] of Object.entries(values)) where.push(`${name} ${formatValue(name, value)}`);
-
-  const who = servers.map((id) => `S${id}`).join(', ');
-  return `${code} ${title}: ${statement} | step ${step}, ${atUs} us, ${who}: ${where.join(', ')}`;
 }

@@ -3,17 +3,18 @@ import { formatFixedMs } from '../../base/time.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
 import { healAndCheckRecovery, RECOVERY_LIMIT_IN_TIMEOUTS, type RecoveryResult } from '../../engine/safety/healing.ts';
-import { describeViolation, INVARIANTS, type Violation } from '../../engine/safety/invariants.ts';
+import { INVARIANTS, type Violation } from '../../engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
 import { MIN_FAULTY_TIMEOUTS, runSwarm } from '../../engine/safety/swarm/swarm.ts';
 import { getLastActionUs } from '../../engine/simulation/plan.ts';
 import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
+import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
 import { isLink, type LinkArgument } from './link-argument.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from './subcommand.ts';
+import { formatViolation } from './violations.ts';
 
 interface CheckArguments {
   readonly firstSeed: number;
@@ -96,7 +97,7 @@ function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): Exit
     const outcome = args.faults ? runWithFaults(spec, seed) : runWithoutFaults(spec, seed, io);
     if (outcome.violations.length === 0 && outcome.healing.ok) continue;
     failures.push(outcome);
-    if (!args.json) io.out(`${failureText(outcome)}\n`);
+    if (!args.json) io.out(`${failureText(outcome, scenario)}\n`);
     if (args.out !== null && !saveCounterexample(scenario, outcome, args.out, io)) return ExitCode.badInput;
   }
 
@@ -130,8 +131,9 @@ function runWithoutFaults(spec: ClusterSpec, seed: number, io: CliIo): SeedOutco
   return { seed, violations: [...violations, ...healing.violations], healing, faults: [] };
 }
 
-function failureText({ seed, violations, healing }: SeedOutcome): string {
-  const lines = violations.map((violation) => `  VIOLATION ${describeViolation(violation)}`);
+function failureText({ seed, violations, healing }: SeedOutcome, scenario: Scenario): string {
+  const name = (address: number): string => getHostLabel(scenario, address);
+  const lines = violations.map((violation) => `  ${formatViolation(violation, name)}`);
   if (!healing.ok) lines.push(`  NO PROGRESS ${stuckText(healing)}`);
   return joinLines([`seed ${seed}`, ...lines]);
 }
@@ -156,7 +158,7 @@ function buildJsonReport(args: CheckArguments, total: number, failures: readonly
     passed: total - failures.length,
     failures: failures.map(({ seed, violations, healing }) => ({
       seed,
-      violations: violations.map((violation) => ({
+      violations: violations.map(({ clause: _, ...violation }) => ({
         ...violation,
         invariant: INVARIANTS[violation.invariant].code,
         servers: violation.servers.map((id) => `S${id}`),

@@ -14,7 +14,7 @@ import {
   type TraceEvent,
   type World,
 } from '../../engine/cluster/types.ts';
-import { describeViolation, INVARIANTS, type Violation } from '../../engine/safety/invariants.ts';
+import type { Violation } from '../../engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
 import { formatOnOneLine } from '../../run/query/tokens.ts';
 import { scheduledActionsFromJson, triggerFromJson } from '../../run/scenario/action-json.ts';
@@ -24,7 +24,7 @@ import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '.
 import { getHostLabel, getStops, type Scenario } from '../../run/scenario/types.ts';
 import { isActionRefusal } from '../../run/timeline/changes.ts';
 import { isOverruledDecision } from '../../run/timeline/edit.ts';
-import { findLastScriptedStep, hasOverruledRaft, isScaffoldingStep } from '../../run/timeline/source-map.ts';
+import { findLastScriptedStep, isScaffoldingStep } from '../../run/timeline/source-map.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { describeEvent } from '../../texts/describe/events.ts';
@@ -39,6 +39,7 @@ import { openRecorders } from './recorders.ts';
 import { findScriptLimit, formatScript, listPlayedLines, playedLineToJson } from './script.ts';
 import { formatClusterState } from './state.ts';
 import { getFileArgument, parseArguments, parseTimeOption, type Subcommand, UsageError } from './subcommand.ts';
+import { formatViolation } from './violations.ts';
 
 interface RunArguments {
   /** Infinity when only --steps limits the run. */
@@ -214,7 +215,7 @@ function buildJsonReport(
   world: World,
   { violations, staleReads, broken, interventions }: RunFindings,
 ): { readonly [member: string]: Json | undefined } {
-  const withNames = ({ otherStep: _, ...violation }: Violation): Json => {
+  const withNames = ({ otherStep: _, clause: __, ...violation }: Violation): Json => {
     return { ...violation, servers: violation.servers.map((id) => `S${id}`) };
   };
 
@@ -255,13 +256,12 @@ function formatReport(
   const shown = interventions.filter(({ event }) => !isScaffoldingStep(spec, event.step));
   for (const intervention of shown) lines.push(`NOT RAFT: ${formatIntervention(intervention, name)}`);
   // A request that is accepted in spite of its old term leaves no event that names the decision.
-  if (shown.length === 0 && hasOverruledRaft(spec, world.step))
-    lines.push('NOT RAFT: a line with "anyway" overrules Raft');
+  if (shown.length === 0 && interventions.length > 0) lines.push('NOT RAFT: a line with "anyway" overrules Raft');
 
   if (state) {
     for (const line of formatClusterState(scenario, world)) lines.push(line);
   }
-  for (const violation of violations) lines.push(`VIOLATION ${formatViolation(violation, name)}`);
+  for (const violation of violations) lines.push(formatViolation(violation, name));
 
   // A script specifies no times, so the virtual time would mean nothing to its author.
   const isScripted = spec.script !== undefined && world.step <= findLastScriptedStep(spec);
@@ -275,14 +275,6 @@ function formatReport(
 function formatIntervention({ event, message }: Intervention, name: HostNamer): string {
   const line = name.script?.findLine(event.step) ?? null;
   return line === null ? message : `line ${line}: ${describeEvent(event, name, texts, null).sentence}`;
-}
-
-function formatViolation(violation: Violation, name: HostNamer): string {
-  const line = name.script?.findLine(violation.step) ?? null;
-  if (line === null) return describeViolation(violation);
-
-  const { code, title } = INVARIANTS[violation.invariant];
-  return `${code} ${title}, line ${line}: ${describeViolationDetails(violation, name, texts)}`;
 }
 
 /** Describes the first stale read that the settings permit, and counts the others. */

@@ -1,5 +1,5 @@
 import './ending-cards.css';
-import type { Ending, EntryEndings } from '../../run/driver/fate-types.ts';
+import type { Ending, EndingKind, EntryEndings } from '../../run/driver/fate-types.ts';
 import { formatEnding } from '../../texts/describe/entry-fate.ts';
 import { Button } from '../controls/button.tsx';
 import { useHostNamer, useText } from '../store/text.ts';
@@ -14,7 +14,7 @@ export function EndingCards({ endings, action }: Props) {
   const { titles, outcomes } = useText().whyAnswers.fate;
   const name = useHostNamer();
 
-  const renderCard = (kind: keyof EntryEndings) => {
+  const renderCard = (kind: EndingKind) => {
     const ending = endings[kind];
     if (ending === null) return null;
     return (

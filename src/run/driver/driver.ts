@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/arrays.ts';
 import { assert, at } from '../../base/assert.ts';
 import type { Work } from '../../base/work.ts';
 import type { ClusterEngine } from '../../engine/cluster/cluster.ts';
@@ -21,7 +22,7 @@ import { findVoteObjection } from '../../raft/rules/votes.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import { hasEntry, type LogMoment } from '../logs/entry-copies.ts';
 import type { LogSurvey } from '../logs/entry-verdict.ts';
-import { bidirectionalLinkConditions, serverRunningCondition } from '../preconditions/condition.ts';
+import { serverRunningCondition } from '../preconditions/condition.ts';
 import { LIMITS } from '../scenario/schema.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
 import { CommitHistory, type CommitPoint } from '../timeline/commitments.ts';
@@ -62,6 +63,8 @@ interface Commit {
   readonly log: Log;
   readonly after: number;
   readonly upTo: number;
+  /** Set if it was read from the disks, and no server knew of it. */
+  readonly isUnknown?: true;
 }
 
 /** The state of a script that is being played, and the operations that its procedures share. */
@@ -133,10 +136,10 @@ export class ScriptDriver extends RunDriver {
     return new ScriptDriver(engine, run.world(), names, new KnownEntries([]), new CommitHistory(), trials);
   }
 
-  /** Returns a driver in which any line has the same result as in this one. */
-  copy(): ScriptDriver {
-    const { engine, run, names, entries, commitments } = this;
-    const copy = new ScriptDriver(engine, run.world(), names, entries.copy(), commitments.upTo(run.step), this.trials);
+  /** Returns a driver in which any line has the same result as in this one, unless it gets another engine. */
+  copy(trials = this.trials, engine = this.engine): ScriptDriver {
+    const { run, names, entries, commitments } = this;
+    const copy = new ScriptDriver(engine, run.world(), names, entries.copy(), commitments.upTo(run.step), trials);
     copy.hasLeftRaft = this.hasLeftRaft;
     copy.delayed.push(...this.delayed);
     copy.commits = [...this.commits];
@@ -227,12 +230,21 @@ export class ScriptDriver extends RunDriver {
     const { committed } = this.moment();
     if (committed?.isUnknown !== true) return;
     this.unknownCommit = committed;
-    this.commits.push({ log: committed.log, after: 0, upTo: committed.index });
+    this.commits.push({ log: committed.log, after: 0, upTo: committed.index, isUnknown: true });
   }
 
-  /** Whether any server has committed the entry. Outside Raft's guarantees, that can hold for two at one index. */
+  /** Whether the entry has been committed. Outside Raft's guarantees, that can hold for two at one index. */
   hasCommitted(entry: KnownEntry): boolean {
-    return this.commits.some(
+    return this.listCommits(entry).length > 0;
+  }
+
+  /** Whether a server's commit index has covered the entry, which is what the safety monitor counts. */
+  hasKnownCommit(entry: KnownEntry): boolean {
+    return this.listCommits(entry).some(({ isUnknown }) => isUnknown !== true);
+  }
+
+  private listCommits(entry: KnownEntry): Commit[] {
+    return this.commits.filter(
       ({ log, after, upTo }) => after < entry.index && entry.index <= upTo && this.entries.isIn(log, entry),
     );
   }
@@ -301,13 +313,16 @@ export class ScriptDriver extends RunDriver {
     return this.canSend(server, other) && this.isOpen(other, server);
   }
 
-  /** Says which crash or cut keeps two servers from talking. Empty if there is none. */
-  explainUnreachable(server: ServerId, other: ServerId): Remark[] {
-    if (this.reaches(server, other) || other > this.run.serverCount) return [];
-    const view = this.view();
-    const conditions = [serverRunningCondition(view, other), ...bidirectionalLinkConditions(view, server, other)];
-    const condition = conditions.find(({ holds }) => !holds);
-    return condition === undefined ? [] : [{ key: 'condition', condition }];
+  /** Says which crashes, pauses and cuts keep a server from talking to these others. Empty if there are none. */
+  explainUnreachable(server: ServerId, ...others: readonly ServerId[]): Remark[] {
+    const findFault = (other: ServerId) => {
+      if (!this.run.host(other).up) return 'haveCrashed';
+      if (!this.isRunning(other)) return 'areFrozen';
+      return this.isOpen(server, other) ? 'cannotReply' : 'cannotReach';
+    };
+
+    const unreachable = others.filter((other) => other <= this.run.serverCount && !this.reaches(server, other));
+    return groupBy(unreachable, findFault).map((group) => ({ key: findFault(group[0]), server, others: group }));
   }
 
   requireRunning(server: ServerId): void {

@@ -7,8 +7,7 @@ import { countSharedEntries } from '../logs/log-prefix.ts';
 import type { ScriptDriver } from './driver.ts';
 import { type EndingGoal, listEndingPlans, MAX_NEW_ENTRIES } from './ending-plans.ts';
 import type { Ending, EntryEndings } from './fate-types.ts';
-import { InstructionError } from './instruction-error.ts';
-import { playAction } from './procedures/actions.ts';
+import { playsAll } from './procedures/advice.ts';
 
 /** Under Raft the first plan nearly always works. With a broken rule, each server may need a try. */
 const MAX_PLAYED_PLANS = 20;
@@ -17,9 +16,14 @@ const MAX_PLAYED_PLANS = 20;
 export function* findEndings(driver: ScriptDriver, survey: LogSurvey, entry: EntryId): Work<EntryEndings> {
   if (survey.moment.spec.recorded !== undefined) return { kept: null, lost: null };
 
-  const kept = yield* findEnding(driver, survey, { entry, keeps: true });
-  const lost = yield* findEnding(driver, survey, { entry, keeps: false });
-  return { kept, lost };
+  const keeping = { entry, keeps: true };
+  const losing = { entry, keeps: false };
+  if (isReached(driver, survey, keeping))
+    return { kept: null, lost: yield* findEnding(driver, survey, losing), reached: 'kept' };
+
+  const kept = yield* findEnding(driver, survey, keeping);
+  if (isReached(driver, survey, losing)) return { kept, lost: null, reached: 'lost' };
+  return { kept, lost: yield* findEnding(driver, survey, losing) };
 }
 
 function* findEnding(driver: ScriptDriver, survey: LogSurvey, goal: EndingGoal): Work<Ending | null> {
@@ -33,16 +37,11 @@ function* findEnding(driver: ScriptDriver, survey: LogSurvey, goal: EndingGoal):
 }
 
 function* playPlan(trial: ScriptDriver, plan: Ending): Work<boolean> {
-  try {
-    for (const instruction of plan.flat()) {
-      yield;
-      if (playAction(trial, instruction) !== null) return false;
-    }
-    return true;
-  } catch (error) {
-    if (error instanceof InstructionError) return false;
-    throw error;
+  for (const line of plan) {
+    yield;
+    if (!playsAll(trial, line)) return false;
   }
+  return true;
 }
 
 /** Asks the leader of the newest term, because under a broken rule an older one may have committed something else. */

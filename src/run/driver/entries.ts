@@ -160,9 +160,22 @@ export class KnownEntries {
     }
   }
 
-  /** Like `resolve`, but "entry 3" means every entry with that index. For questions, which can answer for each. */
+  /**
+   * Like `resolve`, but "entry 3" means every entry with that index, and "the change" both entries of a joint change.
+   * For questions, which can answer for each.
+   */
   resolveAll(reference: EntryReference): readonly KnownEntry[] {
     const entries = this.list(reference);
+    const [joint, final] = entries.slice(-2);
+    if (
+      reference.by === 'configuration' &&
+      joint !== undefined &&
+      final !== undefined &&
+      completesChange(joint, final)
+    ) {
+      this.lastMentioned = final;
+      return [joint, final];
+    }
     return reference.by === 'index' && entries.length > 1 ? entries : [this.resolve(reference, null)];
   }
 
@@ -185,6 +198,12 @@ export class KnownEntries {
     this.lastMentioned = entry;
     return entry;
   }
+}
+
+function completesChange(joint: KnownEntry, final: KnownEntry): boolean {
+  const isJoint = ({ command }: KnownEntry): boolean =>
+    command.kind === 'configuration' && command.configuration.old !== null;
+  return isJoint(joint) && !isJoint(final) && joint.index < final.index;
 }
 
 /** Returns the name of an entry as a script would write it. */

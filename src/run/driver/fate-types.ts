@@ -8,12 +8,20 @@ import type { PlannedInstruction } from './instructions.ts';
 /** The lines of a script that have been played from a moment on. */
 export type Ending = readonly (readonly PlannedInstruction[])[];
 
+export type EndingKind = 'kept' | 'lost';
+
 /** Null where no such ending was found. */
 export interface EntryEndings {
   /** The entry is committed. */
   readonly kept: Ending | null;
   /** Another entry is committed in its place. */
   readonly lost: Ending | null;
+  /** The ending that the run has reached already, and which therefore has no lines. */
+  readonly reached?: EndingKind;
+}
+
+export function canEnd(endings: EntryEndings, kind: EndingKind): boolean {
+  return endings[kind] !== null || endings.reached === kind;
 }
 
 /** `refusing` would refuse each of `refused`. That is no evidence if one of the lists is empty. */

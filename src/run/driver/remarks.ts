@@ -3,6 +3,7 @@ import type { ServerId } from '../../raft/configuration.ts';
 import type { EntryCopies } from '../logs/entry-copies.ts';
 import type { WhyNotCondition } from '../preconditions/condition.ts';
 import type { EntryFate, LogTable } from './fate-types.ts';
+import type { PlannedInstruction } from './instructions.ts';
 
 type RemarkKey =
   | 'notLeader'
@@ -77,8 +78,6 @@ type RemarkKey =
   | 'timesOutFirst'
   | 'requestsWait'
   | 'alreadyFollows'
-  | 'changeUncommitted'
-  | 'commitUnknown'
   | 'noNewerTerm'
   | 'learnsTerm'
   | 'noSnapshot'
@@ -86,6 +85,27 @@ type RemarkKey =
   | 'inNoGroup'
   | 'hasNoOp'
   | 'noOpCommand'
+  | 'haveCrashed'
+  | 'areFrozen'
+  | 'cannotReach'
+  | 'cannotReply'
+  | 'asksForReadIndex'
+  | 'leaseRanOut'
+  | 'leaseSuspended'
+  | 'noLease'
+  | 'finalConfigurationOpen'
+  | 'changeIsStuck'
+  | 'dropsRequest'
+  | 'keepsLaterEntries'
+  | 'discardsLog'
+  | 'ignoresMajority'
+  | 'brokenRule'
+  | 'howToDisrupt'
+  | 'howToTimeOut'
+  | 'winsWithDelayed'
+  | 'inDelayedMessage'
+  | 'onlyKnownCommits'
+  | 'unnoticedCommit'
   | 'isPausedLeader'
   | 'notPaused'
   | 'diskLost'
@@ -164,6 +184,8 @@ export type Remark =
   | { readonly key: 'safeEntries'; readonly table: LogTable }
   /** The entries after `committedIndex` and up to `possibleIndex` may have been committed before the start. */
   | { readonly key: 'committedEntries'; readonly committedIndex: number; readonly possibleIndex: number }
+  /** Lines after which the refused instruction has succeeded in a copy of the run. */
+  | { readonly key: 'advice'; readonly lines: readonly PlannedInstruction[] }
   /** What a server has decided during the line. */
   | { readonly key: 'event'; readonly event: TraceEvent }
   | {

@@ -10,35 +10,31 @@ import {
 } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { DirectRead } from '../../raft/command.ts';
-import { isQuorum, type ServerId, votersOf } from '../../raft/configuration.ts';
-import { hasCommittedInTerm } from '../../raft/extensions/reads.ts';
-import type { WaitingRead } from '../../raft/extensions/state.ts';
+import type { ServerId } from '../../raft/configuration.ts';
 import { decide } from '../../raft/rules.ts';
 import type { Leader } from '../../raft/server.ts';
-import {
-  type ClusterView,
-  dryRunRaftStep,
-  findDecisionByRule,
-  findFinishedOperation,
-  isLeader,
-} from '../timeline/cluster-view.ts';
+import { type ClusterView, dryRunRaftStep, findFinishedOperation, isLeader } from '../timeline/cluster-view.ts';
 import type { AppliedRequest } from './applied-request.ts';
 import {
   bidirectionalLinkConditions,
   type ConditionRemedy,
-  chooseCheapestSufficientSet,
   createCondition,
-  estimateEffortToSatisfy,
   filterUnmetConditions,
   findInFlightMessageRemedy,
   linkOpenCondition,
   serverRunningCondition,
   type WhyNotCondition,
 } from './condition.ts';
-import { findCurrentOrNextLeader, type LeaderWithConditions } from './leadership.ts';
+import { findCurrentOrNextLeader, type LeaderWithConditions, leadershipOfReceiver } from './leadership.ts';
+import {
+  appliedCondition,
+  findWaitingRead,
+  forwardedReadConditions,
+  leadershipConfirmedConditions,
+  waitingReadConditions,
+} from './reads.ts';
 import {
   commitKnownCondition,
-  followerRespondsCondition,
   followerTermNotNewerCondition,
   leaderCommitConditions,
   replicationTargetCondition,
@@ -128,20 +124,6 @@ function trackedConditions(view: ClusterView, client: Address, request: number):
     ];
   }
   return null;
-}
-
-/** Returns the leadership conditions for the leader that received the request, since only it can respond. */
-function leadershipOfReceiver(view: ClusterView, leader: Leader): LeaderWithConditions {
-  const leadership = findCurrentOrNextLeader(view);
-  if (leadership.leader?.id === leader.id && leadership.isActual) return leadership;
-  // Under a wrong rule, a term may have two leaders, and neither deposes the other.
-  if (leadership.isActual && leadership.leader?.currentTerm === leader.currentTerm) {
-    const leads = createCondition({ key: 'leads', server: leader.id, deposed: null }, 'electionRule', true);
-    return { conditions: [leads, serverRunningCondition(view, leader.id)], leader, isActual: true };
-  }
-  const claim = { key: 'leads', server: leader.id, deposed: leader.id } as const;
-  const parts = leadership.conditions;
-  return { conditions: [createCondition(claim, 'noFalseFailure', false, { parts })], leader, isActual: true };
 }
 
 function commandConditions(
@@ -301,18 +283,20 @@ function readConditions(
   { minIndex = 0 }: ClientRequest,
 ): WhyNotCondition[] {
   const { request } = pending;
-  const waiting = findWaitingRead(view, pending.server, client, request);
-  const attempt = getRequestAttempt(view, client, pending);
-  const server = waiting === null ? attempt.server : pending.server;
-  const question = waiting === null ? [linkOpenCondition(view, client, server), askedCondition(client, attempt)] : [];
-  const back = [
-    appliedCondition(view, server, minIndex),
+  const replyFrom = (server: ServerId): WhyNotCondition[] => [
     linkOpenCondition(view, server, client),
     repliedCondition(view, client, request, server),
   ];
 
-  if (mode === 'local' || waiting?.confirmed === true)
-    return [serverRunningCondition(view, server), ...question, ...back];
+  const waiting = findWaitingRead(view, pending.server, { client, request });
+  if (waiting !== null)
+    return [...waitingReadConditions(view, pending.server, waiting, minIndex), ...replyFrom(pending.server)];
+
+  const attempt = getRequestAttempt(view, client, pending);
+  const { server } = attempt;
+  const question = [linkOpenCondition(view, client, server), askedCondition(client, attempt)];
+  const back = [appliedCondition(view, server, minIndex), ...replyFrom(server)];
+  if (mode === 'local') return [serverRunningCondition(view, server), ...question, ...back];
 
   const leadership = findCurrentOrNextLeader(view);
   const { leader } = leadership;
@@ -323,118 +307,14 @@ function readConditions(
     return [...leadership.conditions, ...ready, ...question, ...confirmation, ...back];
   }
 
-  const known = waiting === null ? [knowsLeaderCondition(view, leadership, leader, server)] : [];
   return [
     ...leadership.conditions,
     serverRunningCondition(view, server),
-    ...known,
+    knowsLeaderCondition(view, leadership, leader, server),
     ...bidirectionalLinkConditions(view, server, leader.id),
     ...question,
-    ...forwardedReadConditions(view, leader, server, { client, request }, waiting !== null, confirmation),
+    ...forwardedReadConditions(view, leader.id, server, { client, request }, confirmation),
     commitKnownCondition(view, leadership, leader, server, leader.commitIndex),
     ...back,
   ];
-}
-
-type Tag = WaitingRead['tag'];
-
-function findWaitingRead(view: ClusterView, server: ServerId, client: Address, request: number): WaitingRead | null {
-  const reads = view.server(server)?.reads.toArray() ?? [];
-  return reads.find(({ tag }) => tag.client === client && tag.request === request) ?? null;
-}
-
-/** The conditions for a follower read: the server asks its leader, which responds after confirming its leadership. */
-function forwardedReadConditions(
-  view: ClusterView,
-  leader: Leader,
-  server: ServerId,
-  { client, request }: Tag,
-  isThere: boolean,
-  confirmation: readonly WhyNotCondition[],
-): WhyNotCondition[] {
-  const isAbout = (type: WireMessage['type']) => (message: WireMessage) =>
-    message.type === type && 'read' in message && typeof message.read === 'object' && message.read.request === request;
-  const given = findInFlightMessageRemedy(view, leader.id, server, isAbout('ReadIndexResponse'));
-  const indexGiven = createCondition({ key: 'indexGiven', server, leader: leader.id }, 'followerReadRule', false, {
-    next: given,
-  });
-  if (given.length > 0) return [indexGiven];
-
-  const next = findInFlightMessageRemedy(view, server, leader.id, isAbout('ReadIndexRequest'));
-  const isWithLeader = findWaitingRead(view, leader.id, client, request) !== null;
-  const isGone = isThere && !isWithLeader && next.length === 0;
-  const claim = { key: 'forwarded', server, leader: leader.id, isGone } as const;
-  return [createCondition(claim, 'followerReadRule', isWithLeader, { next }), ...confirmation, indexGiven];
-}
-
-/** The condition that the server has applied everything that the client has seen. */
-function appliedCondition(view: ClusterView, server: ServerId, minIndex: number): WhyNotCondition {
-  const lastApplied = view.server(server)?.lastApplied ?? 0;
-  const values = { lastApplied, minIndex };
-  const decision = decide('monotonicReadRule', values);
-  const parts = decision.outcome ? [] : catchUpConditions(view, server, minIndex);
-  return createCondition(
-    { key: 'applied', server, index: minIndex, lastApplied },
-    'monotonicReadRule',
-    decision.outcome,
-    {
-      decision,
-      parts,
-    },
-  );
-}
-
-function catchUpConditions(view: ClusterView, server: ServerId, index: number): WhyNotCondition[] {
-  const leadership = findCurrentOrNextLeader(view);
-  const { leader, conditions } = leadership;
-  return leader === null
-    ? [...conditions]
-    : [...conditions, commitKnownCondition(view, leadership, leader, server, index)];
-}
-
-/** The conditions for the leader to confirm its leadership, by its lease or with a majority. */
-function leadershipConfirmedConditions(
-  view: ClusterView,
-  leadership: LeaderWithConditions,
-  leader: Leader,
-  mode: DirectRead,
-): WhyNotCondition[] {
-  const term = leader.currentTerm;
-  const committedTerm = leader.log.termAt(leader.commitIndex) ?? 0;
-  const holds = hasCommittedInTerm(leader);
-  const first = findFirstIndexOfTerm(leader);
-  const parts = holds ? [] : leaderCommitConditions(view, leadership, first, leader.log.termAt(first) ?? 0);
-  const claim = { key: 'termCommitted', server: leader.id, term, committedTerm } as const;
-  const committed = createCondition(claim, 'readIndexRule', holds, { parts });
-  if (mode === 'lease' && hasLease(view, leader)) return [committed];
-  return [committed, quorumConfirmedCondition(view, leadership, leader)];
-}
-
-function findFirstIndexOfTerm({ log, currentTerm }: Leader): number {
-  return log.lastTerm === currentTerm ? log.firstIndexOfTermAt(log.lastIndex) : log.lastIndex;
-}
-
-function hasLease(view: ClusterView, leader: Leader): boolean {
-  const command = { kind: 'client', operation: { kind: 'get', key: '' } } as const;
-  const tag = { client: 0, request: 0 };
-  const { notes } = dryRunRaftStep(view, leader, { type: 'ReadReceived', mode: 'lease', command, tag, minIndex: 0 });
-  return findDecisionByRule(notes, 'leaseRule')?.outcome === true;
-}
-
-/** The condition that a majority has answered a round of AppendEntries that began after the read. */
-function quorumConfirmedCondition(
-  view: ClusterView,
-  leadership: LeaderWithConditions,
-  leader: Leader,
-): WhyNotCondition {
-  const others = votersOf(view.configurationOf(leader)).filter((id) => id !== leader.id);
-  const parts = others.map((id) => followerRespondsCondition(view, leadership, leader, id));
-  const open = others.map((id, position) => ({ id, effort: estimateEffortToSatisfy(parts[position]?.parts ?? []) }));
-  const chosen = chooseCheapestSufficientSet(open, (more) =>
-    isQuorum(view.configurationOf(leader), [leader.id, ...more]),
-  );
-  const holds = chosen?.length === 0;
-  return createCondition({ key: 'confirmed', server: leader.id, chosen }, 'readIndexRule', holds, {
-    parts: holds ? [] : parts,
-  });
 }

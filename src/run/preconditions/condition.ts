@@ -143,11 +143,12 @@ interface ConditionClaims {
   termCommitted: { server: ServerId; term: number; committedTerm: number };
   /** A majority has answered a round of AppendEntries that began after the read. */
   confirmed: { server: ServerId; chosen: readonly ServerId[] | null };
-  /** The server has forwarded the read to its leader. `isGone` is true if that message was lost. */
+  /** The server has forwarded the read to its leader. `isGone` is true if the request or its reply was lost. */
   forwarded: { server: ServerId; leader: ServerId; isGone: boolean };
   indexGiven: { server: ServerId; leader: ServerId };
   answers: { server: ServerId; leader: ServerId };
-  applied: { server: ServerId; index: number; lastApplied: number };
+  /** `index` is the highest that the client has seen, or else the readIndex of its read. */
+  applied: { server: ServerId; index: number; lastApplied: number; isReadIndex?: true };
   replied: { client: Address; request: number; server: ServerId };
 }
 

@@ -94,3 +94,17 @@ function findNextLeader(
   const parts = best === undefined ? lost : [...lost, ...best.starting, ...best.winning];
   return { conditions: [createCondition(claim, 'electionRule', false, { parts })], leader, isActual: false };
 }
+
+/** Returns the leadership conditions for the leader that received the request, since only it can respond. */
+export function leadershipOfReceiver(view: ClusterView, leader: Leader): LeaderWithConditions {
+  const leadership = findCurrentOrNextLeader(view);
+  if (leadership.leader?.id === leader.id && leadership.isActual) return leadership;
+  // Under a wrong rule, a term may have two leaders, and neither deposes the other.
+  if (leadership.isActual && leadership.leader?.currentTerm === leader.currentTerm) {
+    const leads = createCondition({ key: 'leads', server: leader.id, deposed: null }, 'electionRule', true);
+    return { conditions: [leads, serverRunningCondition(view, leader.id)], leader, isActual: true };
+  }
+  const claim = { key: 'leads', server: leader.id, deposed: leader.id } as const;
+  const parts = leadership.conditions;
+  return { conditions: [createCondition(claim, 'noFalseFailure', false, { parts })], leader, isActual: true };
+}

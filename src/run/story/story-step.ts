@@ -149,10 +149,18 @@ export interface LogChange {
   readonly added: EntrySpan | null;
 }
 
+/** Whether a new snapshot ends with another entry than the old log had at that index. */
+export function conflictsWithSnapshot(was: Log, is: Log): boolean {
+  const term = was.termAt(is.baseIndex);
+  return is.baseIndex > was.baseIndex && term !== undefined && term !== is.baseTerm;
+}
+
 /** Compares by value, because a follower may remove entries and append equal ones in one step. */
 export function compareLogs(was: Log, is: Log): LogChange {
   let first = Math.max(firstChangedLogIndex(was, is), was.baseIndex + 1);
   while (isSameEntry(was.entryAt(first), is.entryAt(first))) first++;
+  if (conflictsWithSnapshot(was, is)) first = is.baseIndex;
+
   const firstAdded = clamp(first, is.baseIndex + 1, was.lastIndex + 1);
   return {
     removed: first <= was.lastIndex ? { log: was, first, last: was.lastIndex } : null,

@@ -1,4 +1,4 @@
-import type { Ending, EntryEndings, EntryFate, Refusals } from '../../run/driver/fate-types.ts';
+import { canEnd, type Ending, type EntryEndings, type EntryFate, type Refusals } from '../../run/driver/fate-types.ts';
 import type { EntryCopies } from '../../run/logs/entry-copies.ts';
 import { formatLine } from '../../run/script/writing/format-instructions.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
@@ -74,7 +74,7 @@ function describeEvidence(found: EntryFate, context: FormatContext): string[] {
       if (found.verdict === 'open') return played === null ? [] : [played];
       if (found.isUntried === true) return [];
       if (played === null) return [fate.noEnding];
-      return [played, found.endings.lost === null ? fate.noLoss : fate.noRescue];
+      return [played, canEnd(found.endings, 'lost') ? fate.noRescue : fate.noLoss];
     }
   }
 }
@@ -98,11 +98,16 @@ export function describeProspect(found: EntryFate, context: FormatContext): stri
   return sentences.join(context.texts.betweenSentences);
 }
 
-function describeEndings({ kept, lost }: EntryEndings, { name, texts }: FormatContext): string | null {
+function describeEndings({ kept, lost, reached }: EntryEndings, { name, texts }: FormatContext): string | null {
   const { fate } = texts.whyAnswers;
   const values = { kept: formatEnding(kept ?? [], name).join('; '), lost: formatEnding(lost ?? [], name).join('; ') };
-  if (kept === null) return lost === null ? null : fillTemplate(fate.onlyLost, values);
-  return fillTemplate(lost === null ? fate.onlyKept : fate.eitherWay, values);
+  if (kept !== null && lost !== null) return fillTemplate(fate.eitherWay, values);
+
+  const sentences: string[] = [];
+  if (reached !== undefined) sentences.push(reached === 'kept' ? fate.alreadyCommitted : fate.alreadyReplaced);
+  if (kept !== null) sentences.push(fillTemplate(fate.onlyKept, values));
+  if (lost !== null) sentences.push(fillTemplate(fate.onlyLost, values));
+  return sentences.length === 0 ? null : sentences.join(texts.betweenSentences);
 }
 
 /** Returns the lines of an ending, which are English in every language. */

@@ -8,6 +8,7 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { type CompiledScript, compileScript, type PlayedLine } from '../../run/script/compile.ts';
 import { castServers } from '../../run/script/example-cast.ts';
 import type { ScriptProblem } from '../../run/script/problems.ts';
+import { formatLine } from '../../run/script/writing/format-instructions.ts';
 import { getNamerAt } from '../host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
@@ -99,6 +100,10 @@ export function describeRemark(remark: Remark, context: Context): string {
   if (remark.key === 'committedEntries')
     return describeCommittedEntries(remark.committedIndex, remark.possibleIndex, context).join(texts.betweenSentences);
   if (remark.key === 'event') return describeRefusal(remark.event, context) ?? describeDecision(remark.event, context);
+  if (remark.key === 'advice') {
+    const lines = remark.lines.map((instruction) => formatLine([instruction], name));
+    return fillTemplate(texts.scriptTexts.remarks.advice, { lines: lines.join('; ') });
+  }
 
   const { key, server = 0, others = [], value = '' } = remark;
   return fillTemplateUnchecked(texts.scriptTexts.remarks[key], {

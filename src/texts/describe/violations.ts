@@ -1,5 +1,4 @@
 import { BROKEN_RULES, type BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
-import { findFailedClause } from '../../engine/safety/clauses.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
@@ -51,11 +50,11 @@ function formatClientAnswers(
 /** Selects the text for a violation. Most invariants can be violated in only one way. */
 function getFindingKey({
   invariant,
+  clause,
   servers: [first, second = first],
   values,
 }: Violation): keyof TextTemplates['findings'] {
-  const clause = findFailedClause(invariant, values);
-  if (clause !== null) return clause;
+  if (clause !== undefined) return clause;
 
   switch (invariant) {
     case 'electionSafety':

@@ -142,6 +142,6 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
   answers: 'answers',
   forwarded: ({ isGone }) => (isGone ? 'questionLost' : 'notForwarded'),
   indexGiven: 'indexGiven',
-  applied: 'lessApplied',
+  applied: ({ isReadIndex }) => (isReadIndex ? 'readIndexNotApplied' : 'lessApplied'),
   replied: 'replied',
 };

@@ -93,7 +93,7 @@ const conditions = {
   quorumLost:
     '{server} has not heard from a majority for [[{sinceContactUs}||an election timeout]], so it will step down at its next heartbeat.',
   confirmed: '{server} knows for certain that it is still the leader.',
-  unconfirmed: '{server} has to hear from a majority before it answers.',
+  unconfirmed: '{server} needs a majority to confirm that it is still the leader.',
 
   mayStand: '{server} may start an election.',
   leaderNeverStands: '{server} is already the leader, and leaders do not start elections.',
@@ -197,11 +197,13 @@ const conditions = {
   termNotCommitted: '{server} has not committed an entry from its own term {term} yet.',
   answers: '{server} has not replied to {leader} since the read arrived.',
   forwarded: '{server} has asked {leader} for a readIndex.',
-  questionLost: '{server} asked {leader} for a readIndex, but that request was lost.',
+  questionLost: '{server} asked {leader} for a readIndex, but no reply is on its way.',
   notForwarded: '{server} has to ask {leader} for a readIndex.',
-  indexGiven: '{leader} has not sent {server} a readIndex yet.',
+  indexGiven: '{server} has not received a readIndex from {leader} yet.',
   applied: '{server} has applied everything that the client has seen.',
   lessApplied: '{server} has applied up to index {lastApplied}, but the client has seen index {index}.',
+  readIndexNotApplied:
+    '{server} must apply index {index} before it answers, and has applied only up to index {lastApplied}.',
   replied: '{server}’s reply has not reached {client} yet.',
 } as const;
 

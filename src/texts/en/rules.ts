@@ -32,7 +32,7 @@ export const brokenRules = {
   longerLogWins: 'The longer log gets the vote, regardless of the term of its last entry',
   voteInNewerTermOnly: 'A server votes only for candidates with a newer term',
   refuseOutsiders: 'A server refuses candidates outside its own configuration, whatever their term',
-  keepVoteInNewTerm: 'A server does not clear its vote when it enters a newer term',
+  keepVoteInNewTerm: 'A server checks its old vote before it enters a newer term',
   countStaleVotes: 'A candidate counts votes from older terms',
   countUnwrittenVote: 'A candidate counts its own vote before it is on disk',
   countRepeatedVotes: 'A candidate counts a vote twice if it arrives twice',

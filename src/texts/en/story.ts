@@ -128,6 +128,8 @@ export const story = {
     rejectsOther: '{who} {count:rejects|reject} {leader}’s {message}',
     receivesSnapshot: '{who} {count:starts|start} receiving {leader}’s snapshot.',
     installs: '{who} {count:installs|install} {leader}’s snapshot up to index {index}.',
+    installsOverConflict:
+      '{who} {count:installs|install} {leader}’s snapshot in place of the whole log, because entry {index} conflicts with it.',
     takesSnapshot: '{who} {count:takes|take} a snapshot up to index {index}.',
     discards: '{who} {count:discards|discard} the log up to index {index}.',
     restoresConfiguration: '{who} {count:goes|go} back to {configuration}.',
@@ -159,6 +161,7 @@ export const story = {
   /** What comes of a late or duplicated message that changes no log. */
   outcomes: {
     keeps: '{who} {count:keeps|keep} {entries}.',
+    snapshotCovers: '{who} already {count:has|have} a snapshot up to index {index}.',
     alreadyStores: '{who} already {count:has|have} {entries}.',
     counts: '{who} counts it.',
     alreadyCounted: '{who} has already counted it.',

@@ -37,6 +37,7 @@ export const brokenCosts = {
 export const findings = {
   electionSafety: '{first} and {second} are both leaders of term {term}.',
   electedTwice: '{first} is elected a second time in term {term}.',
+  formerLeader: '{first} wins term {term}, although {second} was the leader of that term before.',
   leaderAppendOnly: '{first} is the leader and loses an entry from its own log at index {index}.',
   logMatching:
     '{first} and {second} both have an entry with index {index} and term {term}, but their logs differ up to that point.',
@@ -92,7 +93,13 @@ export const findings = {
   acknowledgedStays:
     '{second} is the leader of term {term} but is missing the entry at index {index}, which was already acknowledged to a client.',
   onlyVotersCount: '{first} commits index {index}, which is not on the disks of a majority of its voters.',
-  otherConfiguration: '{first} uses a configuration that is not in its log.',
+  otherConfiguration: '{first} uses a configuration that is not the latest in its log.',
+  jointMismatch:
+    '{first}’s configuration at index {index} does not follow from the one before it, as joint consensus requires.',
+  severalVotersChanged:
+    '{first}’s configuration at index {index} changes several voters at once, without a joint configuration.',
+  snapshotConfiguration:
+    '{first}’s snapshot up to index {index} has a configuration that was not committed up to that index.',
 } as const;
 
 /** Explains why a stale read does not violate any guarantee under these settings. */

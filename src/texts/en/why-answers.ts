@@ -84,6 +84,7 @@ const fate = {
   inFlight: 'no log has it, but a message in flight or a disk does',
   alreadyCommitted: 'It is committed already.',
   everywhere: 'Whoever wins a new term will have it.',
+  alreadyReplaced: 'A conflicting entry is committed already.',
   refusedWithout: '{refusing} would refuse to vote for {refused}, and no server without it can win a new term.',
   refusedWith: '{refusing} would refuse to vote for {refused}, and no server with it can win a new term.',
   rival: 'It conflicts with {rival}, which is safe.',

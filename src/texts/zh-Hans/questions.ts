@@ -92,7 +92,7 @@ const conditions = {
   quorumContact: '一个选举超时内有多数派应答过 {server}。',
   quorumLost: '已有[[ {sinceContactUs} ||一个选举超时]]没有多数派应答 {server}，所以它将在下次心跳时退位。',
   confirmed: '{server} 确定自己仍在领导。',
-  unconfirmed: '{server} 要先听到多数派，才能应答。',
+  unconfirmed: '{server} 需要多数派确认它仍是领导者。',
 
   mayStand: '{server} 可以参选。',
   leaderNeverStands: '{server} 已是领导者，领导者不参选。',
@@ -190,11 +190,12 @@ const conditions = {
   termNotCommitted: '{server} 尚未提交本任期 {term} 的条目。',
   answers: '提问之后，{server} 还没有应答过 {leader}。',
   forwarded: '{server} 已问过 {leader} 自己须应用到哪个索引。',
-  questionLost: '{server} 问过 {leader} 自己须应用到哪个索引，但这条消息丢失了。',
+  questionLost: '{server} 向 {leader} 请求了 readIndex，但没有回复在途中。',
   notForwarded: '{server} 须先问 {leader} 自己要应用到哪个索引。',
-  indexGiven: '{leader} 还没有告诉 {server} 须应用到哪个索引。',
+  indexGiven: '{server} 尚未收到 {leader} 的 readIndex。',
   applied: '{server} 已应用客户端见过的一切。',
   lessApplied: '{server} 应用到索引 {lastApplied}，而客户端已见过索引 {index}。',
+  readIndexNotApplied: '{server} 必须先应用索引 {index} 才能回答，但目前只应用到索引 {lastApplied}。',
   replied: '{server} 的应答还没有到达 {client}。',
 } as const;
 

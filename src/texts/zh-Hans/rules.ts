@@ -175,7 +175,7 @@ export const brokenRules = {
   longerLogWins: '服务器投票给日志更长的候选人，不看最后一个条目的任期',
   voteInNewerTermOnly: '服务器只投票给任期比自己更新的候选人',
   refuseOutsiders: '不论任期如何，服务器都拒绝自己配置之外的候选人',
-  keepVoteInNewTerm: '服务器进入更新的任期时不删除旧任期的选票',
+  keepVoteInNewTerm: '服务器在进入更新的任期之前就检查旧任期的选票',
   countStaleVotes: '候选人把旧任期的选票也计入',
   countUnwrittenVote: '候选人在自己的选票落盘之前就把它计入',
   countRepeatedVotes: '同一张选票到达两次时，候选人计数两次',

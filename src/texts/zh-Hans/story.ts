@@ -118,6 +118,7 @@ export const story = {
     rejectsOther: '{who} 拒绝 {leader} 的 {message}',
     receivesSnapshot: '{who} 开始接收 {leader} 的快照。',
     installs: '{who} 安装 {leader} 的快照，快照到索引 {index} 为止。',
+    installsOverConflict: '{who} 用 {leader} 的快照取代整个日志，因为条目 {index} 与快照冲突。',
     takesSnapshot: '{who} 拍摄到索引 {index} 为止的快照。',
     discards: '{who} 丢弃到索引 {index} 为止的日志。',
     restoresConfiguration: '{who} 退回到 {configuration}。',
@@ -148,6 +149,7 @@ export const story = {
 
   outcomes: {
     keeps: '{who} 保留 {entries}。',
+    snapshotCovers: '{who} 已有截至索引 {index} 的快照。',
     alreadyStores: '{who} 已经存有 {entries}。',
     counts: '{who} 将它计入。',
     alreadyCounted: '{who} 已经计入过它。',

@@ -35,6 +35,7 @@ export const brokenCosts = {
 export const findings = {
   electionSafety: '{first} 与 {second} 同为任期 {term} 的领导者。',
   electedTwice: '{first} 在任期 {term} 第二次当选。',
+  formerLeader: '{first} 赢得任期 {term}，但 {second} 此前已是该任期的领导者。',
   leaderAppendOnly: '{first} 是领导者，却在索引 {index} 处失去了自己日志中的条目。',
   logMatching: '{first} 和 {second} 都有索引 {index}、任期 {term} 的条目，但两份日志到那里为止并不相同。',
   ownLogDiffers: '{first} 再次有了索引 {index}、任期 {term} 的条目，但它的日志到那里为止已经不同。',
@@ -82,7 +83,10 @@ export const findings = {
     '{first} 向客户端确认了索引 {index}，但 {second} 此前已在没有该条目的情况下赢得任期 {term}。',
   acknowledgedStays: '{second} 领导任期 {term}，却没有索引 {index}，而它已向客户端确认。',
   onlyVotersCount: '{first} 提交了索引 {index}，而它还不在投票者的多数派的磁盘上。',
-  otherConfiguration: '{first} 使用了日志中没有的配置。',
+  otherConfiguration: '{first} 使用的配置不是其日志中最新的配置。',
+  jointMismatch: '{first} 在索引 {index} 的配置没有按联合共识的要求承接前一个配置。',
+  severalVotersChanged: '{first} 在索引 {index} 的配置没有经过联合配置，就一次更改了多个投票者。',
+  snapshotConfiguration: '{first} 截至索引 {index} 的快照中，有一个截至该索引尚未提交的配置。',
 } as const;
 
 /** 读到旧值为什么不算违反保证。 */

@@ -72,6 +72,7 @@ const fate = {
   inFlight: '没有日志含有它，但途中的消息或某个磁盘上还有',
   alreadyCommitted: '它已经提交。',
   everywhere: '无论谁在新的任期当选都有它。',
+  alreadyReplaced: '与它冲突的条目已经提交。',
   refusedWithout: '{refusing} 会拒绝投票给 {refused}，没有它的服务器无法在新的任期当选。',
   refusedWith: '{refusing} 会拒绝投票给 {refused}，存有它的服务器无法在新的任期当选。',
   rival: '它与安全的 {rival} 冲突。',

@@ -7,12 +7,7 @@ import {
 } from '../../../src/engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import {
-  describeViolation,
-  INVARIANTS,
-  type InvariantName,
-  type Violation,
-} from '../../../src/engine/safety/invariants.ts';
+import { INVARIANTS, type InvariantName, type Violation } from '../../../src/engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { configurationOfVoters } from '../../../src/raft/configuration.ts';
@@ -83,7 +78,6 @@ test.each(SEEDS)('%s: %s is violated', (name, falls, seed) => {
   if (violation === undefined) throw new Error(`found only ${found.map(({ invariant }) => invariant).join(', ')}`);
   expect(violation.servers.length).toBeGreaterThan(0);
   expect(Object.keys(violation.values).length).toBeGreaterThan(0);
-  expect(describeViolation(violation)).toContain(INVARIANTS[falls].title);
   // The recorded scenario reproduces the violations, and has none with the rule intact.
   expect(collectViolations(spec, faultySteps)).toEqual(found);
   expect(collectViolations(withBrokenRules(spec), faultySteps)).toEqual([]);

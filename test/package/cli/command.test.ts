@@ -159,10 +159,7 @@ describe('run', () => {
   it('exits with 3 when a client reads a stale value, and names both operations and their times', async () => {
     const broken = { ...oldLeader, broken: ['answerBeforeRound'], raft: { reads: 'readIndex', noOpOnElection: true } };
     const { exit, output } = await runCliInMemory('run a.json', { 'a.json': broken });
-    expect(output).toMatch(
-      /VIOLATION I20 .* client C2, operation get x, answer 1, askedAtUs 1800000, answeredAtUs 18\d+/,
-    );
-    expect(output).toMatch(/otherClient C1, otherOperation set x 2, otherAnswer 2, otherAnsweredAtUs \d+/);
+    expect(output).toMatch(/VIOLATION I20 .*“set x 2”.* 888\.193 ms.*“get x”.* 1823\.934 ms/);
     expect(exit).toBe(3);
     expect((await runCliInMemory('check a.json --seeds 1 --no-faults', { 'a.json': broken })).output).toContain(
       'VIOLATION I20',

@@ -1,49 +1,52 @@
 import { expect, test } from 'vitest';
-import { atLevel } from '../../level.ts';
-import { judgeScript } from './claims.ts';
-import { drawScript, formatScript, shrink } from './scripts.ts';
+import { atLevel, firstSeed, sampleSize } from '../../level.ts';
+import { type Findings, judgeScript } from './claims.ts';
+import { judgeReasons } from './reasons.ts';
+import { drawScript, drawScriptWithReasons, formatScript, type RandomScript, shrink } from './scripts.ts';
 
-/** A script takes about a third of a second, so CI takes less than its usual share. */
-function countScripts(): number {
-  if (atLevel('release')) return 5000;
-  return atLevel('ci') ? 150 : 6;
-}
-
-const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1);
-const SCRIPTS = Number(process.env['SCRIPTS'] ?? countScripts());
-
-/**
- * Trial runs can miss a rare order of timeouts, as the manual says. In this script, S4 times out only after a split vote
- * in a later election, which 8 of 300 seeds produce.
- */
-const KNOWN_MISSES = [{ seed: 1415, kind: 'will' }];
-
-function count(counts: Record<string, number>, key: string): void {
-  counts[key] = (counts[key] ?? 0) + 1;
-}
-
-test('the engine agrees with every answer, under every setting', { timeout: 0 }, async ({ annotate }) => {
-  const settings: Record<string, number> = {};
-  const answers: Record<string, number> = {};
+/** Judges seeded scripts. Returns each disagreement with a short script, and how often each kind was judged. */
+function judgeSample(
+  size: number,
+  draw: (seed: number) => RandomScript,
+  judge: (script: RandomScript, seed: number) => Findings,
+) {
+  const counts: Record<string, number> = {};
   const failures: string[] = [];
 
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + SCRIPTS; seed++) {
-    const script = drawScript(seed);
-    const findings = judgeScript(script, seed);
-    for (const setting of script.settings) count(settings, setting);
-    if (script.broken.length > 0) count(settings, 'a broken rule');
-    for (const { kind, answer } of findings.answers) count(answers, `${kind}: ${answer}`);
+  for (let seed = firstSeed(); seed < firstSeed() + size; seed++) {
+    const script = draw(seed);
+    const { answers, disagreements } = judge(script, seed);
+    const judged = answers.map(({ kind, answer }) => `${kind}: ${answer}`);
+    for (const key of [...judged, ...script.settings]) counts[key] = (counts[key] ?? 0) + 1;
 
-    for (const kind of new Set(findings.disagreements.map((each) => each.kind))) {
-      if (KNOWN_MISSES.some((miss) => miss.seed === seed && miss.kind === kind)) continue;
-
-      const find = (each: typeof script) => judgeScript(each, seed).disagreements.find((other) => other.kind === kind);
+    for (const kind of new Set(disagreements.map((each) => each.kind))) {
+      const find = (each: RandomScript) => judge(each, seed).disagreements.find((other) => other.kind === kind);
       const short = shrink(script, (smaller) => find(smaller) !== undefined);
       failures.push(`seed ${seed}, ${kind}: ${find(short)?.detail}\n${formatScript(short, [])}`);
     }
   }
+  return { counts, failures };
+}
 
-  await annotate(JSON.stringify({ settings, answers }));
+test('the engine agrees with every answer, under every setting', { timeout: 0 }, async ({ annotate }) => {
+  const { counts, failures } = judgeSample(sampleSize(4, 1000, 50), drawScript, judgeScript);
+
+  await annotate(JSON.stringify(counts));
   expect(failures).toEqual([]);
-  expect(Object.keys(answers)).toEqual(expect.arrayContaining(['will: yes', 'will: no', 'fate: safe']));
+  expect(Object.keys(counts)).toEqual(expect.arrayContaining(['will: yes', 'will: no', 'fate: safe']));
+});
+
+test('the run shows every reason that a verdict gives', { timeout: 0 }, async ({ annotate }) => {
+  const { counts, failures } = judgeSample(sampleSize(6, 2000, 120), drawScriptWithReasons, judgeReasons);
+
+  await annotate(JSON.stringify(counts));
+  expect(failures).toEqual([]);
+  expect(Object.keys(counts)).toEqual(expect.arrayContaining(['event: checked', 'no obstacle left out: checked']));
+});
+
+test.runIf(atLevel('ci'))('a forecast misses a timeout that needs a split vote in a later election', () => {
+  const steps = ['S5 is cut off from S4', 'time passes', 'S1 crashes', 'set S4.role = leader', 'S3 is isolated'];
+  const script = { serverCount: 5, settings: [], broken: ['dropStaleAppends'], logs: [], steps };
+  // With this seed, the judge asks whether S4 will time out.
+  expect(judgeScript(script, 1415).answers).toContainEqual({ kind: 'will', answer: 'rare exception' });
 });

@@ -20,6 +20,9 @@ export interface Findings {
 }
 
 const SEEDS = [1, 2, 3];
+/** A forecast can miss a rare order of timeouts, as the manual says. These seeds tell whether an exception is rare. */
+const MORE_SEEDS = Array.from({ length: 100 }, (_, index) => 4 + index);
+const MAX_RARE_EXCEPTIONS = 5;
 /** A free run lasts this many of the longest election timeout. */
 const FREE_TIMEOUTS = 14;
 
@@ -32,7 +35,7 @@ interface Inquiry extends Findings {
 }
 
 /** The line that follows keeps the script from leaving the cluster to itself. */
-const LAST_LINE = 'who is leader?';
+export const LAST_LINE = 'who is leader?';
 
 export function judgeScript(script: RandomScript, seed: number): Findings {
   const findings: Findings = { disagreements: [], answers: [] };
@@ -166,7 +169,7 @@ function judgeForecasts(inquiry: Inquiry): void {
       ]);
   }
 
-  const observed = SEEDS.map((seed) => {
+  const observe = (seed: number) => {
     const cluster = new Cluster(moment, seed).startTimers().releaseDelayed();
     const seen = new Set(questions.filter(([, happens]) => servers.some((server) => happens(server, server))));
     cluster.listen((before, after) => {
@@ -176,7 +179,8 @@ function judgeForecasts(inquiry: Inquiry): void {
     });
     cluster.runFor(FREE_TIMEOUTS * cluster.timeoutUs);
     return seen;
-  });
+  };
+  const observed = SEEDS.map(observe);
 
   for (const question of questions) {
     const answer = ask(question[0])?.answer;
@@ -185,7 +189,11 @@ function judgeForecasts(inquiry: Inquiry): void {
 
     const count = observed.filter((seen) => seen.has(question)).length;
     const agrees = answer === 'yes' ? count === SEEDS.length : answer !== 'no' || count === 0;
-    if (!agrees || answer === null)
+    if (agrees && answer !== null) continue;
+
+    const exceptions = MORE_SEEDS.filter((seed) => observe(seed).has(question) !== (answer === 'yes')).length;
+    if (answer !== null && exceptions <= MAX_RARE_EXCEPTIONS) answers.push({ kind: 'will', answer: 'rare exception' });
+    else
       disagreements.push({ kind: 'will', detail: `${question[0]} ${answer}, but in ${count} of ${SEEDS.length} runs` });
   }
 }

@@ -1,4 +1,5 @@
 import { BROKEN_RULE_NAMES, getBrokenRule } from '../../../src/engine/broken-rules/broken-rules.ts';
+import { formatCommandLabel } from '../../../src/engine/cluster/command-text.ts';
 import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
 import type { World } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
@@ -129,23 +130,79 @@ function drawStep(dice: RandomStream, world: World, value: number, changesMember
   ]);
 }
 
+/** Draws a script whose end is asked about. Under an unsafe rule, no answer about the future is promised. */
 export function drawScript(seed: number): RandomScript {
   const dice = new RandomStream(seed, 96);
   const serverCount = dice.pick([3, 3, 4, 5, 5]);
   const changesMembers = dice.chance(25);
-  const steps: string[] = [];
-  const script = {
+  const setup = {
     serverCount,
     settings: drawSettings(dice),
     broken: dice.chance(20) ? [dice.pick(STALLING_RULES)] : [],
     logs: dice.chance(20) ? drawLogs(dice, serverCount) : [],
-    steps,
+    steps: [],
+  };
+  return addSteps(setup, dice.between(2, 14), (world, value) => drawStep(dice, world, value, changesMembers));
+}
+
+/** Draws a script whose verdicts give many reasons: it has reads and questions, and any rule may be broken. */
+export function drawScriptWithReasons(seed: number): RandomScript {
+  const dice = new RandomStream(seed, 95);
+  const serverCount = dice.pick([2, 3, 3, 3, 4, 5]);
+  const changesMembers = dice.chance(35);
+  const settings = drawSettings(dice).filter((setting) => !setting.startsWith('reads='));
+  const setup = {
+    serverCount,
+    settings: [...settings, `reads=${dice.pick(['log', 'local', 'readIndex', 'readIndex', 'lease', 'lease'])}`],
+    broken: dice.chance(35) ? [dice.pick(BROKEN_RULE_NAMES)] : [],
+    logs: dice.chance(10) ? drawLogs(dice, serverCount) : [],
+    steps: dice.chance(60) ? ['S1 tries to win', 'S1 tries to commit x=0'] : [],
   };
 
-  const length = dice.between(2, 14);
+  return addSteps(setup, dice.between(5, 14), (world, value) =>
+    dice.chance(55) ? drawStep(dice, world, value, changesMembers) : drawStepWithReason(dice, world, value),
+  );
+}
+
+function drawStepWithReason(dice: RandomStream, world: World, value: number): string {
+  const servers = listRaftStates(world);
+  const leaders = servers.filter(({ role }) => role === 'leader');
+  const server = `S${dice.pick(servers).id}`;
+  const other = `S${dice.pick(servers).id}`;
+  const leader = `S${dice.pick(leaders.length > 0 ? leaders : servers).id}`;
+  const labels = servers.flatMap(({ log }) => log.toArray()).map(({ command }) => formatCommandLabel(command));
+  const entry = dice.pick([`x=${dice.between(0, value)}`, ...labels.filter((label) => label.startsWith('x='))]);
+
+  return dice.weighted([
+    [8, `${dice.pick([server, leader])} tries to read x`],
+    [3, `${server} tries to win with ${other}`],
+    [2, `${leader} is ${dice.pick(['isolated', `cut off from ${other}`])}`],
+    [2, `${leader} tries to commit x=${value} with ${other}`],
+    [
+      2,
+      `${leader} tries to commit ${dice.pick([entry, `only ${entry}`, 'the change', 'a no-op', `x=${value} anyway`])}`,
+    ],
+    [2, `${dice.pick([server, leader])} tries to take a snapshot`],
+    [2, `${leader} tries to ${dice.pick(['send its snapshot', `replicate only ${entry}`])} to ${other}`],
+    [1, `${leader} tries to hand over to ${other}, delayed`],
+    [
+      1,
+      `${leader} tries to ${dice.pick(['step down', `add S${servers.length + 1} as a learner`, `promote ${other}`])}`,
+    ],
+    [1, `${server} tries to ${dice.pick(['refuse', 'vote for'])} ${other}${dice.pick(['', ' anyway'])}`],
+    [2, `can ${entry} be lost?`],
+    [2, dice.pick([`is ${entry} committed?`, `who has ${entry}?`, `does ${server} have ${entry}?`, 'who can win?'])],
+    [1, `what is ${server}'s ${dice.pick(['role', 'term', 'log', 'commit index'])}?`],
+  ]);
+}
+
+function addSteps(setup: RandomScript, count: number, draw: (world: World, value: number) => string): RandomScript {
+  const steps = [...setup.steps];
+  const script = { ...setup, steps };
+
   let compiled = compileScript(formatScript(script, []));
-  for (let value = 1; value <= length && compiled.ok; value++) {
-    const step = drawStep(dice, compiled.value.world, value, changesMembers);
+  for (let value = 1; value <= count && compiled.ok; value++) {
+    const step = draw(compiled.value.world, value);
     const longer = compileScript(formatScript(script, [step]));
     // A step that is unclear at this point is left out.
     if (!longer.ok || longer.value.lines.at(-1)?.status === 'refused') continue;

@@ -439,7 +439,7 @@ it('names the clause of a safety rule that has failed', async () => {
     actions: [...on('crash', 300, 'S2'), { ...load(20), until: 460 }, ...on('restart', 700, 'S2')],
   };
   const { output } = await runCliInMemory('run a.json --until 1s', { 'a.json': scenario });
-  expect(output).toContain('I8 Commit index never decreases: commitIndex never goes past the end of the log.');
+  expect(output).toMatch(patternOf(en.findings.commitPastLog, { index: 4, lastLogIndex: 1 }));
 });
 
 it('counts a vote in flight, although its voter has moved on to a newer term', () => {

@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import {
-  describeViolation,
-  INVARIANTS,
-  type InvariantName,
-  type Violation,
-} from '../../../src/engine/safety/invariants.ts';
+import { INVARIANTS, type InvariantName, type Violation } from '../../../src/engine/safety/invariants.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { compileScript } from '../../../src/run/script/compile.ts';
+import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { describeViolationDetails } from '../../../src/texts/describe/violations.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
@@ -48,7 +46,11 @@ it('names the servers and the position involved', () => {
   );
   const forgotten = { where: 'restart', votedForBefore: 2, votedFor: null };
   expect(
-    describeViolationDetails(violation('termsAndVotes', { servers: [1], values: forgotten }), formatAddress, en),
+    describeViolationDetails(
+      violation('termsAndVotes', { servers: [1], clause: 'voteForgotten', values: forgotten }),
+      formatAddress,
+      en,
+    ),
   ).toBe(fillTemplate(en.findings.voteForgotten, { first: 'S1', votedForBefore: 'S2', term: 3 }));
   const values = { where: 'disk', votedForBefore: 2, votedFor: 3 };
   expect(describeViolationDetails(violation('termsAndVotes', { servers: [1], values }), formatAddress, en)).toBe(
@@ -91,21 +93,25 @@ it('describes the response to a client, and what contradicts it', () => {
 });
 
 it.each([
+  ['severalVotersChanged', 'break: directSwitch', 'S1 wins', 'S1 changes the members to S1 S4 S5'],
   [
-    'commitIndexOrder',
-    { commitIndexBefore: 0, commitIndex: 2, lastApplied: 1, lastLogIndex: 1 },
-    'never goes past the end',
+    'snapshotConfiguration',
+    'break: snapshotOpenConfiguration',
+    'S1 wins',
+    'S1 commits k=1, adds S4 and takes a snapshot',
   ],
-  ['commitIndexOrder', { commitIndexBefore: 3, commitIndex: 2, lastApplied: 3, lastLogIndex: 3 }, 'never decreases'],
-  ['commitIndexOrder', { commitIndexBefore: 2, commitIndex: 2, lastApplied: 3, lastLogIndex: 3 }, 'applies only what'],
-  ['logTermsOrder', { entryTerm: 3, prevTerm: 1, currentTerm: 2 }, 'newer term than currentTerm'],
-  ['logTermsOrder', { entryTerm: 3, prevTerm: 4, currentTerm: 4 }, 'in a log never decrease.'],
-  ['majorityElects', { voter: 5, candidate: 1, votedForOnDisk: null }, 'only votes that are on disk'],
-  ['matchIndexIsTrue', { matchIndex: 2, nextIndex: 2, lastLogIndex: 4 }, 'nextIndex is above'],
-  ['logMatching', { lastTerm: 3, knownTerm: 2 }, 'A snapshot ends with'],
-  ['stateMachineSafety', { contents: 'a', knownContents: 'b' }, 'Snapshots that end'],
-  ['termsAndVotes', { currentTermBefore: 4, currentTerm: 3 }, 'currentTerm never decreases. |'],
-] as const)('names the clause of %s that has failed with %o', (invariant, values, statement) => {
-  expect(describeViolationDetails(violation(invariant, { values }), formatAddress, en)).toMatchSnapshot();
-  expect(describeViolation(violation(invariant, { values }))).toContain(statement);
+  ['formerLeader', 'S3 times out', 'S1 wins with S2 and crashes', 'S2 votes for S3 anyway'],
+  ['termDecreased', 'S1 wins', 'S2 loses its disk'],
+  ['voteForgotten', 'S1 wins', 'set S2.votedFor = none'],
+  ['voteNotOnDisk', 'S1 times out', 'set S1.votes = S1, S2'],
+  ['entryOfFutureTerm', 'S1 wins', 'set S2.log[1] = 5'],
+  ['nextIndexOutOfRange', 'S1 wins', 'S1 commits k=1', 'set S1.nextIndex[S2] = 1'],
+] as const)('says that the clause %s has failed', (clause, ...lines) => {
+  const compiled = compileScript(lines.join('\n'));
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+
+  const timeline = Timeline.of(scenarioToSpec(compiled.value.scenario));
+  timeline.extendTo({ steps: compiled.value.world.step });
+  const findings = timeline.violations.map((found) => describeViolationDetails(found, formatAddress, en));
+  expect(findings.join('\n')).toMatch(patternOf(en.findings[clause]));
 });

@@ -2,7 +2,7 @@ import type { Server } from '../../../raft/server.ts';
 import { hasLostEntries, hasWonElection } from '../change.ts';
 import { type ElectedLeaders, logHoldsEntry } from '../facts/elections.ts';
 import { entriesEqual, type RequiredEntries, type RequiredEntry } from '../facts/entries.ts';
-import type { InvariantTable, ViolationReporter } from '../invariant.ts';
+import type { InvariantClause, InvariantTable, ViolationReporter } from '../invariant.ts';
 
 /** Invariants about committed entries and their permanence. */
 export const COMMIT_INVARIANTS = {
@@ -21,7 +21,13 @@ export const COMMIT_INVARIANTS = {
         ...(is.snapshot !== null && { snapshotIndex: is.snapshot.lastIndex }),
       };
       report(
-        { servers: [is.id], values, index: is.commitIndex, term: is.currentTerm },
+        {
+          servers: [is.id],
+          clause: findIndexOrderClause(is, back),
+          values,
+          index: is.commitIndex,
+          term: is.currentTerm,
+        },
         `${is.id}:${is.currentTerm}:${was.commitIndex}:${is.commitIndex}`,
       );
     },
@@ -110,6 +116,12 @@ export const COMMIT_INVARIANTS = {
 function hasOrderedIndexes({ log, snapshot, lastApplied, commitIndex }: Server): boolean {
   const covered = Math.max(log.baseIndex, snapshot?.lastIndex ?? 0);
   return covered <= lastApplied && lastApplied <= commitIndex && commitIndex <= log.lastIndex;
+}
+
+function findIndexOrderClause(server: Server, hasGoneBack: boolean): InvariantClause | undefined {
+  if (server.commitIndex > server.log.lastIndex) return 'commitPastLog';
+  if (hasGoneBack) return undefined;
+  return server.lastApplied > server.commitIndex ? 'appliedPastCommit' : 'snapshotPastApplied';
 }
 
 /** The field name under which a violation reports the term after which leaders must have the entry. */

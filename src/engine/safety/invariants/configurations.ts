@@ -11,7 +11,7 @@ import { configurationAt, latestConfiguration } from '../../../raft/log.ts';
 import type { Server } from '../../../raft/server.ts';
 import { formatConfiguration } from '../../cluster/command-text.ts';
 import type { ServerChange } from '../change.ts';
-import type { InvariantTable, ViolationReporter } from '../invariant.ts';
+import type { InvariantClause, InvariantTable, ViolationReporter } from '../invariant.ts';
 import { isEntryOnDisk } from './disks.ts';
 
 /** Invariants about configurations and which servers count toward a majority. */
@@ -39,8 +39,10 @@ export const CONFIGURATION_INVARIANTS = {
         const committedIndex = committed.highestIndex;
         const open = before.index > is.log.baseIndex && before.index > committedIndex;
         if (!open && isValidSuccessor(before.configuration, configuration)) continue;
+
+        const clause = open ? undefined : getSuccessorClause(before.configuration, configuration);
         const values = { ...configurationTexts(added), indexBefore: before.index, committedIndex };
-        report({ servers: [is.id], values, index, term: is.currentTerm }, `${index}:${term}`);
+        report({ servers: [is.id], clause, values, index, term: is.currentTerm }, `${index}:${term}`);
       }
     },
   },
@@ -82,7 +84,7 @@ function checkConfigurationInUse({ is }: ServerChange, report: ViolationReporter
   if (configuration === is.configuration) return;
   const { id, currentTerm: term, configurationIndex: index } = is;
   const values = { believed: formatConfiguration(is.configuration), configuration: formatConfiguration(configuration) };
-  report({ servers: [id], values, index, term }, `${id}:${term}:belief`);
+  report({ servers: [id], clause: 'otherConfiguration', values, index, term }, `${id}:${term}:belief`);
 }
 
 /** Checks that a snapshot holds the configuration as of its last index, provided that the log still has that entry. */
@@ -93,7 +95,7 @@ function checkSnapshot({ is }: ServerChange, report: ViolationReporter): void {
   const { configuration } = latestConfiguration(log, index, baseConfiguration);
   if (sameConfiguration(believed, configuration)) return;
   const values = { believed: formatConfiguration(believed), configuration: formatConfiguration(configuration) };
-  report({ servers: [id], values, index, term }, `${id}:${index}:snapshot`);
+  report({ servers: [id], clause: 'snapshotConfiguration', values, index, term }, `${id}:${index}:snapshot`);
 }
 
 /**
@@ -105,6 +107,11 @@ function isValidSuccessor(first: Configuration, second: Configuration): boolean 
   if (first.old !== null) return second.old === null && sameConfiguration(voters(first), voters(second));
   if (second.old !== null) return sameConfiguration(voters(first), configurationOfVoters(second.old));
   return differingVoters(first, second) <= 1;
+}
+
+/** Returns why `second` is no valid successor of `first`. */
+function getSuccessorClause(first: Configuration, second: Configuration): InvariantClause {
+  return first.old === null && second.old === null ? 'severalVotersChanged' : 'jointMismatch';
 }
 
 /**

@@ -1,5 +1,6 @@
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
 import type { Server } from '../../../raft/server.ts';
+import { getRaftState } from '../../cluster/hosts.ts';
 import { hasWonElection, type ServerChange } from '../change.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 import { getEffectiveConfiguration } from './configurations.ts';
@@ -16,7 +17,11 @@ export const ELECTION_INVARIANTS = {
       const earlier = leaders.firstInTerm(term);
       leaders.add({ term, id, log });
       if (earlier === undefined) return;
-      report({ servers: [id, earlier.id], values: { leader: id, earlierLeader: earlier.id }, term }, `${term}:${id}`);
+
+      const rival = getRaftState(change.hosts[earlier.id - 1]);
+      const clause = rival?.role === 'leader' && rival.currentTerm === term ? undefined : 'formerLeader';
+      const values = { leader: id, earlierLeader: earlier.id };
+      report({ servers: [id, earlier.id], clause, values, term }, `${term}:${id}`);
     },
   },
 
@@ -42,7 +47,9 @@ export const ELECTION_INVARIANTS = {
         const key = `${id}:${term}:${voter}`;
         const values = { voter, candidate: id, votedForOnDisk: votes.findOtherCandidate(voter, term, id) };
         const voteTerm = staleVotes.at(key);
-        report({ servers: [id, voter], values: voteTerm === undefined ? values : { ...values, voteTerm }, term }, key);
+        const servers = [id, voter];
+        if (voteTerm === undefined) report({ servers, clause: 'voteNotOnDisk', values, term }, key);
+        else report({ servers, clause: 'voteOfOlderTerm', values: { ...values, voteTerm }, term }, key);
       }
     },
   },
@@ -88,7 +95,7 @@ function checkTermAndVote(
     }
   } else if (is.currentTerm < was.currentTerm) {
     const values = { where, currentTermBefore: was.currentTerm, currentTerm: is.currentTerm };
-    report({ servers: [id], values, term: is.currentTerm }, `${id}:${was.currentTerm}:back`);
+    report({ servers: [id], clause: 'termDecreased', values, term: is.currentTerm }, `${id}:${was.currentTerm}:back`);
   }
 }
 
@@ -106,8 +113,9 @@ function reportChangedVote(
   votedFor: ServerId | null,
   report: ViolationReporter,
 ): void {
+  const clause = votedFor === null ? 'voteForgotten' : undefined;
   // Memory and disk show the same change one after the other, so both use one key and it is reported once.
-  report({ servers: [id], values: { where, votedForBefore, votedFor }, term }, `${id}:${term}:vote`);
+  report({ servers: [id], clause, values: { where, votedForBefore, votedFor }, term }, `${id}:${term}:vote`);
 }
 
 /** Returns the vote that a candidate has just counted, if it was granted in an older term. */

@@ -3,7 +3,7 @@ import { getRaftState } from '../../cluster/hosts.ts';
 import { hasLostEntries, hasWonElection, type ServerChange } from '../change.ts';
 import { entriesEqual } from '../facts/entries.ts';
 import type { MonitorFacts } from '../facts/facts.ts';
-import type { InvariantTable, ViolationReporter } from '../invariant.ts';
+import type { InvariantClause, InvariantTable, ViolationReporter } from '../invariant.ts';
 
 /** Invariants about the logs and a leader's knowledge of them. */
 export const LOG_INVARIANTS = {
@@ -30,8 +30,12 @@ export const LOG_INVARIANTS = {
         const term = log.termAt(index) ?? null;
         const prevTerm = log.termAt(index - 1) ?? 0;
         if (term !== null && term >= prevTerm && term <= currentTerm) continue;
+
+        let clause: InvariantClause | undefined;
+        if (term === null) clause = 'logHasGap';
+        else if (term > currentTerm) clause = 'entryOfFutureTerm';
         const values = { entryTerm: term, prevTerm, currentTerm };
-        report({ servers: [id], values, index, term: term ?? 0 }, `${id}:${index}:${term ?? 0}`);
+        report({ servers: [id], clause, values, index, term: term ?? 0 }, `${id}:${index}:${term ?? 0}`);
       }
     },
   },
@@ -101,7 +105,10 @@ function checkSnapshot(
   const knownTerm = known?.snapshot.lastTerm ?? appliedThere?.entry.term ?? lastTerm;
   if (knownTerm === lastTerm) return;
   const servers = [id, known?.server ?? appliedThere?.server ?? id];
-  report({ servers, values: { lastTerm, knownTerm }, index: lastIndex, term: lastTerm }, `snapshot:${lastIndex}:${id}`);
+  report(
+    { servers, clause: 'snapshotTermDiffers', values: { lastTerm, knownTerm }, index: lastIndex, term: lastTerm },
+    `snapshot:${lastIndex}:${id}`,
+  );
 }
 
 function checkFollowersOf(change: ServerChange, report: ViolationReporter): void {
@@ -135,8 +142,9 @@ function checkFollower(leader: Leader, follower: Server | null, id: number, repo
     leaderTermThere: leader.log.termAt(matchIndex) ?? null,
     followerTermThere: follower?.log.termAt(matchIndex) ?? null,
   };
+  const clause = ordered ? undefined : 'nextIndexOutOfRange';
   report(
-    { servers: [leader.id, id], values, index: matchIndex, term: leader.currentTerm },
+    { servers: [leader.id, id], clause, values, index: matchIndex, term: leader.currentTerm },
     `${leader.id}:${id}:${leader.currentTerm}:${matchIndex}`,
   );
 }

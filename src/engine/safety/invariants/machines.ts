@@ -77,7 +77,7 @@ function checkSnapshot({ was, is }: ServerChange, { snapshots }: MonitorFacts, r
   if (known.snapshot.data === data) return;
   const values = { contents: serializeContents(snapshot), knownContents: serializeContents(known.snapshot) };
   if (values.contents === values.knownContents) return;
-  report({ servers: [id, known.server], values, index, term }, `snapshot:${index}:${id}`);
+  report({ servers: [id, known.server], clause: 'snapshotsDiffer', values, index, term }, `snapshot:${index}:${id}`);
 }
 
 function serializeContents({ data }: Snapshot): string {

@@ -9,6 +9,7 @@ import * as elections from './elections.ts';
 import * as faults from './faults.ts';
 import * as handover from './handover.ts';
 import { requireFate } from './modifiers.ts';
+import * as reads from './reads.ts';
 import * as replication from './replication.ts';
 import * as settling from './settle.ts';
 
@@ -47,7 +48,7 @@ const PROCEDURES: { readonly [Kind in ActionKind]: Procedure<ActionArguments[Kin
     play: faults.restartOrHeal,
     postcondition: (driver, { servers }) => servers.every((server) => driver.isRunning(server)),
   },
-  read: { play: commands.read, postcondition: commands.isAnswered },
+  read: { play: reads.read, postcondition: reads.isAnswered },
   snapshot: { play: commands.takeSnapshot, postcondition: commands.hasSnapshot },
   changeMembers: { play: commands.changeMembers, postcondition: commands.areMembersChanged },
   setMembers: { play: commands.setMembers, postcondition: commands.areMembersSet },

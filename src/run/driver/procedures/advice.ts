@@ -1,18 +1,112 @@
-import type { ServerId } from '../../../raft/configuration.ts';
+import { createEngine } from '../../../engine/cluster/cluster.ts';
+import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
+import { peersOf } from '../../../raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
+import { formatEntry } from '../entries.ts';
+import { InstructionError } from '../instruction-error.ts';
+import type { ActionArguments, EntryReference, Instruction, PlannedInstruction } from '../instructions.ts';
 import type { Remark } from '../remarks.ts';
+import { TrialBudget } from '../trial-budget.ts';
+import { explainAbsences, explainAbsentVoters } from './absences.ts';
+import { playAction } from './actions.ts';
 
-/** Names the missing line if a leader has only appended its last configuration. */
-export function adviseCommittingChange(driver: ScriptDriver, server: ServerId): Remark[] {
-  const { configurationIndex, commitIndex } = driver.state(server);
-  return configurationIndex > commitIndex ? [{ key: 'changeUncommitted', server }] : [];
+/**
+ * What would let a refused instruction succeed. Nothing is advised unless it has worked in a copy of the run. These
+ * trials are about as long as the instruction, so they are not charged to the script's questions.
+ */
+
+type Action = Instruction<keyof ActionArguments>;
+
+/** Whether all instructions succeed, one after the other. */
+export function playsAll(trial: ScriptDriver, instructions: readonly Action[]): boolean {
+  try {
+    return instructions.every((instruction) => playAction(trial, instruction) === null);
+  } catch (error) {
+    if (error instanceof InstructionError) return false;
+    throw error;
+  }
 }
 
-/** Names the missing line if a follower has entries that only its leader knows to be committed. */
-export function adviseHeartbeat(driver: ScriptDriver, server: ServerId): Remark[] {
-  const { leaderId, commitIndex, log } = driver.state(server);
-  if (leaderId === null || driver.serverAt(leaderId)?.role !== 'leader') return [];
+/** Call this before the instruction is played. The function that it returns gives the advice for its refusal. */
+export function prepareAdvice(driver: ScriptDriver, instruction: Action): () => Remark[] {
+  const preparations = listPreparations(driver, instruction);
+  if (preparations.length === 0 && driver.engine.spec.broken.length === 0) return () => [];
 
-  const isBehind = commitIndex < Math.min(log.lastIndex, driver.state(leaderId).commitIndex);
-  return isBehind ? [{ key: 'commitUnknown', server, others: [leaderId] }] : [];
+  const before = driver.copy(new TrialBudget());
+  return () => {
+    const remarks = blameBrokenRules(before, (trial) => playsAll(trial, [instruction]));
+    const lines = preparations.find((preparation) => playsAll(before.copy(), [...preparation, instruction]));
+    if (lines !== undefined) remarks.push({ key: 'advice', lines });
+    else if (instruction.kind === 'changeMembers' || instruction.kind === 'setMembers')
+      remarks.push(...explainStuckChange(driver, instruction.server));
+    return remarks;
+  };
+}
+
+/** Names each broken rule without which a failed trial `succeeds` from this moment. */
+export function blameBrokenRules(driver: ScriptDriver, succeeds: (trial: ScriptDriver) => boolean): Remark[] {
+  const { spec } = driver.engine;
+  const decisive = spec.broken.filter((rule) => {
+    const engine = createEngine({ ...spec, broken: spec.broken.filter((other) => other !== rule) });
+    return succeeds(driver.copy(new TrialBudget(), engine));
+  });
+  return decisive.map((rule) => ({ key: 'brokenRule', value: rule }));
+}
+
+/** Lists the lines that people tend to forget before this instruction, the shortest first. */
+function listPreparations(driver: ScriptDriver, instruction: Action): PlannedInstruction[][] {
+  if (!('server' in instruction)) return [];
+  const { server } = instruction;
+  const { leaderId, role } = driver.state(server);
+
+  switch (instruction.kind) {
+    case 'changeMembers':
+    case 'setMembers':
+    case 'stepDown': {
+      if (role !== 'leader') return [];
+      const commit = createCommit(server, []);
+      // A joint change takes two commits.
+      return [[commit], [commit, commit], [createCommit(server, [{ by: 'noop', isOwn: true }])]];
+    }
+    case 'snapshot':
+      if (leaderId === null || leaderId === server) return [];
+      return [[{ kind: 'heartbeat', server: leaderId, others: [server], fate: null }]];
+    case 'sendSnapshot':
+      return [[{ kind: 'snapshot', server }]];
+    case 'requestVotes':
+      return instruction.isPreVote === true ? [[{ kind: 'campaign', server, term: null, stage: 'timeout' }]] : [];
+    default:
+      return [];
+  }
+}
+
+function createCommit(server: ServerId, entries: readonly EntryReference[]): Instruction<'commit'> {
+  return { kind: 'commit', server, others: [], entries, appends: 'unknown' };
+}
+
+/** Names the voters without whom a leader cannot commit the change that blocks the next one. */
+function explainStuckChange(driver: ScriptDriver, server: ServerId): Remark[] {
+  const leader = driver.state(server);
+  const isRefused = driver.events.some(({ fact }) => fact.type === 'ChangeAnswered');
+  if (!isRefused || leader.role !== 'leader' || leader.configurationIndex <= leader.commitIndex) return [];
+
+  const lacksChange = (voter: ServerId): boolean => (leader.matchIndex[voter] ?? 0) < leader.configurationIndex;
+  const available = peersOf(leader).filter(
+    (voter) => !lacksChange(voter) || explainAbsences(driver, leader, [voter]).length === 0,
+  );
+  if (isQuorum(leader.configuration, [server, ...available])) return [];
+  return [{ key: 'changeIsStuck', server }, ...explainAbsentVoters(driver, leader, lacksChange)];
+}
+
+/** After other entries, a line that names a committed write may be meant to repeat it. */
+export function adviseRepeating(driver: ScriptDriver, server: ServerId): Remark[] {
+  const entry = driver.entries.lastMentioned;
+  if (driver.remarks.at(-1)?.key !== 'alreadyCommitted' || entry?.command.kind !== 'client') return [];
+
+  const { operation } = entry.command;
+  if (operation.kind !== 'set' || entry.index === driver.state(server).log.lastIndex) return [];
+
+  const repeat: Action = { ...createCommit(server, [{ by: 'command', operation }]), appends: 'all' };
+  if (!playsAll(driver.copy(new TrialBudget()), [repeat])) return [];
+  return [{ key: 'howToRepeat', server, value: formatEntry(entry) }];
 }

@@ -166,7 +166,7 @@ function getAnswersToEntries(driver: ScriptDriver, { to, message }: ClusterEnvel
 export function replicateAnyway(driver: ScriptDriver, instruction: InstructionArguments['replicateAnyway']): void {
   const { server, others } = instruction;
   driver.requireLeader(server);
-  const unreachable = others.flatMap((other) => driver.explainUnreachable(server, other));
+  const unreachable = driver.explainUnreachable(server, ...others);
   if (unreachable.length > 0) throw new Refusal(...unreachable);
 
   const play = (): void => {
@@ -180,6 +180,10 @@ export function replicateAnyway(driver: ScriptDriver, instruction: InstructionAr
 
   reportOverride(driver, overruled);
   if (driver.state(server).role !== 'leader') driver.remarks.push({ key: 'deposed', server });
+}
+
+function listRespondingFollowers(driver: ScriptDriver, server: ServerId): ServerId[] {
+  return listDefaultRecipients(driver, server).filter((follower) => driver.reaches(server, follower));
 }
 
 /** A leader that reaches nobody considers a commit only when its own write completes. */
@@ -198,7 +202,7 @@ function commitOnOwnWrite(driver: ScriptDriver, server: ServerId, append: (on: S
 function commitOnAcknowledgement(driver: ScriptDriver, server: ServerId, { index }: KnownEntry): void {
   const { matchIndex } = driver.requireLeader(server);
   const getMatchIndex = (follower: ServerId): number => matchIndex[follower] ?? 0;
-  const [witness] = listDefaultRecipients(driver, server)
+  const [witness] = listRespondingFollowers(driver, server)
     .filter((follower) => getMatchIndex(follower) >= index)
     .sort((a, b) => getMatchIndex(a) - getMatchIndex(b));
   if (witness === undefined) throw new InstructionError({ key: 'cannotForceCommit' });
@@ -217,13 +221,13 @@ export function commitAnyway(
 ): void {
   const reference = at(entries, 0);
   const leader = driver.requireLeader(server);
-  const unreachable = others.flatMap((other) => driver.explainUnreachable(server, other));
+  const unreachable = driver.explainUnreachable(server, ...others);
   if (unreachable.length > 0) throw new Refusal(...unreachable);
 
   const appends = isNew(driver, { server, appends: 'unknown' }, reference);
   const append = (on: ScriptDriver): KnownEntry =>
     appendOperation(on, server, toOperation(on, leader, reference), false);
-  if (appends && others.length === 0 && listDefaultRecipients(driver, server).length === 0) {
+  if (appends && others.length === 0 && listRespondingFollowers(driver, server).length === 0) {
     commitOnOwnWrite(driver, server, append);
     return;
   }

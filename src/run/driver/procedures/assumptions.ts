@@ -5,6 +5,8 @@ import type { ActionArguments, Instruction, InstructionKind } from '../instructi
 import type { Remark } from '../remarks.ts';
 import { TrialBudget } from '../trial-budget.ts';
 import { playAction } from './actions.ts';
+import { adviseRepeating, prepareAdvice } from './advice.ts';
+import { explainInstallations } from './replication.ts';
 import { reportSettling, reportSkippedElections } from './settling-report.ts';
 import { findBlockingLeader } from './winners.ts';
 
@@ -17,15 +19,18 @@ export function* playAndExplain(
   driver: ScriptDriver,
   instruction: Instruction<keyof ActionArguments>,
 ): Work<readonly Remark[] | null> {
-  if (instruction.kind === 'elect') return playElection(driver, instruction);
-
+  const advise = prepareAdvice(driver, instruction);
   const beforeSettling = instruction.kind === 'settle' ? driver.copy() : null;
-  const refusal = playAction(driver, instruction);
-  if (refusal !== null) return refusal;
+  const mayReconnect = RECONNECTING_INSTRUCTIONS.includes(instruction.kind) && driver.skippedCandidates.size > 0;
+  const beforeReconnecting = mayReconnect ? driver.copy(new TrialBudget()) : null;
 
+  const refusal = instruction.kind === 'elect' ? playElection(driver, instruction) : playAction(driver, instruction);
+  if (refusal !== null) return [...refusal, ...advise()];
+
+  if (instruction.kind === 'commit') driver.remarks.push(...adviseRepeating(driver, instruction.server));
+  driver.remarks.push(...explainInstallations(driver));
   if (beforeSettling !== null) driver.remarks.push(...(yield* reportSettling(beforeSettling, driver)));
-  if (RECONNECTING_INSTRUCTIONS.includes(instruction.kind))
-    driver.remarks.push(...(yield* reportSkippedElections(driver)));
+  if (beforeReconnecting !== null) driver.remarks.push(...(yield* reportSkippedElections(beforeReconnecting, driver)));
   return null;
 }
 

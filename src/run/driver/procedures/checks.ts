@@ -2,7 +2,7 @@ import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import { formatAddress } from '../../../engine/cluster/names.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
-import { formatEntry, formatMissingEntry } from '../entries.ts';
+import { formatEntry, formatMissingEntry, type KnownEntry } from '../entries.ts';
 import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 
@@ -16,9 +16,9 @@ const ROLE_REMARKS = {
 } as const;
 
 /** Refuses a false statement, but no question. */
-function report(driver: ScriptDriver, claim: boolean | null, holds: boolean, actual: Remark): void {
-  if (claim !== null && claim !== holds) throw new Refusal(actual);
-  driver.remarks.push(actual);
+function report(driver: ScriptDriver, claim: boolean | null, holds: boolean, ...actual: readonly Remark[]): void {
+  if (claim !== null && claim !== holds) throw new Refusal(...actual);
+  driver.remarks.push(...actual);
 }
 
 function recordAnswer(driver: ScriptDriver, holds: boolean): void {
@@ -99,9 +99,22 @@ export function checkWhoHasEntry(
     const entry = driver.entries.resolve(reference, null);
     const others = driver.servers.filter((server) => driver.entries.isStoredOn(driver.state(server), entry));
     const isLost = others.length === 0;
-    report(driver, claim, isLost, { key: isLost ? 'nobodyHas' : 'storedOn', others, value: formatEntry(entry) });
+    const value = formatEntry(entry);
+    if (isLost) report(driver, claim, true, { key: 'nobodyHas', value }, ...explainDelayedCopy(driver, entry));
+    else report(driver, claim, false, { key: 'storedOn', others, value });
     if (asksWho !== true) recordAnswer(driver, isLost);
   }
+}
+
+/** Names a delayed request that carries the entry to a server which has not moved on to a newer term. */
+function explainDelayedCopy(driver: ScriptDriver, entry: KnownEntry): Remark[] {
+  const carrier = driver.run.held.find(({ to, message }) => {
+    if (message.type !== 'AppendEntriesRequest' || message.term < driver.state(to).currentTerm) return false;
+    const { log, first, count } = message.entries;
+    return first <= entry.index && entry.index < first + count && driver.entries.isIn(log, entry);
+  });
+  if (carrier === undefined) return [];
+  return [{ key: 'inDelayedMessage', server: carrier.from, others: [carrier.to], value: formatEntry(entry) }];
 }
 
 export function answerCommitIndex(driver: ScriptDriver, { server }: InstructionArguments['showCommitIndex']): void {

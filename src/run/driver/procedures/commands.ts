@@ -1,12 +1,10 @@
-import type { ClientMember, ClusterOrder, FinishedOperation } from '../../../engine/cluster/types.ts';
+import type { ClientMember, ClusterOrder } from '../../../engine/cluster/types.ts';
 import type { Operation } from '../../../raft/command.ts';
 import { type ConfigurationChange, membersOf, newVoters, type ServerId, union } from '../../../raft/configuration.ts';
 import type { Leader } from '../../../raft/server.ts';
-import { clientResponseConditions } from '../../preconditions/client-answer.ts';
 import type { WhyNotCondition } from '../../preconditions/condition.ts';
 import { leaderCommitConditions } from '../../preconditions/replication.ts';
 import { isActionRefusal } from '../../timeline/changes.ts';
-import { findFinishedOperation } from '../../timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry, NO_OP_NAME } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
@@ -14,11 +12,11 @@ import type { EntryReference, InstructionArguments } from '../instructions.ts';
 import type { MessageFate } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from '../run-driver.ts';
-import { adviseCommittingChange, adviseHeartbeat } from './advice.ts';
+import { explainAbsentVoters } from './absences.ts';
 import {
   explainLostEntries,
-  explainNewerTerms,
   listDefaultRecipients,
+  reportCutReplies,
   requireEntry,
   runTransfer,
   transferOrRefuse,
@@ -68,9 +66,14 @@ export function appendOperation(
 
   const { log } = driver.state(server);
   const entry = driver.entries.findAt(log, log.lastIndex);
-  if (log === oldLog || entry?.command.kind !== 'client') throw new Refusal(...explainUnanswered(driver));
+  if (log === oldLog || entry?.command.kind !== 'client') throw new Refusal(...explainRefusedCommand(driver));
   driver.entries.lastMentioned = entry;
   return entry;
+}
+
+function explainRefusedCommand({ events }: ScriptDriver): Remark[] {
+  const event = events.find(({ fact }) => fact.type === 'CommandRefused');
+  return event === undefined ? [] : [{ key: 'event', event }];
 }
 
 /** "B receives x=1" could be about the x=1 that A has, unless B leads and has that already. */
@@ -135,16 +138,22 @@ export function commitEntry(
 
   if (others.length > 0) transferOrRefuse(driver, { server, others, fate }, upTo, []);
   else runTransfer(driver, { leader: server, upTo, fate }, listDefaultRecipients(driver, server));
-  if (driver.state(server).commitIndex >= entry.index) return;
+
+  if (driver.state(server).commitIndex >= entry.index) {
+    reportCutReplies(driver, server);
+    return;
+  }
 
   const leader = driver.requireLeader(server);
   const recipients = others.length > 0 ? others : listDefaultRecipients(driver, server);
   const learners = recipients.filter((other) => leader.configuration.learners.includes(other));
-  const reasons = [
-    ...explainNewerTerms(driver, leader),
-    ...explainUncommitted(driver, leader, entry),
-    ...explainLostEntries(driver, leader, recipients),
-  ];
+  const reasons = explainUncommitted(driver, leader, entry);
+  const lacksCopies = reasons.some((reason) => reason.key === 'condition' && reason.condition.claim.key === 'stored');
+  if (!lacksCopies) throw new Refusal(...reasons);
+
+  if (others.length === 0)
+    reasons.push(...explainAbsentVoters(driver, leader, (voter) => (leader.matchIndex[voter] ?? 0) < upTo));
+  reasons.push(...explainLostEntries(driver, leader, recipients));
   if (learners.length > 0) reasons.push({ key: 'learnersDoNotCount', others: learners });
   throw new Refusal(...reasons);
 }
@@ -203,19 +212,12 @@ export function commit(driver: ScriptDriver, instruction: InstructionArguments['
     if (instruction.isExclusive === true) requireNothingEarlier(driver, server, entry.index - 1, instruction);
     if (driver.state(server).commitIndex < entry.index || others.length > 0)
       commitEntry(driver, server, others, entry, fate);
-    else driver.remarks.push(...explainAlreadyCommitted(driver, server, entry));
+    else driver.remarks.push({ key: 'alreadyCommitted', server, value: formatEntry(entry) });
   }
-}
 
-/** After other entries, a line that names an old write may be meant to repeat it. */
-function explainAlreadyCommitted(driver: ScriptDriver, server: ServerId, entry: KnownEntry): Remark[] {
-  const { command, index } = entry;
-  const value = formatEntry(entry);
-  const remarks: Remark[] = [{ key: 'alreadyCommitted', server, value }];
-
-  const isWrite = command.kind === 'client' && command.operation.kind === 'set';
-  if (isWrite && index < driver.state(server).log.lastIndex) remarks.push({ key: 'howToRepeat', server, value });
-  return remarks;
+  const { configurationIndex, commitIndex } = driver.state(server);
+  if (configurationIndex > Math.max(index, commitIndex))
+    driver.remarks.push({ key: 'finalConfigurationOpen', server, value: configurationIndex });
 }
 
 export function hasCommitted(driver: ScriptDriver, instruction: { readonly server: ServerId }): boolean {
@@ -225,107 +227,7 @@ export function hasCommitted(driver: ScriptDriver, instruction: { readonly serve
   );
 }
 
-export function findAnswer(driver: ScriptDriver): FinishedOperation | null {
-  const client = getClient(driver);
-  return client.pending.get(client.requestCount) === undefined
-    ? findFinishedOperation(client, client.requestCount)
-    : null;
-}
-
-/** Returns the result of the client's latest request, even if the line has kept the reply from arriving. */
-function findResult(driver: ScriptDriver): FinishedOperation['result'] {
-  const { requestCount } = getClient(driver);
-  for (const { message } of driver.intercepted)
-    if (message.type === 'ClientResponse' && message.request === requestCount && message.status === 'ok')
-      return message.result;
-  return findAnswer(driver)?.result ?? null;
-}
-
-export function isAnswered(driver: ScriptDriver): boolean {
-  return findResult(driver)?.ok === true;
-}
-
-function explainUnanswered(driver: ScriptDriver): Remark[] {
-  const event = driver.events.find(({ fact }) => fact.type === 'ReadRefused' || fact.type === 'CommandRefused');
-  if (event !== undefined) return [{ key: 'event', event }];
-
-  const conditions = clientResponseConditions(driver.view(), SCRIPTED_CLIENT_ADDRESS, getClient(driver).requestCount);
-  return [{ key: 'unanswered' }, ...explainFirstUnmet(conditions)];
-}
-
-/** A read cannot use a round of heartbeats that began before it, so such a round has to end first. */
-const MAX_READ_ROUNDS = 2;
-
-function readWithoutEntry(driver: ScriptDriver, server: ServerId, operation: Operation): void {
-  const passOn = (): void => {
-    for (const type of ['ReadIndexRequest', 'ReadIndexResponse'])
-      for (const envelope of driver.listDeliverable()) if (envelope.message.type === type) driver.deliver(envelope);
-    driver.answerClients();
-  };
-  driver.submitCommand(server, operation);
-  passOn();
-
-  const isWaiting = (): boolean => findAnswer(driver) === null && findResult(driver) === null;
-  const leader = driver.state(server).leaderId ?? server;
-  for (let round = 0; round < MAX_READ_ROUNDS && isWaiting(); round++) {
-    if (!driver.reaches(server, leader) || driver.state(leader).role !== 'leader') return;
-    runTransfer(driver, { leader, upTo: null, fate: null }, listDefaultRecipients(driver, leader));
-    passOn();
-    driver.dropLeftovers();
-  }
-}
-
-/** Sends the request in a copy of the run, to see where a server that does not lead redirects the client. */
-function explainRedirect(driver: ScriptDriver, server: ServerId, operation: Operation): Remark[] {
-  const trial = driver.fork();
-  trial.submitCommand(server, operation);
-
-  const refusal = trial.events.map(({ fact }) => fact).find((fact) => fact.type === 'CommandRefused');
-  if (refusal === undefined) return [];
-  return [refusal.leaderHint === null ? { key: 'noRedirect' } : { key: 'redirects', server: refusal.leaderHint }];
-}
-
-function readThroughLog(driver: ScriptDriver, server: ServerId, operation: Operation): void {
-  if (driver.state(server).role !== 'leader')
-    throw new Refusal({ key: 'notLeader', server }, ...explainRedirect(driver, server, operation));
-
-  const entry = appendOperation(driver, server, operation, true);
-  try {
-    commitEntry(driver, server, [], entry);
-  } catch (error) {
-    if (error instanceof Refusal) throw new Refusal({ key: 'readUncommitted', value: entry.index }, ...error.remarks);
-    throw error;
-  }
-}
-
-export function read(driver: ScriptDriver, instruction: InstructionArguments['read']): void {
-  const { server } = instruction;
-  if (instruction.mustExist === true && !driver.entries.hasKey(instruction.key))
-    throw new InstructionError({ key: 'unknownKey', found: instruction.key });
-
-  const key = driver.entries.spellKey(instruction.key);
-  const operation: Operation = { kind: 'get', key };
-  const { raft, clients } = driver.engine.spec;
-  if (clients === 0) throw new Refusal({ key: 'noClient' });
-  driver.requireRunning(server);
-
-  if (raft.reads === 'log') readThroughLog(driver, server, operation);
-  else readWithoutEntry(driver, server, operation);
-  driver.answerClients();
-
-  const result = findResult(driver);
-  if (result?.ok !== true) throw new Refusal(...explainUnanswered(driver));
-  driver.remarks.push(
-    result.value === null ? { key: 'noValue', value: key } : { key: 'value', value: `${key}=${result.value}` },
-  );
-}
-
-export function giveOrder(
-  driver: ScriptDriver,
-  server: ServerId,
-  order: ClusterOrder,
-  advice: readonly Remark[],
-): void {
+export function giveOrder(driver: ScriptDriver, server: ServerId, order: ClusterOrder): void {
   driver.requireRunning(server);
   driver.perform({ do: 'tell', address: server, order });
   driver.completeWrites(server);
@@ -333,11 +235,11 @@ export function giveOrder(
   // With UNKNOWN, the change is in the log, which is all that its line says.
   const answers = driver.events.filter(({ fact }) => fact.type !== 'ChangeAnswered' || fact.status !== 'UNKNOWN');
   const event = answers.find((other) => isActionRefusal(other) || other.fact.type === 'OrderRefused');
-  if (event !== undefined) throw new Refusal({ key: 'event', event }, ...advice);
+  if (event !== undefined) throw new Refusal({ key: 'event', event });
 }
 
 export function takeSnapshot(driver: ScriptDriver, { server }: InstructionArguments['snapshot']): void {
-  giveOrder(driver, server, { type: 'TakeSnapshot' }, adviseHeartbeat(driver, server));
+  giveOrder(driver, server, { type: 'TakeSnapshot' });
 }
 
 export function hasSnapshot(driver: ScriptDriver, { server }: InstructionArguments['snapshot']): boolean {
@@ -366,7 +268,7 @@ function orderChange(
   newcomers: readonly ServerId[],
 ): void {
   const { lastIndex } = driver.state(server).log;
-  giveOrder(driver, server, { type: 'ChangeConfiguration', change }, adviseCommittingChange(driver, server));
+  giveOrder(driver, server, { type: 'ChangeConfiguration', change });
 
   if (driver.events.some(({ fact }) => fact.type === 'CatchUpStarted'))
     transferOrRefuse(driver, { server, others: newcomers, fate: null }, lastIndex, []);

@@ -18,7 +18,7 @@ function completeEdit({ log, currentTerm }: Server, edit: ScriptEdit): ServerEdi
 
 export function setValue(driver: ScriptDriver, { server, edit: written }: InstructionArguments['set']): void {
   const edit = completeEdit(driver.state(server), written);
-  giveOrder(driver, server, { type: 'Edit', edit }, []);
+  giveOrder(driver, server, { type: 'Edit', edit });
 
   if (edit.field === 'log' && edit.value !== null) {
     const { log } = driver.state(server);

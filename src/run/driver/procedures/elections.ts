@@ -8,16 +8,16 @@ import {
 import { getChoiceTime } from '../../../engine/simulation/choice.ts';
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
 import { findVoteObjection } from '../../../raft/rules/votes.ts';
+import { evaluate } from '../../../raft/rules.ts';
 import { peersOf } from '../../../raft/server.ts';
 import { type Ballot, isRefusalForLeader, type ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { CampaignStage, InstructionArguments } from '../instructions.ts';
 import { findFault, type MessageFate, withholds } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
-import { adviseCommittingChange } from './advice.ts';
 import { explainRole } from './checks.ts';
 import { restart } from './faults.ts';
-import { explainCutReplies, runTransfer } from './replication.ts';
+import { reportCutReplies, runTransfer } from './replication.ts';
 
 type Election = InstructionArguments['elect'];
 
@@ -42,6 +42,11 @@ function listReachablePeers(driver: ScriptDriver, server: ServerId): ServerId[] 
   return peersOf(driver.state(server)).filter((other) => driver.reaches(server, other));
 }
 
+/** Lists the peers at which a server's requests arrive, even if their replies are lost. */
+function listAskedPeers(driver: ScriptDriver, server: ServerId): ServerId[] {
+  return peersOf(driver.state(server)).filter((other) => driver.canSend(server, other));
+}
+
 /** A leader has no election timer, so it must first hear of a newer term, if possible from one of `preferred`. */
 export function leaveOffice(driver: ScriptDriver, server: ServerId, preferred: readonly ServerId[]): void {
   if (!leads(driver, server)) return;
@@ -63,7 +68,7 @@ export function stepDown(driver: ScriptDriver, { server }: InstructionArguments[
   }
   if (!leads(driver, server)) throw new Refusal(explainRole(driver, server));
 
-  const { currentTerm, configuration } = driver.state(server);
+  const { currentTerm } = driver.state(server);
   if (listReachablePeers(driver, server).some((other) => driver.state(other).currentTerm > currentTerm)) {
     leaveOffice(driver, server, []);
     driver.remarks.push({ key: 'learnsTerm', server, value: driver.state(server).currentTerm });
@@ -76,9 +81,7 @@ export function stepDown(driver: ScriptDriver, { server }: InstructionArguments[
     return;
   }
 
-  const isLeaving = !configuration.voters.includes(server);
-  const advice = isLeaving ? adviseCommittingChange(driver, server) : [];
-  throw new Refusal({ key: 'noNewerTerm', server, value: currentTerm }, ...advice);
+  throw new Refusal({ key: 'noNewerTerm', server, value: currentTerm });
 }
 
 /** Lets a leader that reaches no majority send heartbeats for an election timeout. Returns whether it steps down. */
@@ -201,20 +204,33 @@ function toRemarks(driver: ScriptDriver, ballots: readonly Ballot[]): Remark[] {
   return ballots.map(({ event }) => explainRefusal(driver, event));
 }
 
+/** Whether a candidate has counted enough votes for Raft, and a broken or custom rule has kept it from winning. */
+function isMajorityIgnored({ fact }: TraceEvent): boolean {
+  if (fact.type !== 'VoteCounted') return false;
+  const { rule, values, outcome } = fact.decision;
+  return !outcome && evaluate(rule, values);
+}
+
 function explainDefeat(driver: ScriptDriver, { server, others, term }: Election): Remark[] {
+  if (driver.events.some((event) => event.server === server && isMajorityIgnored(event)))
+    return [{ key: 'ignoresMajority', server }];
+
   const asked = others.length > 0 ? others : peersOf(driver.state(server));
   const refusals = listRefusals(driver, server, asked, driver.since);
-  const unreachable = asked.flatMap((other) => driver.explainUnreachable(server, other));
-  // A refusal is not the reason if even all votes within reach would be too few.
+  // A refusal is not the main reason if even all votes within reach would be too few.
   const hasChance = isQuorum(driver.state(server).configuration, [server, ...listReachablePeers(driver, server)]);
   if (refusals.length > 0 && (hasChance || others.length > 0)) return toRemarks(driver, refusals);
 
   const { currentTerm } = driver.state(server);
   const isTermOver = term !== null && (currentTerm > term || !isCampaigning(driver, server));
   if (isTermOver) return [{ key: 'otherTerm', server, value: currentTerm }];
+
+  const hasRefused = (voter: ServerId): boolean => refusals.some(({ event }) => event.server === voter);
+  const silent = asked.filter((voter) => !hasAnswered(driver, voter, server) && !hasRefused(voter));
   return [
     { key: 'tooFewVotes', server },
-    ...unreachable,
+    ...driver.explainUnreachable(server, ...silent),
+    ...toRemarks(driver, refusals),
     ...others.flatMap((other) => explainMissingVote(driver, other, server)),
   ];
 }
@@ -226,7 +242,7 @@ function advanceToTerm(
   waits: boolean,
   preVoteOrder: ReplyOrder,
 ): void {
-  const voters = others.length > 0 ? others : listReachablePeers(driver, server);
+  const voters = others.length > 0 ? others : listAskedPeers(driver, server);
   for (let lastTerm = -1; ; ) {
     if (driver.state(server).role === 'pre-candidate') poll(driver, server, voters, preVoteOrder);
 
@@ -241,7 +257,7 @@ function advanceToTerm(
 /** Runs elections until the server wins, or another one would not help. */
 function campaign(driver: ScriptDriver, election: Election): void {
   const { server, others, term, fate } = election;
-  const voters = others.length > 0 ? others : listReachablePeers(driver, server);
+  const voters = others.length > 0 ? others : listAskedPeers(driver, server);
   const tryToWin = (): boolean => {
     advanceToTerm(driver, election, true, 'refusalsFirst');
     if (driver.state(server).role === 'candidate')
@@ -259,14 +275,16 @@ function campaign(driver: ScriptDriver, election: Election): void {
       if (wasCandidate) driver.remarks.push({ key: 'electedLater', server, value: driver.state(server).currentTerm });
       return;
     }
-    if (isCampaigning(driver, server) && listRefusals(driver, server, voters, step).every(isAboutLog)) break;
+
+    const answering = voters.filter((voter) => driver.reaches(server, voter));
+    if (isCampaigning(driver, server) && listRefusals(driver, server, answering, step).every(isAboutLog)) break;
   }
   throw new Refusal(...explainDefeat(driver, election));
 }
 
 /** Asks every voter within reach in the election that a candidate has started, and refuses unless it wins. */
 export function finishElection(driver: ScriptDriver, server: ServerId): void {
-  if (isCampaigning(driver, server)) poll(driver, server, listReachablePeers(driver, server));
+  if (isCampaigning(driver, server)) poll(driver, server, listAskedPeers(driver, server));
   if (!leads(driver, server)) throw new Refusal(...explainDefeat(driver, { server, others: [], term: null }));
 }
 
@@ -280,9 +298,8 @@ export function elect(driver: ScriptDriver, { server, others, term, ifLeading = 
 
   // A vote that has been given counts even if the voter has crashed since, but not in a new election.
   const keepsVotes = ifLeading === 'stay' || driver.state(server).role !== 'follower';
-  const unreachable = others
-    .filter((other) => !(keepsVotes && hasVoted(driver, other, server)))
-    .flatMap((other) => driver.explainUnreachable(server, other));
+  const needed = others.filter((other) => !(keepsVotes && hasVoted(driver, other, server)));
+  const unreachable = driver.explainUnreachable(server, ...needed);
   if (unreachable.length > 0) throw new Refusal(...unreachable);
 
   const { currentTerm } = driver.state(server);
@@ -295,6 +312,7 @@ export function elect(driver: ScriptDriver, { server, others, term, ifLeading = 
     campaign(driver, { server, others: voters, term, fate });
   }
   for (const voter of others) obtainVote(driver, voter, server, fate);
+  reportCutReplies(driver, server);
 }
 
 export function isElected(driver: ScriptDriver, { server, others, term }: Election): boolean {
@@ -337,10 +355,8 @@ export function becomeCandidate(driver: ScriptDriver, instruction: InstructionAr
   const state = driver.state(server);
   driver.campaigns.set(server, { stage, state });
   if (state.role === 'pre-candidate') driver.remarks.push({ key: 'preCandidate', server });
-  if (fate !== null) {
-    const voters = peersOf(state).filter((other) => driver.canSend(server, other));
-    poll(driver, server, voters, 'grantsFirst', fate);
-  } else if (state.role === 'candidate' && stage === 'requests') driver.remarks.push({ key: 'requestsWait', server });
+  if (fate !== null) poll(driver, server, listAskedPeers(driver, server), 'grantsFirst', fate);
+  else if (state.role === 'candidate' && stage === 'requests') driver.remarks.push({ key: 'requestsWait', server });
 }
 
 /** With a modifier, the replies may have come back and ended the election. */
@@ -415,7 +431,7 @@ export function requestVotes(driver: ScriptDriver, instruction: InstructionArgum
     if (!withholds(fate, 'request')) driver.remarks.push(explainBallot(driver, voter, server, { term, isPreVote }));
     else if (!driver.canSend(server, voter)) throw new Refusal(...driver.explainUnreachable(server, voter));
   }
-  driver.remarks.push(...explainCutReplies(driver, server));
+  reportCutReplies(driver, server);
 }
 
 /** Says how a voter has answered this request, and refuses if it has not. */
@@ -459,7 +475,7 @@ export function vote(
   obtainVote(driver, server, candidate, fate);
   if (!isInTerm(driver, candidate, term))
     throw new Refusal({ key: 'otherTerm', server: candidate, value: driver.state(candidate).currentTerm });
-  driver.remarks.push(...explainCutReplies(driver, candidate));
+  reportCutReplies(driver, candidate);
 }
 
 export function isVoteGiven(
@@ -479,7 +495,8 @@ export function refuseVote(
 
   const refusals = listRefusals(driver, candidate, [server], driver.since);
   if (refusals.length > 0) {
-    driver.remarks.push(...toRemarks(driver, refusals), ...explainCutReplies(driver, candidate));
+    driver.remarks.push(...toRemarks(driver, refusals));
+    reportCutReplies(driver, candidate);
     return;
   }
 

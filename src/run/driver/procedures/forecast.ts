@@ -13,8 +13,9 @@ import { getFate } from '../message-fates.ts';
 import { resolvePlaceholders } from '../placeholders.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import { playAction } from './actions.ts';
-import { appendOperation, findAnswer, getClient, isNew, toOperation } from './commands.ts';
+import { appendOperation, getClient, isNew, toOperation } from './commands.ts';
 import { hasVoted, startElectionIfFollower } from './elections.ts';
+import { findAnswer } from './reads.ts';
 import { explainDefeat } from './winners.ts';
 
 /** Questions with "will", which are answered by letting copies of the cluster run by themselves. */

@@ -20,7 +20,7 @@ export function handOver(
 
   const findTimeoutNow = (): ClusterEnvelope | undefined =>
     driver.listDeliverable().find(({ to, message }) => to === successor && message.type === 'TimeoutNowRequest');
-  giveOrder(driver, server, { type: 'TransferLeadership', to: successor }, []);
+  giveOrder(driver, server, { type: 'TransferLeadership', to: successor });
   if (findTimeoutNow() === undefined)
     transferOrRefuse(driver, { server, others: [successor], fate: null }, log.lastIndex, []);
 

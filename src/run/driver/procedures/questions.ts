@@ -11,7 +11,7 @@ import {
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
 import { buildLogTable, findEntryFate } from '../entry-fate.ts';
-import type { EntryFate } from '../fate-types.ts';
+import { canEnd, type EntryFate } from '../fate-types.ts';
 import type { Instruction, QuestionArguments } from '../instructions.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import * as checks from './checks.ts';
@@ -65,9 +65,10 @@ function answerAtOnce<Kind extends QuickKind>(
 function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArguments['isCommitted']): Work {
   const moment = driver.moment();
   const start = yield* driver.trials.surveyStart(driver.engine.spec);
-  const meant = entries.flatMap((reference) =>
-    claim === null ? driver.entries.resolveAll(reference) : driver.entries.resolve(reference, null),
-  );
+  const meant = entries.flatMap((reference) => {
+    const mayMeanSeveral = claim === null || (claim && reference.by === 'configuration');
+    return mayMeanSeveral ? driver.entries.resolveAll(reference) : driver.entries.resolve(reference, null);
+  });
 
   const answers: Answer[] = [];
   for (const entry of meant) {
@@ -76,16 +77,26 @@ function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArgum
     const remarks: Remark[] = [{ key: 'commitment', entry: { ...findEntryCopies(moment, entry), label }, answer }];
     if (answer !== 'no' || claim !== false) remarks.push(...(yield* explainCommitment(driver, entry, answer)));
 
-    if (claim === null || answer === 'unknown') driver.remarks.push(...remarks);
+    const differsFromRaft = answer === 'no' && isCommittedUnderRaft(driver, entry);
+    if (differsFromRaft) remarks.push({ key: 'onlyKnownCommits' });
+
+    if (claim === null || answer === 'unknown' || (differsFromRaft && !claim)) driver.remarks.push(...remarks);
     else if (claim !== (answer === 'yes')) throw new Refusal(...remarks);
     answers.push(answer);
   }
 
-  // "Entry 3" can mean several entries, of which one is enough.
-  const isAmbiguous = answers.length > entries.length;
+  // "Entry 3" can mean several entries, of which one is enough. A joint change needs both of its entries.
+  const isAmbiguous = answers.length > entries.length && entries.every(({ by }) => by !== 'configuration');
   if (!isAmbiguous) driver.answers.push(...answers);
   else if (answers.includes('yes')) driver.answers.push('yes');
   else driver.answers.push(answers.includes('unknown') ? 'unknown' : 'no');
+}
+
+/** Whether the copies on the disks would commit the entry if no rule were broken or replaced. */
+function isCommittedUnderRaft(driver: ScriptDriver, entry: KnownEntry): boolean {
+  const { rules: _, ...spec } = driver.engine.spec;
+  const committed = driver.commitments.getActualCommitPoint({ ...spec, broken: [] }, driver.run);
+  return committed?.isUnknown === true && entry.index <= committed.index && driver.entries.isIn(committed.log, entry);
 }
 
 type Commitment = ReturnType<typeof judgeCommitment>;
@@ -105,7 +116,7 @@ function findCommitment(
 }
 
 function* explainCommitment(driver: ScriptDriver, entry: KnownEntry, answer: Commitment): Work<Remark[]> {
-  if (answer === 'yes') return hasCommittedRival(driver, entry) ? [{ key: 'committedTwice', value: entry.index }] : [];
+  if (answer === 'yes') return explainCommittedRival(driver, entry);
 
   const survey = yield* driver.survey();
   if (answer === 'unknown') return explainMembershipAssumption(survey, entry);
@@ -121,11 +132,17 @@ function explainMembershipAssumption(survey: LogSurvey, entry: KnownEntry): Rema
   return findMembershipAssumption(survey, entry) === null ? [] : [{ key: 'assumesFixedMembers' }];
 }
 
-function hasCommittedRival(driver: ScriptDriver, entry: KnownEntry): boolean {
+function explainCommittedRival(driver: ScriptDriver, entry: KnownEntry): Remark[] {
   const atIndex = driver.entries.list({ by: 'index', index: entry.index, term: null });
   const differs = (other: KnownEntry): boolean =>
     other.term !== entry.term || formatEntry(other) !== formatEntry(entry);
-  return atIndex.some((other) => differs(other) && driver.hasCommitted(other));
+  const rival = atIndex.find((other) => differs(other) && driver.hasCommitted(other));
+  if (rival === undefined) return [];
+
+  const remarks: Remark[] = [{ key: 'committedTwice', value: entry.index }];
+  const unnoticed = [entry, rival].find((each) => !each.isInitial && !driver.hasKnownCommit(each));
+  if (unnoticed !== undefined) remarks.push({ key: 'unnoticedCommit', value: formatEntry(unnoticed) });
+  return remarks;
 }
 
 function* answerCommittedEntries(driver: ScriptDriver): Work {
@@ -162,7 +179,7 @@ function* answerFate(driver: ScriptDriver, { entries, asksIfLost }: QuestionArgu
     const fate = { ...found, entry: { ...found.entry, label } };
     if (asksIfLost) driver.remarks.push({ key: fate.verdict === 'lost' ? 'lost' : 'notLost' });
     driver.remarks.push({ key: 'fate', fate });
-    const isAtRisk = fate.verdict === 'unknown' ? fate.endings.lost !== null : fate.verdict !== 'safe';
+    const isAtRisk = fate.verdict === 'unknown' ? canEnd(fate.endings, 'lost') : fate.verdict !== 'safe';
     if (hasNamesake) driver.remarks.push({ key: 'hasNamesake' });
     else if (isAtRisk && (isCommitted(survey.moment, entry) || driver.hasCommitted(entry)))
       driver.remarks.push({ key: 'wasCommitted' });

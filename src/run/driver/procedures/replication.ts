@@ -1,3 +1,4 @@
+import { isDeepEqual } from '../../../base/deep-equal.ts';
 import { type ClusterEnvelope, HEARTBEAT_TIMER } from '../../../engine/cluster/types.ts';
 import { isSameMessage } from '../../../engine/simulation/choice.ts';
 import { toMessageRef } from '../../../engine/simulation/world.ts';
@@ -9,6 +10,7 @@ import { InstructionError } from '../instruction-error.ts';
 import type { EntryReference, InstructionArguments } from '../instructions.ts';
 import { findFault, type MessageFate, withholds } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
+import { explainAbsences } from './absences.ts';
 import { listCutRepliers } from './modifiers.ts';
 
 /** What a leader sends to its followers. */
@@ -153,25 +155,12 @@ function acknowledges({ message }: ClusterEnvelope, index: number): boolean {
   return message.type === 'InstallSnapshotResponse' && message.matchIndex >= index;
 }
 
-/** Lists the followers that a leader can write to without being deposed. */
+/** Lists the followers that a leader can write to without being deposed, even if their replies are lost. */
 export function listDefaultRecipients(driver: ScriptDriver, server: ServerId): ServerId[] {
   const leader = driver.requireLeader(server);
   return followersOf(leader).filter(
-    (other) => driver.reaches(server, other) && driver.state(other).currentTerm <= leader.currentTerm,
+    (other) => driver.canSend(server, other) && driver.state(other).currentTerm <= leader.currentTerm,
   );
-}
-
-/** Names the reachable followers that are no default recipients, by their term. */
-export function explainNewerTerms(driver: ScriptDriver, leader: Leader): Remark[] {
-  const reachable = followersOf(leader).filter((other) => driver.reaches(leader.id, other));
-  const newerTerms = new Set(
-    reachable.map((other) => driver.state(other).currentTerm).filter((term) => term > leader.currentTerm),
-  );
-
-  return [...newerTerms].map((term) => {
-    const others = reachable.filter((other) => driver.state(other).currentTerm === term);
-    return { key: 'inNewerTerm', server: leader.id, others, value: term };
-  });
 }
 
 /** Plays a transfer to the servers that the instruction names, or else to `unnamed`, and refuses unless all complete it. */
@@ -190,18 +179,26 @@ export function transferOrRefuse(
 
   const recipients = others.length > 0 ? others : unnamed;
   if (recipients.length === 0)
-    throw new Refusal({ key: 'reachesNobody', server }, ...explainNewerTerms(driver, leader));
+    throw new Refusal({ key: 'reachesNobody', server }, ...explainAbsences(driver, leader, followers));
 
   const failed = runTransfer(driver, { leader: server, upTo, fate }, recipients);
-  if (failed.length > 0) throw new Refusal(...explainFailure(driver, server, failed, upTo));
+  // Without replies a leader cannot backtrack, so a follower behind a one-way cut has to catch up only if it is named.
+  const isRequired = (other: ServerId): boolean =>
+    others.includes(other) || upTo === null || driver.reaches(server, other);
+  if (failed.some(isRequired) || failed.length === recipients.length)
+    throw new Refusal(...explainFailure(driver, server, failed, upTo));
+
   if (others.length === 0 && recipients.length < followers.length)
     driver.remarks.push({ key: 'reachesOnly', server, others: recipients });
-  driver.remarks.push(...explainCutReplies(driver, server));
+  reportCutReplies(driver, server);
+  if (failed.length > 0) driver.remarks.push({ key: 'stayBehind', server, others: failed });
 }
 
-export function explainCutReplies(driver: ScriptDriver, server: ServerId): Remark[] {
+/** A line can send several times, and says this once. */
+export function reportCutReplies(driver: ScriptDriver, server: ServerId): void {
   const others = listCutRepliers(driver);
-  return others.length > 0 ? [{ key: 'replyIsCut', server, others }] : [];
+  const remark: Remark = { key: 'replyIsCut', server, others };
+  if (others.length > 0 && !driver.remarks.some((earlier) => isDeepEqual(earlier, remark))) driver.remarks.push(remark);
 }
 
 function explainFailure(
@@ -210,10 +207,7 @@ function explainFailure(
   others: readonly ServerId[],
   upTo: number | null,
 ): Remark[] {
-  const reasons = [
-    ...others.flatMap((other) => driver.explainUnreachable(server, other)),
-    ...explainStaleTerm(driver, server),
-  ];
+  const reasons = [...driver.explainUnreachable(server, ...others), ...explainStaleTerm(driver, server)];
   if (reasons.length > 0) return reasons;
 
   const leader = driver.requireLeader(server);
@@ -234,6 +228,10 @@ export function explainLostEntries(driver: ScriptDriver, leader: Leader, followe
 function explainStaleTerm(driver: ScriptDriver, server: ServerId): Remark[] {
   const event = driver.events.find(({ fact }) => fact.type === 'StaleRequestRefused');
   if (event === undefined) return [];
+
+  const follower = event.server ?? 0;
+  const hasReplied = driver.events.some((other) => other.server === follower && other.fact.type === 'MessageSent');
+  if (!hasReplied) return [{ key: 'dropsRequest', server: follower, value: driver.state(follower).currentTerm }];
 
   const remarks: Remark[] = [{ key: 'event', event }];
   if (driver.state(server).role !== 'leader') remarks.push({ key: 'steppedDown', server });
@@ -279,7 +277,9 @@ export function isReplicated(driver: ScriptDriver, instruction: InstructionArgum
   const entry = driver.entries.lastMentioned;
   if (entry === null || withholds(fate, 'request')) return true;
 
-  const recipients = driver.servers.filter((other) => instruction.others.includes(other) || hasReceived(driver, other));
+  const hasExchanged = (other: ServerId): boolean =>
+    hasReceived(driver, other) && driver.reaches(instruction.server, other);
+  const recipients = driver.servers.filter((other) => instruction.others.includes(other) || hasExchanged(other));
   return recipients.every((other) => driver.entries.isIn(driver.state(other).log, entry));
 }
 
@@ -303,6 +303,20 @@ export function sendSnapshot(driver: ScriptDriver, instruction: InstructionArgum
   if (others.length > 0) throw new Refusal({ key: 'snapshotNotNeeded', others });
   if (instruction.fate === 'lost')
     for (const envelope of driver.delayed.splice(delayedBefore)) driver.transmit(envelope, 'lost');
+}
+
+/** Says what became of the log of each server that has installed a snapshot, if the log went as far as the snapshot. */
+export function explainInstallations({ events }: ScriptDriver): Remark[] {
+  const remarks: Remark[] = [];
+  for (const { server, fact } of events) {
+    if (server === null || fact.type !== 'SnapshotInstalled' || fact.decision.rule !== 'retainedEntriesRule') continue;
+
+    const { lastIndex: value, retained, decision } = fact;
+    if (retained > 0) remarks.push({ key: 'keepsLaterEntries', server, value });
+    else if (!decision.outcome && decision.values.termAtLastIndex !== null)
+      remarks.push({ key: 'discardsLog', server, value });
+  }
+  return remarks;
 }
 
 export function hasInstalled({ events }: ScriptDriver, receiver: ServerId): boolean {

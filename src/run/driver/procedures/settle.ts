@@ -1,5 +1,5 @@
 import { HEARTBEAT_TIMER } from '../../../engine/cluster/types.ts';
-import { isQuorum, isVoter, type ServerId } from '../../../raft/configuration.ts';
+import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
 import { followersOf, type Leader, peersOf } from '../../../raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { Refusal } from '../remarks.ts';
@@ -91,10 +91,13 @@ function replicateTo(driver: ScriptDriver, leader: Leader, followers: readonly S
   driver.answerClients();
   driver.dropLeftovers();
 
-  const { role, currentTerm, configuration } = driver.state(server);
+  const { role, currentTerm } = driver.state(server);
   if (role === 'leader') return;
+
+  const change = driver.events.findLast((event) => event.server === server && event.fact.type === 'RoleChanged')?.fact;
+  const hasLostQuorum = change?.type === 'RoleChanged' && change.decision?.rule === 'checkQuorumRule';
   if (currentTerm > leader.currentTerm) driver.remarks.push({ key: 'deposed', server });
-  else driver.remarks.push({ key: isVoter(configuration, server) ? 'losesQuorum' : 'leavesCluster', server });
+  else driver.remarks.push({ key: hasLostQuorum ? 'losesQuorum' : 'leavesCluster', server });
 }
 
 /** Lets an election timeout pass, in which leaders send heartbeats. Basic Raft would not notice. */

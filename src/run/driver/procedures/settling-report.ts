@@ -8,6 +8,8 @@ import { type Leader, peersOf } from '../../../raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { type FreeRun, type FreeRunObserver, runFreely } from '../free-run.ts';
 import type { Remark } from '../remarks.ts';
+import { TrialBudget } from '../trial-budget.ts';
+import { playsAll } from './advice.ts';
 import { explainLostEntries } from './replication.ts';
 import { isInNewerTerm, listLeaders, listListeners, listReachableFollowers } from './settle.ts';
 
@@ -165,12 +167,19 @@ function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<Electi
   const asking = leaderless.filter(
     (server) => !skipped.includes(server) && later.some(({ run }) => isPreCandidate(run, server)),
   );
-  if (skipped[0] !== undefined) remarks.push({ key: 'skipsElections', server: skipped[0], others: skipped });
+  if (skipped.length > 0) remarks.push({ key: 'skipsElections', others: skipped }, ...adviseTimeout(driver, skipped));
   if (asking.length > 0) remarks.push({ key: 'keepsAskingPreVotes', others: asking });
 
   for (const server of led) driver.skippedCandidates.delete(server);
   for (const server of skipped) driver.skippedCandidates.add(server);
   return remarks;
+}
+
+function adviseTimeout(driver: ScriptDriver, candidates: readonly ServerId[]): Remark[] {
+  const canTimeOut = (server: ServerId): boolean =>
+    playsAll(driver.copy(new TrialBudget()), [{ kind: 'campaign', server, term: null, stage: 'timeout' }]);
+  const server = candidates.find(canTimeOut);
+  return server === undefined ? [] : [{ key: 'howToTimeOut', server }];
 }
 
 function isPreCandidate(run: ClusterRun, server: ServerId): boolean {
@@ -243,7 +252,7 @@ function* describeOtherOutcome(before: ScriptDriver, driver: ScriptDriver): Work
  * After a line that reconnects servers, says which of them would depose a leader if `time passes` had played their
  * elections. A copy of the run plays them.
  */
-export function* reportSkippedElections(driver: ScriptDriver): Work<Remark[]> {
+export function* reportSkippedElections(before: ScriptDriver, driver: ScriptDriver): Work<Remark[]> {
   const remarks: Remark[] = [];
 
   for (const leader of listLeaders(driver)) {
@@ -252,8 +261,12 @@ export function* reportSkippedElections(driver: ScriptDriver): Work<Remark[]> {
 
     const others: ServerId[] = [];
     for (const server of returning) if (yield* wouldDepose(driver, server, leader)) others.push(server);
-    if (others[0] !== undefined)
-      remarks.push({ key: 'wouldDisrupt', server: leader.id, others, value: driver.names[others[0] - 1] ?? '' });
+    const [server] = others;
+    if (server === undefined) continue;
+
+    remarks.push({ key: 'wouldDisrupt', server: leader.id, others });
+    const campaign = { kind: 'campaign', server, term: leader.currentTerm + 1, stage: 'candidate' } as const;
+    if (playsAll(before.copy(), [campaign])) remarks.push({ key: 'howToDisrupt', server, value: campaign.term });
   }
   return remarks;
 }

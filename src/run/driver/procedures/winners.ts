@@ -5,7 +5,9 @@ import type { ClusterView } from '../../timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
+import { TrialBudget } from '../trial-budget.ts';
 import { playAction } from './actions.ts';
+import { blameBrokenRules } from './advice.ts';
 import { elect, finishElection, hasVoted } from './elections.ts';
 import { heal, needsRepairs, restart } from './faults.ts';
 
@@ -109,7 +111,29 @@ export function findOutlook(driver: ScriptDriver, view: ClusterView, server: Ser
 /** Returns why the server loses an election in a copy of the run, or null if it wins. */
 export function explainDefeat(driver: ScriptDriver, server: ServerId): readonly Remark[] | null {
   const { defeat } = tryElection(driver, server);
-  return defeat === null ? null : [{ key: 'cannotWin', others: [server] }, ...defeat];
+  return defeat === null ? null : describeDefeat(driver, server, defeat);
+}
+
+function describeDefeat(driver: ScriptDriver, server: ServerId, defeat: readonly Remark[]): Remark[] {
+  const rules = blameBrokenRules(driver, (trial) => playElection(trial, server) === null);
+  return [{ key: 'cannotWin', others: [server] }, ...defeat, ...rules];
+}
+
+/** The trials of delayed messages are not charged to the questions, so their size is limited. */
+const MAX_TRIED_DELAYED = 16;
+
+/** For a server that loses as things stand, names the senders of the delayed messages with which it would win. */
+function explainDelayedWin(driver: ScriptDriver, server: ServerId): Remark[] {
+  const delayed = driver.delayed.filter(({ to }) => to === server).slice(0, MAX_TRIED_DELAYED);
+  if (delayed.length === 0 || !driver.isRunning(server) || driver.state(server).role === 'leader') return [];
+
+  const trial = driver.copy(new TrialBudget());
+  for (const _ of delayed)
+    playAction(trial, { kind: 'arrive', from: null, to: server, direction: null, isPlural: false });
+  if (trial.state(server).role !== 'leader' && playElection(trial, server) !== null) return [];
+
+  const others = driver.servers.filter((sender) => delayed.some(({ from }) => from === sender));
+  return [{ key: 'winsWithDelayed', server, others }];
 }
 
 /**
@@ -171,7 +195,10 @@ export function explainWhoCanWin(driver: ScriptDriver): Remark[] {
       server: leader,
       others: winners.filter((server) => !atOnce.includes(server)),
     });
-  for (const [server, election] of elections) remarks.push(...explainLaterTerm(driver, server, election));
+  for (const [server, election] of elections) {
+    if (election.defeat === null) remarks.push(...explainLaterTerm(driver, server, election));
+    else remarks.push(...explainDelayedWin(driver, server));
+  }
   if (!needsRepairs(driver)) return remarks;
 
   const view = driver.view();
@@ -189,7 +216,7 @@ export function answerCanWin(
 
   if (election.defeat !== null) {
     answers.push('no');
-    remarks.push({ key: 'cannotWin', others }, ...election.defeat);
+    remarks.push(...describeDefeat(driver, server, election.defeat), ...explainDelayedWin(driver, server));
     if (!needsRepairs(driver)) return;
 
     const { canWin } = findOutlook(driver, driver.view(), server);

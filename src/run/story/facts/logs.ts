@@ -10,6 +10,7 @@ import { canExchange } from '../network.ts';
 import { findCommittedPart, findObjection } from '../reasons.ts';
 import { beginsSnapshotTransfer, isCommitRefused } from '../significance.ts';
 import {
+  conflictsWithSnapshot,
   type EntrySpan,
   findFact,
   getCarriedEntries,
@@ -179,10 +180,11 @@ export function readSnapshots(step: StoryStep): Statement[] {
   const leader = envelope?.message.type === 'InstallSnapshotRequest' ? envelope.from : null;
   const index = states.is.log.baseIndex;
   const hasNewBase = index > states.was.log.baseIndex;
+  const hasConflict = conflictsWithSnapshot(states.was.log, states.is.log);
   const taken = findFact(step, 'SnapshotTaken');
 
   const statements: Statement[] = [];
-  if (leader !== null && hasNewBase) statements.push({ kind: 'installs', leader, index });
+  if (leader !== null && hasNewBase) statements.push({ kind: 'installs', leader, index, hasConflict });
   else if (leader !== null && beginsSnapshotTransfer(step)) statements.push({ kind: 'receivesSnapshot', leader });
   else if (taken !== undefined) statements.push({ kind: 'takesSnapshot', index: taken.lastIndex });
   else if (hasNewBase) statements.push({ kind: 'discards', index });

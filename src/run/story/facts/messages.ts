@@ -70,8 +70,10 @@ const ALREADY_COUNTED: Statement = { kind: 'unaffected', cause: 'alreadyCounted'
 
 function readKeptLog(request: AppendEntriesRequest, { log }: Server): Statement {
   const lastCovered = request.prevLogIndex + request.entries.count;
-  if (log.lastIndex > lastCovered)
-    return { kind: 'keeps', entries: { log, first: lastCovered + 1, last: log.lastIndex } };
+  const first = Math.max(lastCovered, log.baseIndex) + 1;
+  if (first <= log.lastIndex) return { kind: 'keeps', entries: { log, first, last: log.lastIndex } };
+  if (request.prevLogIndex < log.baseIndex && lastCovered <= log.baseIndex)
+    return { kind: 'snapshotCovers', index: log.baseIndex };
 
   const entries = getCarriedEntries(request);
   const isStored = entries !== null && entries.log.termAt(lastCovered) === log.termAt(lastCovered);

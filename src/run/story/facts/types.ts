@@ -82,7 +82,8 @@ interface LogStatements {
   /** Stands for rejections that name different mismatches. */
   mismatches: { leader: Address };
   receivesSnapshot: { leader: Address };
-  installs: { leader: Address; index: number };
+  /** With `hasConflict`, the log had another entry at `index`, so none of it is kept. */
+  installs: { leader: Address; index: number; hasConflict: boolean };
   takesSnapshot: { index: number };
   discards: { index: number };
   restoresConfiguration: { configuration: Configuration };
@@ -99,6 +100,7 @@ interface MessageStatements {
   delayed: { from: Address; message: WireMessage };
   duplicated: { from: Address; message: WireMessage };
   shortened: { from: Address; entries: EntrySpan | null };
+  snapshotCovers: { index: number };
   keeps: { entries: EntrySpan };
   alreadyStores: { entries: EntrySpan };
   countsReply: object;

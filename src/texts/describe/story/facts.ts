@@ -130,8 +130,8 @@ const DESCRIBERS: Describers = {
     fillTemplate(logs.rejectsMany, { ...subjects, leader: name(leader) }),
   receivesSnapshot: ({ leader }, { logs, subjects, name }) =>
     fillTemplate(logs.receivesSnapshot, { ...subjects, leader: name(leader) }),
-  installs: ({ leader, index }, { logs, subjects, name }) =>
-    fillTemplate(logs.installs, { ...subjects, leader: name(leader), index }),
+  installs: ({ leader, index, hasConflict }, { logs, subjects, name }) =>
+    fillTemplate(hasConflict ? logs.installsOverConflict : logs.installs, { ...subjects, leader: name(leader), index }),
   takesSnapshot: ({ index }, { logs, subjects }) => fillTemplate(logs.takesSnapshot, { ...subjects, index }),
   discards: ({ index }, { logs, subjects }) => fillTemplate(logs.discards, { ...subjects, index }),
   restoresConfiguration: ({ configuration }, words) =>
@@ -164,6 +164,7 @@ const DESCRIBERS: Describers = {
     if (entries === null) return fillTemplate(words.messages.emptied, values);
     return fillTemplate(words.messages.shortened, { ...values, entries: nameEntries(entries, words) });
   },
+  snapshotCovers: ({ index }, { outcomes, subjects }) => fillTemplate(outcomes.snapshotCovers, { ...subjects, index }),
   keeps: ({ entries }, words) =>
     fillTemplate(words.outcomes.keeps, { ...words.subjects, entries: nameEntries(entries, words) }),
   alreadyStores: ({ entries }, words) =>

@@ -82,8 +82,10 @@ function join(sentences: readonly string[], { texts }: StoryTextContext): string
 
 function describeVerdict({ script }: ScriptRun, line: number, context: StoryTextContext): string {
   const remarks = script.lines.find((played) => played.line === line)?.remarks ?? [];
+  // The story beside the verdict tells of a discarded log already.
+  const untold = remarks.filter(({ key }) => key !== 'discardsLog');
   return join(
-    remarks.map((remark) => describeRemark(remark, context)),
+    untold.map((remark) => describeRemark(remark, context)),
     context,
   );
 }

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { describeViolation } from '../../../../src/engine/safety/invariants.ts';
 import { SWARM_FAULTS } from '../../../../src/engine/safety/swarm/faults.ts';
 import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
 import { sampleSeeds } from '../../../level.ts';
@@ -17,7 +16,7 @@ test('random clusters with faults keep every safety rule and recover', () => {
   for (const seed of SEEDS) {
     const tally = new CoverageTally();
     const { violations, healing, faults } = runSwarm(seed, undefined, tally.observe);
-    expect(violations.map(describeViolation), `seed ${seed}`).toEqual([]);
+    expect(violations, `seed ${seed}`).toEqual([]);
     const { ok, leader, committed, equalLogs } = healing;
     expect({ ok, committed, equalLogs }, `seed ${seed}, leader ${leader}`).toEqual({
       ok: true,

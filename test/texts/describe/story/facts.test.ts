@@ -81,7 +81,11 @@ const EXAMPLES: Examples = {
   rejects: [{ leader, message, entries, objection: { kind: 'olderTerm', theirs: 1, own: 2 } }],
   mismatches: [{ leader }],
   receivesSnapshot: [{ leader }],
-  installs: [{ leader, index: 4 }],
+  installs: [
+    { leader, index: 4, hasConflict: false },
+    { leader, index: 4, hasConflict: true },
+  ],
+  snapshotCovers: [{ index: 2 }],
   takesSnapshot: [{ index: 4 }],
   discards: [{ index: 4 }],
   restoresConfiguration: [{ configuration: { voters: [1, 2], learners: [], old: null } }],

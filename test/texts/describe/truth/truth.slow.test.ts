@@ -4,7 +4,6 @@ import { at } from '../../../../src/base/assert.ts';
 import { runToCompletion } from '../../../../src/base/work.ts';
 import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
 import { formatAddress } from '../../../../src/engine/cluster/names.ts';
-import { describeViolation } from '../../../../src/engine/safety/invariants.ts';
 import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
 import { describeEvidence, describeVerdict } from '../../../../src/features/rules/describe.ts';
 import { messages as ruleMessages } from '../../../../src/features/rules/texts/en/index.ts';
@@ -37,7 +36,7 @@ import { generateInterruptedRun, generateRandomRun } from './random-run.ts';
 import { checkComparison } from './rule-facts.ts';
 import { checkFoundRun, checkSearchVerdict, USER_CONDITIONS } from './search-facts.ts';
 import { checkSituation } from './situation-facts.ts';
-import { checkFinding, checkViolationLine } from './violation-facts.ts';
+import { checkFinding } from './violation-facts.ts';
 
 /**
  * Every fact that the product states about a random run is compared with that run. A sentence that no check covers
@@ -203,12 +202,9 @@ describe('in random runs with random settings and rules', () => {
       ({ spec, steps, violations }) => {
         if (violations.length === 0) return [];
         const history = new History(spec).advanceTo(steps);
-        return violations.slice(0, 20).flatMap((violation) => {
-          const { invariant, step } = violation;
-          return [
-            checkFinding(invariant, describeViolationDetails(violation, formatAddress, en), history, step),
-            checkViolationLine(describeViolation(violation), history, step),
-          ];
+        return violations.slice(0, 20).map((violation) => {
+          const finding = describeViolationDetails(violation, formatAddress, en);
+          return checkFinding(violation.invariant, finding, history, violation.step);
         });
       },
       false,

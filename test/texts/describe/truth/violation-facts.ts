@@ -1,9 +1,8 @@
 import { groupBy } from '../../../../src/base/arrays.ts';
 import { at as getItem } from '../../../../src/base/assert.ts';
 import { listSortedKeyValues, machineFromSnapshotData } from '../../../../src/engine/cluster/machine.ts';
-import { CLAUSE_STATEMENTS } from '../../../../src/engine/safety/clauses.ts';
 import type { InvariantName } from '../../../../src/engine/safety/invariants.ts';
-import type { Log } from '../../../../src/raft/log.ts';
+import { type Log, latestConfiguration } from '../../../../src/raft/log.ts';
 import type { Server } from '../../../../src/raft/server.ts';
 import { en } from '../../../../src/texts/en/index.ts';
 import { isMajorityOfVoters } from '../../../run/why-not/observed.ts';
@@ -29,6 +28,22 @@ const listStates = ({ past }: Evidence, id?: number): Server[] => past.map(({ is
 
 const findWin = ({ past }: Evidence, id?: number, term?: number): Server | undefined =>
   past.find((step) => wins(step) && step.is.id === id && step.is.currentTerm === term)?.is;
+
+const isLeaderOf = (server: Server | undefined, term: number): boolean =>
+  server?.role === 'leader' && server.currentTerm === term;
+const leads = (at: Evidence, id: number, term: number): boolean => isLeaderOf(listStates(at, id).at(-1), term);
+const hasLed = (at: Evidence, id: number, term: number): boolean =>
+  listStates(at, id).some((is) => isLeaderOf(is, term));
+
+/** Returns the configuration that a server's log has at an index. */
+const getConfiguration = ({ log, baseConfiguration }: Server, index: number) =>
+  latestConfiguration(log, index, baseConfiguration).configuration;
+
+function countChangedVoters(server: Server, index: number): number {
+  const before = getConfiguration(server, index - 1).voters;
+  const after = getConfiguration(server, index).voters;
+  return [...before, ...after].filter((id) => before.includes(id) !== after.includes(id)).length;
+}
 
 const getEntry = (log: Log, index: number): string | undefined => JSON.stringify(log.entryAt(index));
 
@@ -110,10 +125,37 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
   electionSafety: [
     fact(
       findings.electionSafety,
-      (at, { first, second, term }) => first !== second && [first, second].every((id) => findWin(at, id, term)),
+      (at, { first, second, term }) => first !== second && leads(at, first, term) && leads(at, second, term),
+    ),
+    fact(
+      findings.formerLeader,
+      (at, { first, second, term }) => leads(at, first, term) && !leads(at, second, term) && hasLed(at, second, term),
+    ),
+    fact(
+      findings.electedTwice,
+      ({ past }, { first, term }) =>
+        past.filter((step) => wins(step) && step.is.id === first && step.is.currentTerm === term).length > 1,
+    ),
+  ],
+  oneChangeAtATime: [
+    fact(findings.oneChangeAtATime, (at, { indexBefore }) => listCommits(at, indexBefore).length === 0),
+    fact(findings.severalVotersChanged, (at, { first, index }) =>
+      does(at, first, ({ is }) => countChangedVoters(is, index) > 1),
+    ),
+    fact(findings.jointMismatch, (at, { first, index }) =>
+      does(at, first, ({ is }) => [index - 1, index].some((each) => getConfiguration(is, each).old !== null)),
+    ),
+  ],
+  majoritiesOverlap: [
+    fact(findings.majoritiesOverlap, (at, { first, index }) =>
+      does(at, first, ({ is }) => countChangedVoters(is, index) > 1),
     ),
   ],
   majorityElects: [
+    fact(findings.voteNotOnDisk, ({ now }, { first, second, term }) => {
+      const disk = now.hosts[second - 1]?.disk;
+      return disk?.currentTerm !== term || disk.votedFor !== first;
+    }),
     fact(findings.majorityElects, (at, { first: id, term }) =>
       does(
         at,
@@ -130,6 +172,9 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
     ),
   ],
   termsAndVotes: [
+    fact(findings.termDecreased, (at, { first, currentTermBefore, currentTerm }) =>
+      does(at, first, ({ was, is }) => was.currentTerm === currentTermBefore && is.currentTerm === currentTerm),
+    ),
     fact(
       findings.votedTwice,
       (at, { first: id, votedFor: candidate, term, votedForBefore: earlier }) =>
@@ -238,6 +283,16 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
     ),
   ],
   onlyVotersCount: [
+    fact(findings.otherConfiguration, (at, { first }) =>
+      does(at, first, ({ is }) => is.configuration !== getConfiguration(is, is.log.lastIndex)),
+    ),
+    fact(findings.snapshotConfiguration, (at, { first, index }) =>
+      does(
+        at,
+        first,
+        ({ was, is }) => is.snapshot?.lastIndex === index && is.snapshot.configuration !== getConfiguration(was, index),
+      ),
+    ),
     fact(findings.onlyVotersCount, (at, { first: id, index }) =>
       does(
         at,
@@ -259,7 +314,18 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
       ),
     ),
   ],
+  durableBeforeReply: [
+    fact(findings.durableBeforeReply, ({ now }, { first, second }) =>
+      now.sent.some(({ to }) => now.is?.id === first && to === second),
+    ),
+  ],
   commitIndexOrder: [
+    fact(findings.appliedPastCommit, (at, { first, lastApplied, index }) =>
+      does(at, first, ({ is }) => is.lastApplied === lastApplied && is.commitIndex === index && index < lastApplied),
+    ),
+    fact(findings.snapshotPastApplied, (at, { first, lastApplied }) =>
+      does(at, first, ({ is }) => is.lastApplied === lastApplied && lastApplied < (is.snapshot?.lastIndex ?? 0)),
+    ),
     fact(findings.commitIndexOrder, (at, { first: id, commitIndexBefore: from, index: to }) =>
       does(at, id, ({ was, is }) => was.commitIndex === from && is.commitIndex === to && to < from),
     ),
@@ -297,6 +363,15 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
   ],
   linearizability: [
     fact(
+      [findings.staleRead, findings.readGoesBack],
+      (at, { first }) => at.now.received?.from === first && isInexplicable(at),
+    ),
+    fact(
+      findings.sameTime,
+      ({ now }, { otherAnsweredStep, askedStep }) =>
+        otherAnsweredStep < askedStep && listCalls(now).some(({ answer }) => answer?.step === otherAnsweredStep),
+    ),
+    fact(
       [findings.answersDisagree, findings.answerOfNoOrder],
       (at, { first: id, client, answer, answeredAtUs }, { operation }) =>
         at.now.received?.from === id &&
@@ -314,23 +389,4 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
 export function checkFinding(invariant: InvariantName, finding: string, { steps }: History, step: number): FactCheck {
   const now = getItem(steps, step - 1);
   return checkFacts(finding, { now, past: steps.slice(0, step).filter(isServerStep) }, FINDINGS[invariant] ?? []);
-}
-
-/** The clause that the one-line description of a violation quotes must be the one that has failed. */
-const CLAUSES: readonly MessageFact<Step>[] = [
-  fact('commitIndex never decreases', ({ was, is }) => (is?.commitIndex ?? 0) < (was?.commitIndex ?? 0)),
-  fact(CLAUSE_STATEMENTS.commitPastLog, ({ is }) => is !== null && is.commitIndex > is.log.lastIndex),
-  fact(CLAUSE_STATEMENTS.termDecreased, ({ was, is }) => (is?.currentTerm ?? 0) < (was?.currentTerm ?? 0)),
-  fact(CLAUSE_STATEMENTS.votedTwice, ({ is }) => is?.votedFor !== null),
-  fact(CLAUSE_STATEMENTS.voteForgotten, ({ is }) => is?.votedFor === null),
-  fact(
-    [CLAUSE_STATEMENTS.snapshotTermDiffers, CLAUSE_STATEMENTS.snapshotsDiffer],
-    ({ was, is }) => is?.snapshot !== was?.snapshot,
-  ),
-  fact('| step {step}, {us} us', ({ number, atUs }, { step, us }) => number === step && atUs === us),
-];
-
-/** The rest of the line is a rule of Raft, and the values from which the finding is made. */
-export function checkViolationLine(line: string, { steps }: History, step: number): FactCheck {
-  return { ...checkFacts(line, getItem(steps, step - 1), CLAUSES), unchecked: [] };
 }

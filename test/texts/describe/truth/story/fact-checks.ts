@@ -127,8 +127,10 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     receives(step, leader, { type: message.type }) && !agrees(step) && isTrueObjection(objection, step),
   mismatches: ({ leader }, step) => receives(step, leader) && sends(step, { success: false }),
   receivesSnapshot: ({ leader }, step) => receives(step, leader, { type: 'InstallSnapshotRequest' }),
-  installs: ({ leader, index }, step) =>
-    receives(step, leader, { lastIndex: index }) && step.is.log.baseIndex === index,
+  installs: ({ leader, index, hasConflict }, step) =>
+    hasConflict === ((step.was.log.termAt(index) ?? step.is.log.baseTerm) !== step.is.log.baseTerm) &&
+    receives(step, leader, { lastIndex: index }) &&
+    step.is.log.baseIndex === index,
   takesSnapshot: ({ index }, { was, is }) => is.snapshot !== was.snapshot && is.snapshot?.lastIndex === index,
   discards: ({ index }, { was, is }) => was.log.baseIndex < index && is.log.baseIndex === index,
   restoresConfiguration: ({ configuration }, step) => hasEvent(step, { type: 'ConfigurationRestored', configuration }),
@@ -160,7 +162,8 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     ),
   duplicated: ({ from }, step) => concerns(step, 'MessageDuplicated', { from }),
   shortened: ({ from }, step) => concerns(step, 'MessageShortened', { from }),
-  keeps: ({ entries }, { was, is }) => holds(was, entries) && holds(is, entries),
+  snapshotCovers: ({ index }, { was }) => was.log.baseIndex === index,
+  keeps: ({ entries }, { was, is }) => entries.first > is.log.baseIndex && holds(was, entries) && holds(is, entries),
   alreadyStores: ({ entries }, { was }) => was.log.termAt(entries.last) === entries.log.termAt(entries.last),
   countsReply: (_, { was, is }) => !isDeepStrictEqual(was, is),
   unaffected: (_, { was, is }) => was.currentTerm === is.currentTerm && was.log.lastIndex === is.log.lastIndex,

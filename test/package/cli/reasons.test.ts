@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { en } from '../../../src/texts/en/index.ts';
+import { patternOf } from '../../message-patterns.ts';
+import { runCliInMemory } from './memory-io.ts';
+
+const { remarks } = en.scriptTexts;
+
+async function print(command: string, ...lines: string[]): Promise<string> {
+  return (await runCliInMemory(command, { 'a.raft': lines.join('\n') })).output;
+}
+
+test('a value that could not be set does not mark the run', async () => {
+  expect(await print('run a.raft', 'S2 wins', 'set S2.lastApplied = 7')).not.toContain('NOT RAFT');
+});
+
+test('entries that are forced on a server in a newer term mark the run', async () => {
+  const lines = ['S1 wins', 'S1 appends k=1', 'S2 times out', 'S1 replicates to S2 anyway'];
+  expect(await print('run a.raft', ...lines)).toContain('NOT RAFT');
+});
+
+test('a timed run tells of an earlier leader in a sentence', async () => {
+  expect(await print('run bug:countUnwrittenVote')).toMatch(patternOf(en.findings.formerLeader, { second: 'S1' }));
+});
+
+test.each([
+  ['forgetOwnOldVote', remarks.ignoresMajority],
+  ['dropStaleAppends', remarks.dropsRequest],
+] as const)('a verdict says what %s did, and names it', async (rule, sentence) => {
+  const output = await print(`run bug:${rule}`);
+  expect(output).toMatch(patternOf(sentence));
+  expect(output).toMatch(patternOf(remarks.brokenRule, { value: rule }));
+});
+
+test('the story does not say that a compacted log keeps an entry', async () => {
+  const late = ['S1 wins', 'S1 appends k=1', 'S1 replicates to S3, duplicated', 'S1 commits k=2, k=3'];
+  const compacted = ['S1 sends a heartbeat', 'S3 takes a snapshot', 'the delayed message arrives'];
+  expect(await print('story a.raft', ...late, ...compacted)).toMatch(
+    patternOf(en.story.outcomes.snapshotCovers, { index: 3 }),
+  );
+});
+
+test('why explains the read that waits at a deposed leader', async () => {
+  const lines = ['with: reads=readIndex', 'S2 wins', 'S2 commits k=1', 'S3 wins with S1', 'S2 tries to read k'];
+  const output = await print('why a.raft --about C1', ...lines);
+  expect(output).toMatch(patternOf(en.whyNotTexts.conditions.unconfirmed, { server: 'S2' }));
+  expect(output).not.toContain('readIndex');
+});
