@@ -11,6 +11,7 @@ import { describeLineViolations } from '../../texts/describe/script-draft.ts';
 import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { editScript, findFirstDepartedLine, openStepsToLogs, returnToScript } from '../script/editing.ts';
+import { findOutdatedLine } from '../script/outdated.ts';
 import { useAppState, useAppStateShallow, useCurrentTimeline } from '../store/hooks.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
 import { getDraft } from '../store/script-drafts.ts';
@@ -21,6 +22,7 @@ import type { LineNote, NoteAction } from './decorations.ts';
 /** Returns what stands at the lines of a text: mistakes, and the verdicts of the lines that the picture is running. */
 export function useNotes(text: string, onOutcomeAsked: OutcomeListener): readonly LineNote[] {
   const departedLine = useAppState((state) => findFirstDepartedLine(text, state));
+  const outdatedLine = useAppState(findOutdatedLine);
   const texts = useText();
   const { script } = getDraft(text);
   const overrides = useOverrides(text);
@@ -33,9 +35,13 @@ export function useNotes(text: string, onOutcomeAsked: OutcomeListener): readonl
     ...(script?.notes ?? []).map(({ line, message }): LineNote => ({ line: line ?? 1, kind: 'answered', message })),
     ...verdicts,
     ...violationNotes,
-  ].filter(({ line }) => line < (departedLine ?? Infinity));
+  ].filter(({ line }) => line < (departedLine ?? outdatedLine ?? Infinity));
 
-  if (departedLine !== null) {
+  if (outdatedLine !== null && outdatedLine <= (departedLine ?? Infinity)) {
+    const line = outdatedLine;
+    const actions = [{ label: texts.scriptEditor.playAnew, key: text, run: () => editScript({ text, line }) }];
+    notes.push({ line, kind: 'departed', message: fillTemplate(texts.scriptEditor.outdated, { line }), actions });
+  } else if (departedLine !== null) {
     const actions = [{ label: texts.scenePlayback.toScript, key: 'back', run: returnToScript }];
     notes.push({ line: departedLine, kind: 'departed', message: texts.scriptEditor.departed, actions });
   }

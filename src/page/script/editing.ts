@@ -16,6 +16,7 @@ import { showScriptDraft } from '../store/script.ts';
 import { getDraft } from '../store/script-drafts.ts';
 import { appStore, createInitialSnapshot, currentTimeline } from '../store/store.ts';
 import type { AppState, ScenarioOrigin, UndoSnapshot } from '../store/types.ts';
+import { findOutdatedLine } from './outdated.ts';
 import { saveScript } from './saved-scripts.ts';
 import { goToLine, playLines } from './stepping.ts';
 import { withScriptVersion } from './versions.ts';
@@ -144,8 +145,10 @@ export function moveToLine(line: number): void {
   const version = withoutWhatIf(state);
   const isCompiled = getDraft(text).scenario.script?.text === version.scenario.script?.text;
   const isScene = getCurrentRun(version).kind === 'scene';
+  // Moving the caret does not replace a saved run by today's.
+  const isSavedRun = findOutdatedLine(state) !== null;
 
-  if (isCompiled && (isScene || isRunOf(text, version))) state.switchBranch(version.branchId);
+  if (isCompiled && (isScene || isSavedRun || isRunOf(text, version))) state.switchBranch(version.branchId);
   else showRunOf(text);
   endTypedEdit();
   goToLine(line);

@@ -53,9 +53,14 @@ async function handleWaitingInputs(): Promise<void> {
   for (const handle of inputs) handle(runtime);
 }
 
+async function prepareScript(isNewlyOpened: boolean): Promise<void> {
+  const runtime = await loadWithRetry('rest', scriptRuntime.load);
+  if (isNewlyOpened) await loadWithRetry('rest', runtime.reportOutdatedScript);
+}
+
 appStore.subscribe((state, before) => {
   if (state.scenario !== before.scenario && state.scenario.script !== undefined)
-    void loadWithRetry('rest', scriptRuntime.load);
+    void prepareScript(state.source !== before.source);
   followPlayback(state, before);
 });
 

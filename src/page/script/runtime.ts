@@ -6,5 +6,6 @@ export { editScript, openEditorWithLogs, returnToScript } from './editing.ts';
 export { addQuestionLine, listLineCommands } from './inserting.ts';
 export { showsLogAnswer } from './log-answer-state.ts';
 export { openEditor, prepareOpening } from './opening.ts';
+export { reportOutdatedScript } from './outdated.ts';
 export { stepByLine } from './stepping.ts';
 export { getScriptStops } from './stops.ts';

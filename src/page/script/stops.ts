@@ -1,11 +1,11 @@
 import { createWeakCache } from '../../base/memoize.ts';
-import type { ClusterSpec } from '../../engine/cluster/types.ts';
+import type { AttachedScript, ClusterSpec } from '../../engine/cluster/types.ts';
 import type { RunStop } from '../../run/questions/answer.ts';
 import { simulateToLastStop } from '../../run/questions/locate-stops.ts';
 import { getStops, type Scenario } from '../../run/scenario/types.ts';
-import { listScriptLines } from '../../run/timeline/source-map.ts';
+import { findFirstOutdatedLine, listScriptLines } from '../../run/timeline/source-map.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { listScriptStops } from '../../texts/describe/script-stops.ts';
+import { listOutdatedStops, listScriptStops } from '../../texts/describe/script-stops.ts';
 import { getMessages, type Language } from '../../texts/index.ts';
 import { getDraft } from '../store/script-drafts.ts';
 
@@ -17,24 +17,31 @@ export function getScriptStops(scenario: Scenario, spec: ClusterSpec, language: 
   if (attached === undefined) return getStops(scenario);
 
   return getCachedStops(attached, [language, beats, beats && spec], () => {
-    const { script } = getDraft(attached.text, language);
-    const derived = script === null ? [] : listScriptStops(script, getMessages(language));
+    const derived = deriveStops(attached, language);
     return beats === undefined ? derived : mergeWithStoredStops(spec, beats, derived);
   });
 }
 
-/** A stored stop at the end of a step takes the place of its line, as `say:` does. */
+function deriveStops(attached: AttachedScript, language: Language): RunStop[] {
+  const texts = getMessages(language);
+  const { script, scenario } = getDraft(attached.text, language);
+  const stops = script === null ? [] : listScriptStops(script, texts);
+  const outdatedLine = findFirstOutdatedLine(attached, scenario.script);
+  if (outdatedLine === null) return stops;
+
+  const lastCurrentLine = attached.lines.findLast(({ line }) => line < outdatedLine)?.line ?? 0;
+  const current = stops.filter(({ line = 0 }) => line <= lastCurrentLine);
+  return [...current, ...listOutdatedStops(attached, outdatedLine, texts)];
+}
+
+/** A stored stop follows the lines that end at its step. */
 function mergeWithStoredStops(spec: ClusterSpec, stored: readonly RunStop[], derived: readonly RunStop[]): RunStop[] {
   const timeline = Timeline.of(spec);
   const storedSteps = simulateToLastStop(timeline, stored).map(({ asked }) => asked?.step ?? Infinity);
   // The author may have left the script before its end.
   const lastStep = listScriptLines(spec).at(-1)?.lastStep ?? 0;
 
-  const placed = stored.map((stop, index) => ({ stop, step: storedSteps[index] ?? Infinity }));
-  for (const stop of derived) {
-    const step = stop.afterStep ?? 0;
-    const isReplaced = storedSteps.includes(step) && (stop.outcome !== undefined || step === 0);
-    if (step <= lastStep && !isReplaced) placed.push({ stop, step });
-  }
+  const placed = derived.map((stop) => ({ stop, step: stop.afterStep ?? 0 })).filter(({ step }) => step <= lastStep);
+  for (const [index, stop] of stored.entries()) placed.push({ stop, step: storedSteps[index] ?? Infinity });
   return placed.sort((a, b) => (a.step === b.step ? 0 : a.step - b.step)).map(({ stop }) => stop);
 }

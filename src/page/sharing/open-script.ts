@@ -1,6 +1,6 @@
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import { normalizeScriptText } from '../../run/script/source-lines.ts';
-import { loadMessages } from '../../texts/index.ts';
+import { getMessages, loadMessages } from '../../texts/index.ts';
 import type { Navigation } from '../store/navigation.ts';
 import { chooseScriptLine, showScriptDraft } from '../store/script.ts';
 import { getDraft, prepareDraft } from '../store/script-drafts.ts';
@@ -36,4 +36,14 @@ export async function openScript(
   chooseScriptLine(mistake ?? last?.line ?? text.split('\n').length);
   appStore.getState().openAt(last?.lastStep ?? 0, 0);
   return { kind: 'fine' };
+}
+
+/** For a link that has neither a version nor a run to compare with. */
+export function reportCorrectedScript(written: string): void {
+  const { language, setNotice } = appStore.getState();
+  const lines = getDraft(normalizeScriptText(written)).script?.lines ?? [];
+  const crossesOneWayCut = lines.some(({ remarks }) =>
+    remarks.some(({ key }) => key === 'replyIsCut' || key === 'cannotReply'),
+  );
+  if (crossesOneWayCut) setNotice({ kind: 'info', text: getMessages(language).scriptEditor.oneWayCorrected });
 }

@@ -273,7 +273,7 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
 }
 
 async function* openHandwrittenLink(
-  { opens, script, moment, request, view, slips: parsed }: HandwrittenLink,
+  { opens, script, version, moment, request, view, slips: parsed }: HandwrittenLink,
   navigation: Navigation,
 ): AsyncWork<OpenLinkResult> {
   const slips = [...parsed];
@@ -282,9 +282,10 @@ async function* openHandwrittenLink(
   const opened = { kind: 'written', slips, request } as const;
   if (script !== undefined) {
     // The caller retries a link whose files fail to load.
-    const { openScript } = await import('./open-script.ts');
+    const { openScript, reportCorrectedScript } = await import('./open-script.ts');
     const result = await openScript(script, { kind: 'link' }, navigation);
     if (result.kind !== 'fine') return result;
+    if (version === undefined) reportCorrectedScript(script);
   } else if (opens === null) {
     return opened;
   } else if ('kind' in opens) {

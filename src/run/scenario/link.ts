@@ -4,7 +4,7 @@ import { hash64 } from '../../base/hash.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type AsyncWork, runToCompletionAsync, type Work } from '../../base/work.ts';
 import { canonicalScenario } from './format.ts';
-import { type HandwrittenLink, parseHandwrittenLink } from './handwritten-link.ts';
+import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
 import { loadLesson } from './lessons.ts';
 import { type LinkScreen, linkScreenSchema } from './link-screen.ts';
 import {
@@ -47,6 +47,8 @@ const LINK_VERSION = 1;
  * link.
  */
 const LINK_VERSION_WITH_CHOICES = 2;
+/** A page that cannot present such a script would open it without its stops. A version that it does not know makes it update. */
+const LINK_VERSION_WITH_NARRATION = 3;
 
 /**
  * The maximum length of a whole URL in characters. A longer link may not survive being sent, so a file is offered
@@ -125,8 +127,15 @@ export async function* encodeRunLinkIncrementally(
 
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
   yield;
-  const version = packedChoices === null ? LINK_VERSION : LINK_VERSION_WITH_CHOICES;
+  const version = chooseVersion([scenario], packedChoices !== null);
   return `#/run/v${version}.${packed}.${computeChecksum(packed)}`;
+}
+
+/** Returns the oldest version that can hold the link. */
+function chooseVersion(scenarios: readonly Scenario[], hasChoices: boolean): number {
+  const mayHaveNarration = ({ script }: Scenario): boolean => /\b(?:say|note) *[:：]/i.test(script?.text ?? '');
+  if (scenarios.some(mayHaveNarration)) return LINK_VERSION_WITH_NARRATION;
+  return hasChoices ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
 }
 
 /** A playlist, and the scene and moment at which it opens. */
@@ -142,7 +151,8 @@ export async function encodeListLink(link: ListLink, compression: Compression): 
   const moment = position === null ? {} : { position, fingerprint };
   const json = JSON.stringify({ playlist: playlistToJson(link.list), index, ...moment, view });
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
-  return `#/list/v${LINK_VERSION}.${packed}.${computeChecksum(packed)}`;
+  const scenarios = link.list.flatMap(({ own }) => own?.scenario ?? []);
+  return `#/list/v${chooseVersion(scenarios, false)}.${packed}.${computeChecksum(packed)}`;
 }
 
 /**
@@ -260,7 +270,7 @@ async function* parseRunLink(
 ): AsyncWork<Result<PageLink, LinkProblem>, number> {
   const payload = await inflatePayload(received, compression);
   if (!payload.ok) return payload;
-  return yield* parsePayload(payload.value.bytes, payload.value.version === LINK_VERSION_WITH_CHOICES);
+  return yield* parsePayload(payload.value.bytes, payload.value.version);
 }
 
 async function inflatePayload(
@@ -293,7 +303,7 @@ function findRunParts(received: string): Result<RunParts, LinkProblem> {
     if (found === null) continue;
     const [, digits, packed = '', checksum] = found;
     const version = Number(digits);
-    if (version > LINK_VERSION_WITH_CHOICES) return failWithLinkProblem('newer');
+    if (version > LATEST_LINK_VERSION) return failWithLinkProblem('newer');
     if (version >= LINK_VERSION && checksum === computeChecksum(packed)) return ok({ version, packed });
     likeliest ??= { version, checksum };
   }
@@ -326,7 +336,6 @@ const listPayloadSchema = objectSchema({
 async function parseListLink(received: string, compression: Compression): Promise<Result<PageLink, LinkProblem>> {
   const inflated = await inflatePayload(received, compression);
   if (!inflated.ok) return inflated;
-  if (inflated.value.version > LINK_VERSION) return failWithLinkProblem('newer');
   const payload = v.safeParse(listPayloadSchema, readJson(inflated.value.bytes));
   if (!payload.success) return failWithLinkProblem('foreign');
   const { playlist, index, position = null, fingerprint = '' } = payload.output;
@@ -353,13 +362,14 @@ const payloadSchema = objectSchema({
   view: v.exactOptional(linkViewSchema),
 });
 
-async function* parsePayload(bytes: Uint8Array, hasChoices: boolean): AsyncWork<Result<PageLink, LinkProblem>, number> {
+async function* parsePayload(bytes: Uint8Array, version: number): AsyncWork<Result<PageLink, LinkProblem>, number> {
   const json = readJson(bytes);
   if (json === null) return failWithLinkProblem('foreign');
   const payload = v.safeParse(payloadSchema, json);
   if (!payload.success) return failWithLinkProblem('foreign');
   const { step, offsetUs = 0, engine, fingerprint, branch = null, view = {}, choices } = payload.output;
-  if (hasChoices !== (choices !== undefined)) return failWithLinkProblem('foreign');
+  const excludedVersion = choices === undefined ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
+  if (version === excludedVersion) return failWithLinkProblem('foreign');
   const read = parseLinkedScenario(payload.output.scenario);
   if (read.ok) await loadLesson(read.value.scenario);
   const restored = read.ok && choices !== undefined ? yield* restoreChoices(read.value, choices) : read;

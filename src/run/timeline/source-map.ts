@@ -143,3 +143,8 @@ export function listScriptReleases(spec: ClusterSpec, { step, hosts }: World): C
     .filter(({ up, frozen }) => up && frozen[ELECTION_TIMER] === true)
     .map(({ address }) => ({ do: 'unfreezeTimer', server: address, timer: ELECTION_TIMER }));
 }
+
+/** Returns the first line of a stored script that this version compiles to other actions or not at all, or null. */
+export function findFirstOutdatedLine(stored: AttachedScript, compiled: AttachedScript | undefined): number | null {
+  return stored.lines.find(({ checksum }, index) => checksum !== compiled?.lines[index]?.checksum)?.line ?? null;
+}

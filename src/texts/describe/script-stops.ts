@@ -1,9 +1,10 @@
+import type { AttachedScript } from '../../engine/cluster/types.ts';
 import { isAction } from '../../run/driver/procedures/actions.ts';
 import { explainWhoCanWin } from '../../run/driver/procedures/winners.ts';
 import type { Remark } from '../../run/driver/remarks.ts';
 import type { LineParts, RunStop } from '../../run/questions/answer.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import type { NarrationLine } from '../../run/script/source-lines.ts';
+import { type NarrationLine, splitLines } from '../../run/script/source-lines.ts';
 import { formatCheckAsQuestion } from '../../run/script/writing/format-question.ts';
 import { getNamerAt } from '../host-namer.ts';
 import { fillTemplate } from '../text.ts';
@@ -38,6 +39,31 @@ export function listScriptStops(script: DescribedScript, texts: TextTemplates): 
   const lastSaid = trailing.findLastIndex(({ kind }) => kind === 'say');
   const last = stops.pop();
   return last === undefined ? [] : [...stops, withNotes(last, trailing.slice(lastSaid + 1))];
+}
+
+/** Lists the stops of a stored script from one of its lines on, without verdicts: those would be about another run. */
+export function listOutdatedStops(stored: AttachedScript, firstLine: number, texts: TextTemplates): RunStop[] {
+  const { lines, narration } = splitLines(stored.text);
+  const stops: RunStop[] = [];
+  let previous = stored.lines.findLast(({ line }) => line < firstLine) ?? { line: 0, lastStep: 0 };
+
+  for (const { line, lastStep } of stored.lines.filter((each) => each.line >= firstLine)) {
+    const before = narration.filter((each) => each.line > previous.line && each.line < line);
+    const written = lines.find((each) => each.line === line)?.text ?? '';
+    const outcome = texts.scriptTexts.stops.outdated;
+    stops.push(
+      ...narrate(before, previous.lastStep, (said) => ({
+        afterStep: lastStep,
+        line,
+        text: toText(said ?? written),
+        outcome,
+      })),
+    );
+    previous = { line, lastStep };
+  }
+
+  const trailing = narration.filter(({ line }) => line > previous.line);
+  return [...stops, ...narrate(trailing, previous.lastStep, null)];
 }
 
 /**

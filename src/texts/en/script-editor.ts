@@ -97,6 +97,10 @@ export const scriptEditor = {
   stops: 'The script stops here.',
   laterLineFails: 'After this change, the script stops at line {line}: “{text}”.',
   departed: 'The picture shows a what-if. From this line on, the script does not apply to it.',
+  oneWayCorrected:
+    'If this link is from version 0.6.0, its run can differ: some requests did not cross a one-way cut there.',
+  playAnew: 'Play the script again',
+  outdated: 'The picture shows the saved run. From line {line} on, the script plays differently today.',
   version: 'version {number}',
   anyway: 'Do it anyway',
   whatIf: 'What if it did?',

@@ -118,7 +118,12 @@ it('keeps the stops of a scene that was made from a script, between its lines', 
   const afterStep = scenario.script?.lines[1]?.lastStep ?? 0;
   const stop = { afterStep, text: { en: 'Mine' }, question: { en: 'Well?' } };
   getState().openScenario({ ...scenario, beats: [stop] }, { kind: 'link' });
-  expect(getRunStops(getState()).map(({ text }) => text.en)).toEqual(['S1 wins', 'Mine', 'S1 crashes']);
+  expect(getRunStops(getState()).map(({ text }) => text.en)).toEqual([
+    'S1 wins',
+    'S1 appends x=1',
+    'Mine',
+    'S1 crashes',
+  ]);
   expect(getState().scenario.beats).toEqual([stop]);
 });
 

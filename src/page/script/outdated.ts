@@ -1,0 +1,27 @@
+import { findFirstOutdatedLine } from '../../run/timeline/source-map.ts';
+import { getMessages, loadMessages } from '../../texts/index.ts';
+import { fillTemplate } from '../../texts/text.ts';
+import { getDraft, prepareDraft } from '../store/script-drafts.ts';
+import { appStore } from '../store/store.ts';
+import type { AppState } from '../store/types.ts';
+
+/** A file or a link holds the run that its script had when it was saved. That run is shown, even if today's differs. */
+
+export function findOutdatedLine({ scenario: { script }, language }: AppState): number | null {
+  if (script === undefined) return null;
+  return findFirstOutdatedLine(script, getDraft(script.text, language).scenario.script);
+}
+
+export async function reportOutdatedScript(): Promise<void> {
+  const { scenario, language } = appStore.getState();
+  if (scenario.script === undefined) return;
+
+  await loadMessages(language);
+  await prepareDraft(scenario.script.text);
+  const state = appStore.getState();
+  const line = state.scenario === scenario ? findOutdatedLine(state) : null;
+  if (line === null) return;
+
+  const text = fillTemplate(getMessages(language).scriptEditor.outdated, { line });
+  state.setNotice({ kind: 'problem', text, holds: () => appStore.getState().scenario.script === scenario.script });
+}

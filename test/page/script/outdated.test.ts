@@ -1,0 +1,62 @@
+import { beforeEach, expect, it } from 'vitest';
+import { moveToLine, openText } from '../../../src/page/script/editing.ts';
+import { scriptRuntime } from '../../../src/page/script/open.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
+import { getRunStops } from '../../../src/page/store/scene-stops.ts';
+import { getDraft } from '../../../src/page/store/script-drafts.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { formatScriptLink } from '../../../src/run/scenario/handwritten-link.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { fillTemplate } from '../../../src/texts/text.ts';
+import { resetAppStore } from '../reset-store.ts';
+
+const { getState } = appStore;
+const { outdated } = en.scriptTexts.stops;
+
+beforeEach(async () => {
+  await scriptRuntime.load();
+  resetAppStore({ raftlight: 1, servers: 3 });
+});
+
+/** Opens a run that was saved when `line` changed nothing. */
+function openSavedRun(line: string) {
+  const write = (second: string): string => `S2 wins\n${second}\nsay: The end.\nS3 crashes`;
+  const { scenario } = getDraft(write('S1 tries to resume'));
+  const saved = { ...scenario, script: { lines: [], losses: [], ...scenario.script, text: write(line) } };
+  getState().openScenario(saved, { kind: 'link' });
+  return saved;
+}
+
+it('keeps a saved run that plays differently today, says so, and gives it none of today’s verdicts', async () => {
+  const saved = openSavedRun('S2 reads k');
+  expect(getRunStops(getState()).map(({ outcome }) => outcome)).toEqual(['', outdated, outdated]);
+  await expect.poll(() => getState().notice?.text).toBe(fillTemplate(en.scriptEditor.outdated, { line: 2 }));
+
+  moveToLine(4);
+  expect(getState().scenario.actions).toEqual(saved.actions);
+});
+
+it('keeps the stops after a line that is an error today', () => {
+  openSavedRun('S2 dances');
+  expect(getRunStops(getState()).map(({ text }) => text.en)).toEqual(['S2 wins', 'S2 dances', 'The end.']);
+});
+
+it('links to a script with narration by a version that makes older pages update', async () => {
+  openText('S1 wins');
+  expect(await buildLinkHash()).toMatch(/^#\/run\/v[12]\./);
+
+  openText('say: Watch S1.\nS1 wins');
+  const hash = await buildLinkHash();
+  expect(hash).toMatch(/^#\/run\/v3\./);
+  expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
+  expect(await openUrlHash('#/run?script=S1+wins&v=4')).toMatchObject({ problem: { kind: 'newer' } });
+});
+
+it('says that a link without a version may have run differently across a one-way cut', async () => {
+  const script = 'S3 cannot reach S1\nS1 wins';
+  await openUrlHash(formatScriptLink(script, null, {}));
+  expect(getState().notice).toBeNull();
+
+  await openUrlHash(`#/run?script=${encodeURIComponent(script)}`);
+  expect(getState().notice?.text).toBe(en.scriptEditor.oneWayCorrected);
+});
