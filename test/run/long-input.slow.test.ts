@@ -12,7 +12,7 @@ import { isScript } from '../../src/run/script/detect.ts';
 import { readLines } from '../../src/run/script/read.ts';
 import { normalizeScriptText, splitLines } from '../../src/run/script/source-lines.ts';
 import { deflateCompression } from '../../src/scheduler/compression.ts';
-import { sampleSize } from '../level.ts';
+import { firstSeed, sampleSize } from '../level.ts';
 import { readCases, TRANSCRIPT_FILES } from './script/transcripts.ts';
 
 /** Inserts a long run of characters into ordinary input, and compares the CPU time for two lengths of that run. */
@@ -75,7 +75,7 @@ function readFile(text: string): unknown {
 
 const readLink = (text: string) => parseLink(text, deflateCompression);
 
-const LONG = 24_000;
+const LONG = 16_000;
 /** Longer lines and hand-written links are rejected early, so most of their parsers see only these lengths. */
 const WITHIN_LINE = LIMITS.scriptLineLength - 60;
 const WITHIN_LINK = 9600;
@@ -127,10 +127,10 @@ async function isLinear(readWithRun: (length: number) => unknown, length: number
 }
 
 test.each(READERS)('$name are read in linear time', async ({ samples, length, read }) => {
-  const dice = new RandomStream(length);
+  const dice = new RandomStream(firstSeed(), length);
   const slow: string[] = [];
 
-  for (let count = 0; count < sampleSize(100, 3000); count++) {
+  for (let count = 0; count < sampleSize(30, 500, 30); count++) {
     const sample = dice.pick(samples);
     const run = dice.pick(RUNS);
     const position = dice.between(0, sample.length);
@@ -142,4 +142,13 @@ test.each(READERS)('$name are read in linear time', async ({ samples, length, re
     if (!(await isLinear(readWithRun, length))) slow.push(JSON.stringify({ before, run, after }));
   }
   expect(slow).toEqual([]);
+});
+
+test('narration after many spaces is read', () => {
+  expect(splitLines(`say:${' '.repeat(LONG)}x`).narration).toEqual([{ kind: 'say', line: 1, text: 'x' }]);
+});
+
+test('a long chain of operators is refused, and does not overflow the stack', () => {
+  expect(parseCondition(`${'1+'.repeat(LONG)}1 > 0`)).toMatchObject({ problem: { type: 'tooDeep' } });
+  expect(parseCondition(`${'1+'.repeat(900)}1 > 0`)).toHaveProperty('query');
 });

@@ -162,7 +162,7 @@ export function inferTrailingExpression(
   before: string,
   servers: QueryServers,
 ): Pick<CompiledExpression, 'kind' | 'words'> | null {
-  const part = /(?:[A-Za-z_][A-Za-z0-9_]*)(?:\.[A-Za-z_][A-Za-z0-9_]*|\[[^[\]]*\])*$/.exec(before)?.[0];
+  const part = /\b(?:[A-Za-z_][A-Za-z0-9_]*)(?:\.[A-Za-z_][A-Za-z0-9_]*|\[[^[\]]*\])*$/.exec(before)?.[0];
   if (part === undefined || CLAIM_KEYWORDS.some((word) => word === part)) return null;
   try {
     return new QueryCompiler(servers).compile(parseQuerySyntax(part).node, true);

@@ -65,6 +65,8 @@ export type QueryNode = { readonly at: number; readonly length: number } & (
 );
 
 const MAX_DEPTH = 40;
+/** A chain such as `1 + 1 + …` nests without brackets, by one level for each sign. */
+const MAX_SIGNS = 1000;
 
 /** A query's syntax tree, and the leading keyword that makes it a claim about the whole run, if any. */
 interface QuerySyntaxTree {
@@ -95,6 +97,7 @@ class QueryParser {
   private readonly tokens: readonly QueryToken[];
   private position = 0;
   private depth = 0;
+  private signCount = 0;
 
   constructor(source: string, tokens: readonly QueryToken[]) {
     this.source = source;
@@ -130,9 +133,10 @@ class QueryParser {
 
   /** Consumes and returns the next token if it is one of these signs. */
   private acceptSign<S extends string>(...signs: readonly S[]): S | null {
-    const { kind, text } = this.next;
+    const { kind, text, at, length } = this.next;
     const found = signs.find((sign) => sign === text) ?? null;
     if (kind !== 'sign' || found === null) return null;
+    if (++this.signCount > MAX_SIGNS) throw new QueryError({ type: 'tooDeep', at, length });
     this.position++;
     return found;
   }

@@ -153,11 +153,12 @@ class LinkParams {
 
 /** Skips one-letter names, which would be close to everything. */
 function findClosestParam(given: string, names: readonly string[]): string | null {
+  const normalized = normalizeWord(given);
   const long = names.filter((name) => name.length > 1);
   return (
     findClosestName(given, long) ??
     findClosestName(`${given}s`, long) ??
-    long.find((name) => normalizeWord(given).startsWith(name.slice(0, 3))) ??
+    long.find((name) => normalized.startsWith(name.slice(0, 3))) ??
     null
   );
 }

@@ -39,7 +39,7 @@ export const queryTexts = {
   tooLong: 'This is too long. The limit is {limit} characters.',
   needsTwo: '“{name}” takes two values, as in {name}(a, b).',
   needsOne: '“{name}” takes only one value.',
-  tooDeep: 'This expression has too many nested brackets.',
+  tooDeep: 'This expression has too many operators or nested brackets.',
   unknownWord: 'This value can never be “{word}”.',
   unknownInvariant: 'There is no safety rule “{name}”. The rules are I1 to I20.',
   isClaim: '“{word}” applies to the whole run, so it belongs in a property.',

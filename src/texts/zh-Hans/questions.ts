@@ -39,7 +39,7 @@ export const queryTexts = {
   tooLong: '太长了，最多 {limit} 个字符。',
   needsTwo: '“{name}”需要两个值，例如 {name}(a, b)。',
   needsOne: '“{name}”只接受一个值。',
-  tooDeep: '这个查询的括号嵌套太深。',
+  tooDeep: '这个表达式的运算符太多，或括号嵌套太深。',
   unknownWord: '它永远不可能是“{word}”。',
   unknownInvariant: '没有名为“{name}”的保证：只有 I1 至 I20。',
   isClaim: '“{word}”针对整个运行，所以属于性质。',

@@ -83,7 +83,8 @@ describe('a hand-written link', () => {
 
   it('is fully parsed in every example of the manual', () => {
     const [handwritten = ''] = readFileSync('docs/reference/links.md', 'utf8').split('## Links that the page makes');
-    const examples = [...handwritten.matchAll(/`(#\/\w+[/?][^`]+)`/g)];
+    // The other routes are pages without a run, which the page itself reads.
+    const examples = [...handwritten.matchAll(/`(#\/(?:run|scene|task|search)[/?][^`]+)`/g)];
     expect(examples.length).toBeGreaterThan(5);
     for (const [, hash = ''] of examples) expect(read(hash).slips, hash).toEqual([]);
   });
