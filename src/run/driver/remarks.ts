@@ -85,6 +85,8 @@ type RemarkKey =
   | 'inNoGroup'
   | 'hasNoOp'
   | 'noOpCommand'
+  | 'unawareOfSuccessor'
+  | 'outsideOwnConfiguration'
   | 'haveCrashed'
   | 'areFrozen'
   | 'cannotReach'

@@ -295,6 +295,9 @@ function readConditions(
   const attempt = getRequestAttempt(view, client, pending);
   const { server } = attempt;
   const question = [linkOpenCondition(view, client, server), askedCondition(client, attempt)];
+  // Without another attempt, what a leader would do with the read is beside the point.
+  if (attempt.state === 'never') return [serverRunningCondition(view, server), ...question];
+
   const back = [appliedCondition(view, server, minIndex), ...replyFrom(server)];
   if (mode === 'local') return [serverRunningCondition(view, server), ...question, ...back];
 

@@ -51,7 +51,7 @@ export function waitingReadConditions(
 
   const leadership = leadershipOfReceiver(view, leader);
   const atLeader = findWaitingRead(view, leader.id, read.tag) ?? read;
-  const confirmation = leadershipConfirmedConditions(view, leadership, leader, atLeader.mode);
+  const confirmation = leadershipConfirmedConditions(view, leadership, leader, atLeader.mode, atLeader.round);
   if (leader.id === server) return [...leadership.conditions, ...confirmation, hasSeenAll];
 
   return [
@@ -123,6 +123,7 @@ export function leadershipConfirmedConditions(
   leadership: LeaderWithConditions,
   leader: Leader,
   mode: DirectRead,
+  round = 0,
 ): WhyNotCondition[] {
   const term = leader.currentTerm;
   const committedTerm = leader.log.termAt(leader.commitIndex) ?? 0;
@@ -132,7 +133,7 @@ export function leadershipConfirmedConditions(
   const claim = { key: 'termCommitted', server: leader.id, term, committedTerm } as const;
   const committed = createCondition(claim, 'readIndexRule', holds, { parts });
   if (mode === 'lease' && hasLease(view, leader)) return [committed];
-  return [committed, quorumConfirmedCondition(view, leadership, leader)];
+  return [committed, quorumConfirmedCondition(view, leadership, leader, round)];
 }
 
 function findFirstIndexOfTerm({ log, currentTerm }: Leader): number {
@@ -151,12 +152,16 @@ function quorumConfirmedCondition(
   view: ClusterView,
   leadership: LeaderWithConditions,
   leader: Leader,
+  round: number,
 ): WhyNotCondition {
   const others = votersOf(view.configurationOf(leader)).filter((id) => id !== leader.id);
-  const parts = others.map((id) => followerRespondsCondition(view, leadership, leader, id));
-  const open = others.map((id, position) => ({ id, effort: estimateEffortToSatisfy(parts[position]?.parts ?? []) }));
+  const parts = others.map((id) => followerRespondsCondition(view, leadership, leader, id, round));
+  const answered = others.filter((_, position) => parts[position]?.holds === true);
+  const open = others
+    .map((id, position) => ({ id, effort: estimateEffortToSatisfy(parts[position]?.parts ?? []) }))
+    .filter(({ id }) => !answered.includes(id));
   const chosen = chooseCheapestSufficientSet(open, (more) =>
-    isQuorum(view.configurationOf(leader), [leader.id, ...more]),
+    isQuorum(view.configurationOf(leader), [leader.id, ...answered, ...more]),
   );
   const holds = chosen?.length === 0;
   return createCondition({ key: 'confirmed', server: leader.id, chosen }, 'readIndexRule', holds, {

@@ -131,14 +131,16 @@ function overruledFollowerConditions(
   return [overruledCondition(view, { server, other: leader.id, decides }, decision)];
 }
 
-/** The condition that the follower responds to the leader's next request. */
+/** The condition that the follower has answered this round of heartbeats. Round 0 is one that has yet to begin. */
 export function followerRespondsCondition(
   view: ClusterView,
   leadership: LeaderWithConditions,
   leader: Leader,
   id: ServerId,
+  round: number,
 ): WhyNotCondition {
   const claim = { key: 'answers', server: id, leader: leader.id } as const;
+  if (round > 0 && (leader.rounds.answered[id] ?? 0) >= round) return createCondition(claim, 'readIndexRule', true);
   return createCondition(claim, 'readIndexRule', false, {
     parts: roundTripConditions(view, leadership, leader, id, leader.commitIndex),
   });

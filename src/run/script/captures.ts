@@ -64,6 +64,7 @@ export const MARKERS: Readonly<Record<string, Partial<Captures>>> = {
   trial: { mood: 'trial' },
   again: { isRepeat: true },
   not: { isNegated: true },
+  attempt: { isAttempt: true },
   byLeader: { subjects: [LEADER_PLACEHOLDER] },
   everyone: { others: [EVERYONE_ELSE] },
   leader: { role: 'leader' },

@@ -294,7 +294,7 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
       {
         spellings: [
           `{subject} send (${SNAPSHOT} to ${OTHERS}|{others} ${SNAPSHOT}) ${TRANSFER_FATE}`,
-          '{actors} (install|receive|get) [a] snapshot (from {server}|<byLeader>)',
+          '{actors} [~try to <attempt>] (install|receive|get) [a] snapshot (from {server}|<byLeader>)',
         ],
         toInstructions: forEachSubject((server, { others, except, fate }) => ({
           kind: 'sendSnapshot',

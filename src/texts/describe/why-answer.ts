@@ -153,7 +153,10 @@ function describeRepairs(finding: WhyNotFinding, context: FormatContext): string
   // Alternatives that each take several steps do not fit into one sentence.
   const areSingle = outlook.experiment?.sets.every(({ members }) => members.length === 1) === true;
   const labels = helping.slice(0, areSingle ? MAX_NAMED_REPAIRS : 1).map(({ text }) => text);
-  return fillTemplate(context.texts.whyAnswers.help.repairs, {
+  // Trials of an outage measure new commands, and say nothing about the one that is waiting.
+  const { repairs, repairsForLater } = context.texts.whyAnswers.help;
+  const isAboutOthers = finding.question.kind === 'answer' && outlook.outage !== null;
+  return fillTemplate(isAboutOthers ? repairsForLater : repairs, {
     repairs: formatListWithOr(labels.map(toClause), context),
   });
 }

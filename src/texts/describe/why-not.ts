@@ -62,6 +62,8 @@ function getKeyWhenMet(claim: ConditionClaim): Sentence {
     case 'replyKept':
     case 'allowed':
       return getKeyWhenUnmet(claim);
+    case 'answers':
+      return 'hasAnswered';
     case 'voteFree':
       return claim.votedFor === claim.candidate ? 'voteRepeated' : 'voteFree';
     default:

@@ -10,7 +10,7 @@ export const premises = {
   scriptSteps: 'Only these steps have happened, with no heartbeats or timeouts in between.',
   refused: 'This does not succeed.',
   entries: 'Each log entry shows its term, followed by its command if that is known.',
-  covered: 'A ? hides a value.',
+  covered: 'A question mark hides a value.',
   coveredLog: 'A hidden log can have any length.',
   emptyLogs: 'All logs are empty.',
   index: (index: number) => `index ${index}`,

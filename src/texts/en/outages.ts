@@ -157,8 +157,8 @@ const repairs = {
 
 /** The heading above what helps, and the line that stands for what was tried. */
 const trials = {
-  goal: 'In trial runs, any one of these changes makes it happen:',
-  service: 'In trial runs, each of these helps:',
+  goal: 'In trial runs, any one of these changes removes the obstacle:',
+  service: 'In trial runs, each of these helps with new commands:',
   earlier: 'In trial runs replayed from {time}, each of these avoids the problem or ends it much sooner:',
   large: 'The search did not find a fix with three or fewer changes. These {count} work in combination:',
   tried: 'Tried: {count} {count:change|changes} in {trials} trial runs',

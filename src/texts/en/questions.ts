@@ -189,22 +189,23 @@ const conditions = {
   replyLost:
     '{client}’s command is at index {index}. {server} committed it[[ at {atUs}]] and replied, but the reply was lost.',
   knowsLeader: '{server} knows that {leader} is the leader.',
-  leaderUnknown: '{server} has not yet heard that {leader} is the leader.',
+  leaderUnknown: '{server} does not know that {leader} is the leader.',
   otherLeaderKnown: '{server} still thinks that {known} is the leader.',
   takesCommands: '{server} accepts commands.',
   handsOver: '{server} is handing over to {transferTo}, and does not accept commands until the transfer ends.',
   termCommitted: '{server} has committed an entry from its own term {term}.',
   termNotCommitted: '{server} has not committed an entry from its own term {term} yet.',
-  answers: '{server} has not replied to {leader} since the read arrived.',
+  answers: '{server} has not confirmed for this read that {leader} leads.',
   forwarded: '{server} has asked {leader} for a readIndex.',
   questionLost: '{server} asked {leader} for a readIndex, but no reply is on its way.',
+  hasAnswered: '{server} has confirmed that {leader} leads.',
   notForwarded: '{server} has to ask {leader} for a readIndex.',
   indexGiven: '{server} has not received a readIndex from {leader} yet.',
   applied: '{server} has applied everything that the client has seen.',
   lessApplied: '{server} has applied up to index {lastApplied}, but the client has seen index {index}.',
   readIndexNotApplied:
     '{server} must apply index {index} before it answers, and has applied only up to index {lastApplied}.',
-  replied: '{server}’s reply has not reached {client} yet.',
+  replied: '{client} has no reply from {server} yet.',
 } as const;
 
 export const whyNotTexts = {

@@ -119,6 +119,7 @@ export const whyAnswers = {
   fate,
   help: {
     repairs: 'In trial runs, it helps to {repairs}.',
+    repairsForLater: 'In trial runs, new commands fare better if you {repairs}.',
     firstStep: 'The first step is to {repair}.',
     newEntry: '{server} needs a new entry: a client write, or the no-op that a leader can append when it is elected.',
     newerLeader: 'The client has to contact the newer leader, {server}.',

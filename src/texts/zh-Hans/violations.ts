@@ -85,13 +85,13 @@ export const findings = {
   onlyVotersCount: '{first} 提交了索引 {index}，而它还不在投票者的多数派的磁盘上。',
   otherConfiguration: '{first} 使用的配置不是其日志中最新的配置。',
   jointMismatch: '{first} 在索引 {index} 的配置没有按联合共识的要求承接前一个配置。',
-  severalVotersChanged: '{first} 在索引 {index} 的配置没有经过联合配置，就一次更改了多个投票者。',
+  severalVotersChanged: '{first} 在索引 {index} 的配置没有经过联合配置，就一次更改了多个投票成员。',
   snapshotConfiguration: '{first} 截至索引 {index} 的快照中，有一个截至该索引尚未提交的配置。',
 } as const;
 
 /** 读到旧值为什么不算违反保证。 */
 export const allowances = {
   localRead: '设置允许这样：本地读不询问多数派就应答。',
-  leaseWithoutStickiness: '设置允许这样：租约依赖于服务器不理会候选人，而这一项已关闭。',
+  leaseWithoutStickiness: '当前设置并不排除这种情况：只有服务器忽略候选人，租约才安全，而该选项已关闭。',
   leaseByWrongClocks: '设置允许这样：租约依赖于时钟彼此一致，而这些时钟的差异超出了设置所说的范围。',
 } as const;

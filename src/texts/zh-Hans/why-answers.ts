@@ -105,6 +105,7 @@ export const whyAnswers = {
   fate,
   help: {
     repairs: '在试运行中，有用的做法是{repairs}。',
+    repairsForLater: '在试运行中，这样做对新的命令有帮助：{repairs}。',
     firstStep: '第一步是{repair}。',
     newEntry: '{server} 需要一个新条目：客户端的一次写入，或者领导者当选时可以追加的 no-op。',
     newerLeader: '客户端必须转向更新的领导者 {server}。',

@@ -45,3 +45,29 @@ test('why explains the read that waits at a deposed leader', async () => {
   expect(output).toMatch(patternOf(en.whyNotTexts.conditions.unconfirmed, { server: 'S2' }));
   expect(output).not.toContain('readIndex');
 });
+
+test('why does not deny a confirmation that has arrived', async () => {
+  const lines = [
+    'servers: 5',
+    'with: reads=readIndex',
+    'S1 wins',
+    'S1 commits k=1',
+    'S3, S4 and S5 crash',
+    'S1 tries to read k',
+  ];
+  const output = await print('why a.raft --about C1', ...lines);
+  expect(output).toMatch(patternOf(en.whyNotTexts.conditions.answers, { server: 'S3' }));
+  expect(output).not.toMatch(patternOf(en.whyNotTexts.conditions.answers, { server: 'S2' }));
+});
+
+test('the story tells of no confirmation whose way back is cut', async () => {
+  const lines = [
+    'with: reads=readIndex',
+    'S1 wins',
+    'S1 commits k=1',
+    'S2 cannot reach S1',
+    'S3 crashes',
+    'S1 tries to read k',
+  ];
+  expect(await print('story a.raft', ...lines)).not.toMatch(patternOf(en.story.clients.confirms));
+});

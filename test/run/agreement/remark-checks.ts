@@ -161,6 +161,8 @@ function isClaimShown(run: Evidence, claim: ConditionClaim): boolean {
     case 'stored':
     case 'reconsidered':
       return run.is(claim.server).commitIndex < claim.index;
+    case 'takesCommands':
+      return run.facts(claim.server, 'TransferStarted', run.line.trace).at(-1)?.to === claim.transferTo;
     case 'allowed':
       return run.line.spec.broken.length > 0;
     default:
@@ -403,7 +405,10 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   // Members
   notFollower: forAll((run, other, { server }) => !isMember(run, server, other)),
   alreadyMember: (run, { server }) => isMember(run, getActor(run), server),
-  notVoter: (run, { server }) => !listVoters(run.is(getActor(run))).includes(server),
+  notVoter: (run, { server }) => !run.is(getActor(run)).configuration.voters.includes(server),
+  outsideOwnConfiguration: (run, { server }) => !listVoters(run.is(server)).includes(server),
+  unawareOfSuccessor: (run, { server }) =>
+    run.is(server).role === 'leader' && run.ids.some((id) => isNewer(run, id, server)),
   isLearner: (run, { server }) => isLearner(run, server),
   notLearner: (run, { server }) => !run.is(getActor(run)).configuration.learners.includes(server),
   learnersDoNotCount: forAll(isLearner),

@@ -1,13 +1,12 @@
 import { createEngine } from '../../../engine/cluster/cluster.ts';
-import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
-import { peersOf } from '../../../raft/server.ts';
+import type { ServerId } from '../../../raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { ActionArguments, EntryReference, Instruction, PlannedInstruction } from '../instructions.ts';
 import type { Remark } from '../remarks.ts';
 import { TrialBudget } from '../trial-budget.ts';
-import { explainAbsences, explainAbsentVoters } from './absences.ts';
+import { explainMissingQuorum } from './absences.ts';
 import { playAction } from './actions.ts';
 
 /**
@@ -16,6 +15,8 @@ import { playAction } from './actions.ts';
  */
 
 type Action = Instruction<keyof ActionArguments>;
+
+const OWN_NO_OP: EntryReference = { by: 'noop', isOwn: true };
 
 /** Whether all instructions succeed, one after the other. */
 export function playsAll(trial: ScriptDriver, instructions: readonly Action[]): boolean {
@@ -66,11 +67,23 @@ function listPreparations(driver: ScriptDriver, instruction: Action): PlannedIns
       if (role !== 'leader') return [];
       const commit = createCommit(server, []);
       // A joint change takes two commits.
-      return [[commit], [commit, commit], [createCommit(server, [{ by: 'noop', isOwn: true }])]];
+      return [[commit], [commit, commit], [createCommit(server, [OWN_NO_OP])]];
     }
     case 'snapshot':
       if (leaderId === null || leaderId === server) return [];
       return [[{ kind: 'heartbeat', server: leaderId, others: [server], fate: null }]];
+    case 'read': {
+      const leader = role === 'leader' ? server : leaderId;
+      if (leader === null || driver.engine.spec.raft.reads === 'log') return [];
+      const catchUp: PlannedInstruction = {
+        kind: 'replicate',
+        server: leader,
+        others: [server],
+        entries: [],
+        fate: null,
+      };
+      return [[catchUp], [createCommit(leader, [])], [createCommit(leader, [OWN_NO_OP])]];
+    }
     case 'sendSnapshot':
       return [[{ kind: 'snapshot', server }]];
     case 'requestVotes':
@@ -91,11 +104,8 @@ function explainStuckChange(driver: ScriptDriver, server: ServerId): Remark[] {
   if (!isRefused || leader.role !== 'leader' || leader.configurationIndex <= leader.commitIndex) return [];
 
   const lacksChange = (voter: ServerId): boolean => (leader.matchIndex[voter] ?? 0) < leader.configurationIndex;
-  const available = peersOf(leader).filter(
-    (voter) => !lacksChange(voter) || explainAbsences(driver, leader, [voter]).length === 0,
-  );
-  if (isQuorum(leader.configuration, [server, ...available])) return [];
-  return [{ key: 'changeIsStuck', server }, ...explainAbsentVoters(driver, leader, lacksChange)];
+  const absences = explainMissingQuorum(driver, leader, lacksChange);
+  return absences.length === 0 ? [] : [{ key: 'changeIsStuck', server }, ...absences];
 }
 
 /** After other entries, a line that names a committed write may be meant to repeat it. */

@@ -3,12 +3,14 @@ import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent } from '../../../
 import { toMessageRef } from '../../../engine/simulation/world.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 import type { RuleId } from '../../../raft/rules.ts';
+import { takesCommandsCondition } from '../../preconditions/client-answer.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { InstructionArguments } from '../instructions.ts';
 import { findOnlyLeader } from '../placeholders.ts';
 import { Refusal, type Remark } from '../remarks.ts';
+import { TrialBudget } from '../trial-budget.ts';
 import { appendOperation, commitEntry, isNew, toOperation } from './commands.ts';
 import {
   becomeCandidate,
@@ -188,6 +190,10 @@ function listRespondingFollowers(driver: ScriptDriver, server: ServerId): Server
 
 /** A leader that reaches nobody considers a commit only when its own write completes. */
 function commitOnOwnWrite(driver: ScriptDriver, server: ServerId, append: (on: ScriptDriver) => KnownEntry): void {
+  // The command is sent only in a copy at first, so the run has no event that could explain its refusal.
+  if (catchRefusal(() => append(driver.copy(new TrialBudget()))) !== null)
+    throw new Refusal({ key: 'condition', condition: takesCommandsCondition(driver.requireLeader(server)) });
+
   const trial = driver.copy();
   const entry = append(trial);
   const refusal = catchRefusal(() => commitEntry(trial, server, [], entry));

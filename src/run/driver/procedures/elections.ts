@@ -6,7 +6,7 @@ import {
   type TraceEvent,
 } from '../../../engine/cluster/types.ts';
 import { getChoiceTime } from '../../../engine/simulation/choice.ts';
-import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
+import { isQuorum, isVoter, type ServerId } from '../../../raft/configuration.ts';
 import { findVoteObjection } from '../../../raft/rules/votes.ts';
 import { evaluate } from '../../../raft/rules.ts';
 import { peersOf } from '../../../raft/server.ts';
@@ -103,6 +103,8 @@ function waitForQuorum(driver: ScriptDriver, server: ServerId): boolean {
 export function explainMissingVote(driver: ScriptDriver, server: ServerId, candidate: ServerId): Remark[] {
   if (driver.state(candidate).configuration.learners.includes(server)) return [{ key: 'isLearner', server }];
   if (driver.state(server).mayVote === 'onceCaughtUp') return [{ key: 'mustCatchUp', server }];
+  if (server === candidate && !isVoter(driver.state(server).configuration, server))
+    return [{ key: 'outsideOwnConfiguration', server }];
   return [];
 }
 

@@ -33,6 +33,7 @@ export function handOver(
   if (event !== undefined) throw new Refusal({ key: 'event', event });
   finishElection(driver, successor);
   driver.remarks.push({ key: 'isLeader', server: successor, value: driver.state(successor).currentTerm });
+  if (driver.state(server).role === 'leader') throw new Refusal({ key: 'unawareOfSuccessor', server });
 }
 
 export function isHandedOver(driver: ScriptDriver, { server, other, fate }: InstructionArguments['handOver']): boolean {

@@ -1,6 +1,6 @@
 import type { FinishedOperation } from '../../../engine/cluster/types.ts';
 import type { Operation } from '../../../raft/command.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
+import { membersOf, type ServerId } from '../../../raft/configuration.ts';
 import type { WaitingRead } from '../../../raft/extensions/state.ts';
 import type { Decision } from '../../../raft/rules.ts';
 import { findWaitingRead, waitingReadConditions } from '../../preconditions/reads.ts';
@@ -10,7 +10,7 @@ import { InstructionError } from '../instruction-error.ts';
 import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from '../run-driver.ts';
-import { explainAbsentVoters, explainPendingSnapshots } from './absences.ts';
+import { explainAbsentVoters, explainMissingQuorum, explainPendingSnapshots } from './absences.ts';
 import { appendOperation, commitEntry, getClient } from './commands.ts';
 import { listDefaultRecipients, runTransfer } from './replication.ts';
 
@@ -63,6 +63,8 @@ function explainForwarding(driver: ScriptDriver, server: ServerId, asked: Server
   const hasSteppedDown = driver.events.some((event) => event.server === asked && event.fact.type === 'RoleChanged');
   const isFormerLeader = driver.isRunning(asked) && driver.state(asked).role !== 'leader' && !hasSteppedDown;
   if (isFormerLeader) remarks.push({ key: 'notLeader', server: asked });
+  else if (driver.state(asked).role === 'leader' && !membersOf(driver.state(asked).configuration).includes(server))
+    remarks.push({ key: 'notFollower', server: asked, others: [server] });
   return remarks;
 }
 
@@ -81,6 +83,8 @@ function explainWaitingRead(driver: ScriptDriver, server: ServerId, waiting: Wai
   if (condition === undefined) return [];
 
   const remarks: Remark[] = [{ key: 'condition', condition }];
+  if (condition.claim.key === 'termCommitted')
+    remarks.push(...explainMissingQuorum(driver, driver.requireLeader(condition.claim.server)));
   if (condition.claim.key === 'confirmed') {
     const leader = driver.requireLeader(condition.claim.server);
     remarks.push(...explainAbsentVoters(driver, leader), ...explainPendingSnapshots(driver, leader));

@@ -1,7 +1,7 @@
 import { getRaftState } from '../../../engine/cluster/hosts.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
-import { listUnexplainedLosses } from '../network.ts';
+import { canExchange, listUnexplainedLosses } from '../network.ts';
 import { isLogMismatch } from '../reasons.ts';
 import { getFirstStep, type StoryRow } from '../rows.ts';
 import { changesLog, getReceived, type StoryStep } from '../story-step.ts';
@@ -44,6 +44,8 @@ function readConfirmation(step: StoryStep, { kind }: StoryRow): StoryFact[] {
   const envelope = getReceived(step);
   if (kind !== 'read' || envelope?.message.type !== 'AppendEntriesRequest' || getRequestOutcome(step) !== 'accepted')
     return [];
+  // A reply that cannot get back confirms nothing.
+  if (!canExchange(step, envelope.to, envelope.from)) return [];
   return [toFact({ kind: 'confirmsLeader', leader: envelope.from }, step)];
 }
 
