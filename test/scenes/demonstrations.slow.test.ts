@@ -1,7 +1,6 @@
 import { CUSTOM_RULE_SCRIPTS, DEMONSTRATION_TRANSLATIONS } from 'virtual:demonstrations';
 import { describe, expect, test } from 'vitest';
 import { assert } from '../../src/base/assert.ts';
-import { isDeepEqual } from '../../src/base/deep-equal.ts';
 import { runToCompletion } from '../../src/base/work.ts';
 import { BROKEN_RULE_NAMES, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
 import { listRaftStates } from '../../src/engine/cluster/hosts.ts';
@@ -27,6 +26,8 @@ import { en } from '../../src/texts/en/index.ts';
 /** After its last line or stop, a run goes on for twenty election timeouts. */
 const AFTERMATH_US = 6_000_000;
 const MAX_STEPS_OF_SCRIPT = 12;
+/** Enough for the next round of heartbeats. */
+const STEPS_TO_RESEND = 6;
 
 /** A demonstration, played to its last line or stop and then left to itself. */
 interface Played {
@@ -79,11 +80,52 @@ function listOutcomes({ timeline, endStep }: Played) {
   return clients.flatMap((state) => (state.kind === 'client' ? state.finished.toArray() : []));
 }
 
-/**
- * Whether a run shows a symptom. Where no invariant names the harm, the last line or stop states it, so it is enough
- * that this is reached; the same run under Raft must then not reach it in the same state.
- */
-const SHOWS: Record<Symptom, (played: Played) => boolean> = {
+/** The number of terms that it takes to get a lasting leader. */
+const countElections = (played: Played): number =>
+  Math.max(...listRunning(played).map(({ currentTerm }) => currentTerm));
+
+/** The time at which the lasting leader has won. */
+function findElectedUs(played: Played): number {
+  const lastTerm = countElections(played);
+  for (let step = 0; step <= played.timeline.steps; step++) {
+    const hasWon = listRunning(played, step).some(
+      ({ role, currentTerm }) => role === 'leader' && currentTerm === lastTerm,
+    );
+    if (hasWon) return played.timeline.index.atUs(step);
+  }
+  return Infinity;
+}
+
+/** Counts the requests with entries up to the end, and those that a leader is about to repeat. */
+function countRequests(played: Played): number {
+  let count = 0;
+  for (let step = 1; step <= played.endStep + STEPS_TO_RESEND; step++) {
+    for (const { fact } of played.timeline.eventsOf(step)) {
+      const message = fact.type === 'MessageSent' ? fact.envelope.message : null;
+      if (message?.type === 'AppendEntriesRequest' && message.entries.count > 0) count++;
+    }
+  }
+  return count;
+}
+
+/** Counts the servers that end up following a server that does not lead, or unaware of a commit. */
+function countWrongBeliefs(played: Played): number {
+  const servers = listRunning(played, played.endStep);
+  const committed = Math.max(...servers.map(({ commitIndex }) => commitIndex));
+  const isCandidate = (id: number | null): boolean =>
+    servers.some((server) => server.id === id && server.role === 'candidate');
+
+  return (
+    servers.filter(({ commitIndex }) => commitIndex < committed).length +
+    servers.filter(({ leaderId }) => isCandidate(leaderId)).length
+  );
+}
+
+const harmsElections = (played: Played, raft: Played): boolean =>
+  countElections(played) > countElections(raft) || findElectedUs(played) > findElectedUs(raft);
+
+/** Whether a run shows a symptom. A mere cost shows only beside the same run under Raft. */
+const SHOWS: Record<Symptom, (played: Played, raft: Played) => boolean> = {
   'two-leaders': violates('electionSafety'),
   'lost-write': violates('acknowledgedStays', 'leaderCompleteness'),
   'different-commands': violates('stateMachineSafety', 'logMatching', 'exactlyOnce'),
@@ -92,12 +134,13 @@ const SHOWS: Record<Symptom, (played: Played) => boolean> = {
   'runs-twice': violates('linearizability'),
   'no-leader': (played) => listRunning(played).every(({ role }) => role !== 'leader'),
   'never-catches-up': (played) => new Set(listRunning(played).map(({ commitIndex }) => commitIndex)).size > 1,
-  'extra-election': () => true,
-  'wasted-messages': () => true,
-  'wrong-belief': () => true,
+  'extra-election': harmsElections,
+  'wasted-messages': (played, raft) => countRequests(played) > countRequests(raft) && !harmsElections(played, raft),
+  'wrong-belief': (played, raft) =>
+    countWrongBeliefs(played) > countWrongBeliefs(raft) && !harmsElections(played, raft),
 };
 
-const showsHarm = (symptom: Symptom, played: Played): boolean => played.isComplete && SHOWS[symptom](played);
+const COSTS: readonly Symptom[] = ['extra-election', 'wasted-messages', 'wrong-belief'];
 
 function describeEnd(played: Played) {
   const { timeline, endStep } = played;
@@ -107,13 +150,14 @@ function describeEnd(played: Played) {
 
 const isUnsafe = ({ rule }: Demonstration): boolean => getBrokenRule(rule).falls !== undefined;
 
-/** Whether the symptom shows with the broken rule, while under Raft it does not, or the run ends differently. */
+/** Whether the symptom shows with the broken rule, while under Raft it does not. */
 function demonstrates(demonstration: Demonstration): boolean {
   const broken = tryToPlay(demonstration, 'broken');
-  if (broken === null || !showsHarm(demonstration.symptom, broken)) return false;
+  if (broken === null || !broken.isComplete) return false;
 
   const raft = play(demonstration, 'raft');
-  return !showsHarm(demonstration.symptom, raft) || !isDeepEqual(describeEnd(raft), describeEnd(broken));
+  const shows = SHOWS[demonstration.symptom];
+  return shows(broken, raft) && !(raft.isComplete && shows(raft, raft));
 }
 
 const NO_STEP = /^(?:#|say:|break:|with:|servers:|expect )|\?$| does not have | is (?:not|a follower|in term|lost)/;
@@ -160,6 +204,10 @@ describe.each(DEMONSTRATIONS)('$rule', (demonstration) => {
     expect(demonstrates(demonstration)).toBe(true);
     expect(play(demonstration, 'raft').timeline.violations).toEqual([]);
     if (!isUnsafe(demonstration)) expect(play(demonstration, 'broken').timeline.violations).toEqual([]);
+  });
+
+  test.runIf(COSTS.includes(symptom))('shows no other kind of cost', () => {
+    expect(COSTS.filter((cost) => demonstrates({ ...demonstration, symptom: cost }))).toEqual([symptom]);
   });
 
   test.runIf(script !== null)('has no step that can be deleted', () => {

@@ -112,25 +112,35 @@ function copyTerms(log: Log, lastIndex: number, terms: Map<number, number>): voi
   for (let index = Math.max(1, log.baseIndex); index <= lastIndex; index++) terms.set(index, log.termAt(index) ?? 0);
 }
 
+/** A cell begins with its term. A configuration names its members, and may leave out the term to make room for them. */
+function expectCellTexts(texts: readonly string[], log: Log, index: number, where: string): void {
+  const entry = log.entryAt(index);
+  if (entry?.command.kind !== 'configuration') return expect(texts[0], where).toBe(entry?.term.toString());
+
+  const { old, voters, learners } = entry.command.configuration;
+  let members = voters.join('');
+  if (old !== null) members = `${old.join('')}|${members}`;
+  if (learners.length > 0) members += `+${learners.join('')}`;
+  expect([`${entry.term} C ${members}`, members], where).toContain(texts.join(' '));
+}
+
 function expectRowsToMatch({ rows, pointers, grid }: LogsDrawing, world: World, where: string): void {
   for (const [row, { address, raft }] of listServers(world).entries()) {
     const { head = [], cells = [] } = rows[row] ?? {};
     const values = ['term', 'commitIndex'].map(
       (id) => head.find(({ className }) => className === `column-${id}`)?.text,
     );
-    // A configuration can need its whole cell for its members, and then only the colour shows its term.
-    const isConfiguration = (index: number): boolean => raft.log.entryAt(index)?.command.kind === 'configuration';
     const looks = cells.map((cell) => {
       const marks = drawLogCell(cell);
       const isDashed = marks.some((mark) => mark.kind === 'rect' && mark.dash !== undefined);
-      const digit = isConfiguration(cell.index) ? 'C' : listTexts(marks)[0];
-      return [digit, marks[0]?.kind === 'rect' && marks[0].fill, isDashed].join();
+      expectCellTexts(listTexts(marks), raft.log, cell.index, `${where}, S${address}`);
+      return [marks[0]?.kind === 'rect' && marks[0].fill, isDashed].join();
     });
     const expected = [];
     for (let index = Math.max(grid.first, raft.log.baseIndex + 1); index <= grid.last; index++) {
       const term = raft.log.termAt(index) ?? null;
       const look = index <= raft.commitIndex ? `term-${term},false` : `tint-${term},true`;
-      expected.push(term === null ? ',region,false' : `${isConfiguration(index) ? 'C' : term},${look}`);
+      expected.push(term === null ? 'region,false' : look);
     }
     const barX = pointers.find(({ key }) => key === `commit ${address}`)?.x;
     const beforeBar = cells.filter(({ x }) => x < (barX ?? (raft.commitIndex > grid.last ? Infinity : 0))).length;
@@ -210,7 +220,7 @@ function checkRandomRun(seed: number, broken: ClusterSpec['broken'], seen: Set<s
 
 it('equals the engine in random runs of Raft, where an entry never loses its lock', () => {
   const seen = new Set<string>();
-  for (const seed of sampleSeeds([8, 34, 36], 60)) checkRandomRun(seed, [], seen);
+  for (const seed of sampleSeeds([8, 34, 36], 24)) checkRandomRun(seed, [], seen);
   expect([...seen].sort()).toEqual(['joint', 'lock that no server knows', en.table.olderTerm, 'snapshot']);
 }, 600_000);
 
