@@ -236,3 +236,14 @@ test('a long what-if headline does not shift the picture on a 4:3 projector', as
   await expect(page.locator('.headline-above')).toContainText(en.actions.partition.name);
   expect(await head.boundingBox()).toEqual(before);
 });
+
+test('a dialog is large enough for the room, and fits the projector', async ({ page }) => {
+  await openScenePage(page, '#/scene/first-election?m=stage');
+  await page.keyboard.press('Control+k');
+
+  const palette = page.getByRole('dialog', { name: en.palette.title });
+  await expect(palette).toBeInViewport({ ratio: 0.99 });
+  const getFontSize = (element: Element) =>
+    Number.parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom;
+  expect(await palette.getByRole('combobox').evaluate(getFontSize)).toBeGreaterThanOrEqual(getMinFontSize('words'));
+});

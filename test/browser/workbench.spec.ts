@@ -110,6 +110,21 @@ test('dragging a tag retells the story under the pointer, as one what-if that Es
 test.describe('by touch', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
+  test('a short line of an event leaves the lanes beside it free', async ({ page }) => {
+    await openPage(page, '#/run?servers=3&do=crash-S1@0ms&at=1ms');
+    await page.keyboard.press('p');
+    await page.getByLabel(workbench.everyEvent).check();
+
+    const lines = page.getByRole('list', { name: en.shell.events }).getByRole('listitem');
+    const line = lines.filter({ hasText: fillTemplate(en.eventTitles.Crashed, { who: 'S1' }) }).first();
+    const measureSlack = (button: Element): number => {
+      const text = document.createRange();
+      text.selectNodeContents(button);
+      return button.getBoundingClientRect().right - text.getBoundingClientRect().right;
+    };
+    expect(await line.getByRole('button').first().evaluate(measureSlack)).toBeLessThan(20);
+  });
+
   test('a lane opens its menu, and a tag is dragged', async ({ page, context }) => {
     await openMoment(
       page,
