@@ -10,7 +10,6 @@ export default {
     'scripts/{bench,compare/main,docs/main,lib/engine-report}.ts',
     'plugins/*/scripts/*',
     '{test,plugins}/**/*.spec.ts',
-    'test/compat/*.setup.ts',
     // Imported by a path that contains the language.
     'src/texts/*/lesson-texts.ts',
     // Its exports are spread into the message table.

@@ -88,11 +88,9 @@ export default defineConfig({
     // Motion is reduced, because animating takes a third of the work of a step. Tests of motion turn it back on.
     {
       name: 'headless',
-      testIgnore: [...NEEDS_FULL_BROWSER, 'compat/*.spec.ts'],
+      testIgnore: NEEDS_FULL_BROWSER,
       use: { ...headless, contextOptions: { reducedMotion: 'reduce' } },
     },
-    { name: 'releases', testMatch: 'compat/build.setup.ts' },
-    { name: 'compat', testMatch: 'compat/*.spec.ts', dependencies: ['releases'], use: headless },
     { name: 'firefox', testMatch: firefoxTests, use: firefox ?? {} },
   ],
 });

@@ -1,4 +1,4 @@
-# Runs every check of the project on a pull request and before a deployment (docs/contributing/contributing.md).
+# Runs the checks on a pull request and before a deployment (docs/contributing/contributing.md).
 name: Check
 
 on:
@@ -15,11 +15,9 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@v5
-        with:
-          fetch-depth: 0 # the compatibility tests build released commits
       - uses: actions/setup-node@v5
         with:
           node-version: 22

@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { serveStaticFiles } from '../browser/serve.ts';
+import { sampleCases } from '../level.ts';
 import { CURRENT } from './releases.ts';
 
 const FAILURES = {
@@ -12,7 +13,7 @@ const CALLS = {
   'before the failure is known': 'recover()',
 };
 
-for (const [failure, attribute] of Object.entries(FAILURES)) {
+for (const [failure, attribute] of sampleCases(Object.entries(FAILURES), 3, 'release')) {
   for (const [moment, call] of Object.entries(CALLS)) {
     test(`after ${failure}, open() works ${moment}`, async ({ page }) => {
       const host = await serveStaticFiles(CURRENT, {

@@ -2,26 +2,30 @@ import { execFileSync, execSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { atLevel } from '../level.ts';
 
-/** The commits that count as released, oldest first. Add each new release here. */
-const ALL_RELEASES = ['5a562a50', '939acb1f', 'dfa322c2', 'b14aa8cb', '0e6a481b', '781c9155'];
+/** The commits that count as released, oldest first. After adding one, run `npm run more -- record-releases`. */
+export const RELEASES = ['5a562a50', '939acb1f', 'dfa322c2', 'b14aa8cb', '0e6a481b', '781c9155', '4b3821f9'];
 
-/** The releases whose whole manual is tried. That takes minutes for each, so CI takes only the last. */
-export const RELEASES = atLevel('release') ? ALL_RELEASES : ALL_RELEASES.slice(-1);
+/** Returns whether a release is `first` or a later one. */
+export const isSince = (release: string, first: string): boolean =>
+  RELEASES.indexOf(release) >= RELEASES.indexOf(first);
 
-const listReleasesSince = (first: string): string[] => ALL_RELEASES.slice(ALL_RELEASES.indexOf(first));
+export type RecordKind = 'manual' | 'results' | 'scripts';
 
-/** The releases whose results are compared by value. Each has to be built, so CI takes the oldest and the last two. */
-export const COMPARED_RELEASES = atLevel('release')
-  ? listReleasesSince('dfa322c2')
-  : ['dfa322c2', ...ALL_RELEASES.slice(-2)];
+export const recordPath = (release: string, kind: RecordKind): string => `test/compat/records/${release}-${kind}.jsonl`;
 
-/** The releases that have scripts. */
-export const SCRIPT_RELEASES = listReleasesSince('0e6a481b').filter((release) => COMPARED_RELEASES.includes(release));
-
-/** The releases whose marks (✓, →, (✗), ✗) are compared too. The package does not export them, so their source is read. */
-export const MARK_RELEASES = listReleasesSince('781c9155').filter((release) => COMPARED_RELEASES.includes(release));
+/** Reads the stored outputs of these releases. A release stores only those that no earlier one has. */
+export function readRecords<Row>(
+  kind: RecordKind,
+  releases: readonly string[] = RELEASES,
+): (Row & { release: string })[] {
+  return releases
+    .filter((release) => existsSync(recordPath(release, kind)))
+    .flatMap((release) => {
+      const lines = readFileSync(recordPath(release, kind), 'utf8').trim().split('\n');
+      return lines.map((line) => ({ ...(JSON.parse(line) as Row), release }));
+    });
+}
 
 /** The folder of the current build: after `npm run test:build` it has `lib` and `dist`, like a release. */
 export const CURRENT = resolve('.');
@@ -29,12 +33,11 @@ export const CURRENT = resolve('.');
 export const releaseFolder = (release: string): string => resolve('.cache/releases', release);
 
 /**
- * Builds a release from the git history with its own dependencies, unless that has been done before. A release that is
- * only compared by value needs no page, which takes most of the time.
+ * Builds a release from the git history with its own dependencies, unless that has been done before. Its page takes
+ * most of the time.
  */
-export function buildRelease(release: string): void {
+export function buildRelease(release: string, { needsPage = false } = {}): void {
   const cwd = releaseFolder(release);
-  const needsPage = RELEASES.includes(release);
   const hasPage = existsSync(join(cwd, 'dist/index.html'));
   if (existsSync(join(cwd, 'lib/element.d.ts')) && (hasPage || !needsPage)) return;
   if (spawnSync('git', ['cat-file', '-e', release]).status !== 0)
@@ -42,13 +45,14 @@ export function buildRelease(release: string): void {
 
   mkdirSync(join(cwd, 'dist'), { recursive: true });
   execFileSync('tar', ['-x'], { cwd, input: execFileSync('git', ['archive', release], { maxBuffer: 1e9 }) });
-  execSync('npm ci --ignore-scripts --prefer-offline --no-audit --no-fund', { cwd });
+  execSync('npm ci --include=dev --ignore-scripts --prefer-offline --no-audit --no-fund', { cwd });
   if (needsPage) {
     execFileSync(process.execPath, ['scripts/prepare.mjs'], { cwd, env: { ...process.env, npm_command: 'pack' } });
   } else {
     // The package's build embeds this file.
     writeFileSync(join(cwd, 'dist/raftlight.html'), '');
-    execFileSync(process.execPath, ['scripts/lib/build-package.mjs'], { cwd });
+    const folder = isSince(release, '939acb1f') ? 'scripts/lib' : 'scripts';
+    execFileSync(process.execPath, [`${folder}/build-package.mjs`], { cwd });
   }
   rmSync(join(cwd, 'node_modules'), { recursive: true });
 }
@@ -77,4 +81,13 @@ export async function startServer(folder: string, args: readonly string[]) {
     await exited;
   };
   return { url, port: new URL(url).port, stop };
+}
+
+export function runNode(cwd: string, ...args: string[]) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--no-warnings', ...args], {
+    cwd,
+    encoding: 'utf8',
+    maxBuffer: 1e8,
+  });
+  return { status, stdout, stderr };
 }

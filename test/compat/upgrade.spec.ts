@@ -1,7 +1,8 @@
 import { expect, type Page, test } from '@playwright/test';
 import { playlistCards } from '../../src/features/learn/texts/en/playlist-cards.ts';
+import { waitUntilIdle } from '../browser/idle.ts';
 import { expectControlled } from '../browser/serve.ts';
-import { CURRENT, RELEASES, releaseFolder, startServer } from './releases.ts';
+import { buildRelease, CURRENT, RELEASES, releaseFolder, startServer } from './releases.ts';
 
 test.use({ serviceWorkers: 'allow', viewport: { width: 1366, height: 768 } });
 
@@ -29,46 +30,55 @@ const COMMANDS = {
 };
 
 for (const release of RELEASES) {
-  for (const [name, args] of Object.entries(COMMANDS)) {
-    test(`after a visit to ${release}, ${name} opens the installed page`, async ({ context, page: lecture }) => {
-      const old = await startServer(releaseFolder(release), ['--port', '0']);
-      const home = new URL('/', old.url).href;
-      await lecture.goto(`${home}#/scene/first-election`);
-      await expectControlled(lecture);
-      await lecture.evaluate((stored) => {
-        for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
-        document.body.dataset['untouched'] = '';
-      }, STORED);
-      await old.stop();
-
-      const current = await startServer(CURRENT, args(old.port));
-      const page = await context.newPage();
-      await page.goto(current.url);
-      await page.waitForFunction(() => 'raftlight' in window);
-      expect(await entryScript(page)).toBe(await currentEntryScript(current.url));
-      if (name === 'raftlight class') await expect(page.locator('.class-invitation')).toBeVisible();
-
-      await test.step('progress, playlist and preferences are intact', async () => {
-        await page.goto(`${home}#/learn/playlists`);
-        await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-        const lists = page.getByRole('region', { name: playlistCards.heading });
-        await expect(lists.locator('.playlist-rows li')).toHaveCount(2);
-        expect(await page.evaluate(() => Object.fromEntries(Object.entries(localStorage)))).toMatchObject(STORED);
-      });
-
-      await test.step('the old tab is not reloaded, and still gets files of its own version', async () => {
-        await expectControlled(page);
-        await lecture.evaluate(() => location.assign('#/scene/lease'));
-        await expect(lecture.locator('.topbar-title')).toContainText(/lease/i);
-        await expect(lecture.locator('[data-untouched]')).toHaveCount(1);
-      });
-
-      await test.step('without the server, the installed page loads from the cache', async () => {
-        const script = await entryScript(page);
-        await current.stop();
-        await page.reload();
-        expect(await entryScript(page)).toBe(script);
-      });
+  test.describe(release, { tag: '@release' }, () => {
+    // One worker runs both tests, so that the release is built once.
+    test.describe.configure({ mode: 'default' });
+    test.beforeAll(() => {
+      test.setTimeout(900_000);
+      buildRelease(release, { needsPage: true });
     });
-  }
+
+    for (const [name, args] of Object.entries(COMMANDS)) {
+      test(`after a visit to the release, ${name} opens the installed page`, async ({ context, page: lecture }) => {
+        const old = await startServer(releaseFolder(release), ['--port', '0']);
+        const home = new URL('/', old.url).href;
+        await lecture.goto(`${home}#/scene/first-election`);
+        await expectControlled(lecture);
+        await lecture.evaluate((stored) => {
+          for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
+          document.body.dataset['untouched'] = '';
+        }, STORED);
+        await old.stop();
+
+        const current = await startServer(CURRENT, args(old.port));
+        const page = await context.newPage();
+        await page.goto(current.url);
+        await waitUntilIdle(page);
+        expect(await entryScript(page)).toBe(await currentEntryScript(current.url));
+        if (name === 'raftlight class') await expect(page.locator('.class-invitation')).toBeVisible();
+
+        await test.step('progress, playlist and preferences are intact', async () => {
+          await page.goto(`${home}#/learn/playlists`);
+          await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+          const lists = page.getByRole('region', { name: playlistCards.heading });
+          await expect(lists.locator('.playlist-rows li')).toHaveCount(2);
+          expect(await page.evaluate(() => Object.fromEntries(Object.entries(localStorage)))).toMatchObject(STORED);
+        });
+
+        await test.step('the old tab is not reloaded, and still gets files of its own version', async () => {
+          await expectControlled(page);
+          await lecture.evaluate(() => location.assign('#/scene/lease'));
+          await expect(lecture.locator('.topbar-title')).toContainText(/lease/i);
+          await expect(lecture.locator('[data-untouched]')).toHaveCount(1);
+        });
+
+        await test.step('without the server, the installed page loads from the cache', async () => {
+          const script = await entryScript(page);
+          await current.stop();
+          await page.reload();
+          expect(await entryScript(page)).toBe(script);
+        });
+      });
+    }
+  });
 }

@@ -4,7 +4,7 @@ import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { canonicalScenario } from '../../src/run/scenario/format.ts';
 import { type PageLink, parseLink } from '../../src/run/scenario/link.ts';
 import { applyScenarioPatch } from '../../src/run/scenario/link-screen.ts';
-import { restorePlaylist } from '../../src/run/scenario/playlist.ts';
+import {type SceneRef, restorePlaylist } from '../../src/run/scenario/playlist.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { deflateCompression } from '../../src/scheduler/compression.ts';
 import { GOLDEN_LINK_SOURCES } from './links.ts';
@@ -25,6 +25,11 @@ async function openLink(name: string): Promise<Extract<PageLink, { kind: 'run' }
   return outcome.value;
 }
 
+function reduceScriptToText(ref: SceneRef): object {
+const text = ref.own?.scenario.script?.text;
+return text === undefined ? ref : { id: ref.id, minutes: ref.own?.minutes, text };
+}
+
 describe('a published link', () => {
   it.each(links)('still opens on the same state: $name', async ({ name, step, stateHash: expected }) => {
     const { scenario, position, fingerprint } = await openLink(name);
@@ -32,7 +37,9 @@ describe('a published link', () => {
     expect(fingerprint).toBe(expected);
     expect(stateHash(simulateToStep(scenarioToSpec(scenario), step))).toBe(expected);
     const made = GOLDEN_LINK_SOURCES.find((golden) => golden.name === name);
-    expect(made && canonicalScenario(made.scenario)).toEqual(made?.playlist ? canonicalScenario(scenario) : scenario);
+    // A script may compile to other actions in a later version.
+if (made?.scenario.script) expect(scenario.script?.text).toBe(made.scenario.script.text);
+else expect(made && canonicalScenario(made.scenario)).toEqual(made?.playlist ? canonicalScenario(scenario) : scenario);
   });
 
   const comparisons = GOLDEN_LINK_SOURCES.flatMap(({ name, beside }) => (beside ? { name, beside } : []));
@@ -49,7 +56,7 @@ describe('a published link', () => {
   const playlists = GOLDEN_LINK_SOURCES.flatMap(({ name, playlist }) => (playlist ? { name, playlist } : []));
   it.each(playlists)('still has all its scenes: $name', async ({ name, playlist }) => {
     const { view, ownScene } = await openLink(name);
-    expect(restorePlaylist(view.list ?? '')).toEqual(playlist);
+    expect(restorePlaylist(view.list ?? '').map(reduceScriptToText)).toEqual(playlist.map(reduceScriptToText));
     expect(ownScene).toBe(playlist.at(-1)?.id);
   });
 

@@ -2,6 +2,7 @@ import { defaultScenario } from '../../src/run/scenario/defaults.ts';
 import { loadLesson } from '../../src/run/scenario/lessons.ts';
 import type { Playlist } from '../../src/run/scenario/playlist.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
+import { compileScript } from '../../src/run/script/compile.ts';
 
 // One scenario uses a lesson protocol, which must be loaded before it runs.
 await loadLesson({ lesson: { protocol: 'bully' } });
@@ -15,6 +16,14 @@ export interface GoldenLinkSource {
   /** A playlist whose last scene, an own one, has `scenario`. */
   readonly playlist?: Playlist;
 }
+
+function compileToScenario(...lines: string[]): Scenario {
+  const compiled = compileScript(lines.join('\n'));
+  if (!compiled.ok) throw new Error('expected a valid script');
+  return compiled.value.scenario;
+}
+
+const NARRATED_SCRIPT = compileToScenario('# Who takes over?', 'servers: A B C', 'A wins', 'say: Two servers get x=1.', 'A commits x=1 with B', 'note: Ask the class.', 'A crashes', 'can C win?');
 
 const LOSES_ITS_LEADER: Scenario = {
   raftlight: 1,
@@ -238,4 +247,7 @@ export const GOLDEN_LINK_SOURCES: readonly GoldenLinkSource[] = [
       { id: 'own-1', variant: null, own: { minutes: 4, scenario: OWN_SCENE } },
     ],
   },
+{ name: 'a script with narration, a note and a question', step: 20, scenario: NARRATED_SCRIPT },
+{ name: 'a script with a broken rule, a snapshot and a new member', step: 40, scenario: compileToScenario('break: voteTwice', 'S1 wins', 'S1 commits x=1', 'S1 takes a snapshot', 'S1 adds S4') },
+{ name: 'a playlist with a script', step: 20, scenario: NARRATED_SCRIPT, playlist: [{ id: 'too-far-behind', variant: null }, { id: 'own-1', variant: null, own: { minutes: 2, scenario: NARRATED_SCRIPT } }] },
 ];

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 
 /**
  * Reads the files in `testdata`. Each case is a line `=== its name`, a script, a line `---`, and the expected
@@ -11,7 +11,7 @@ export interface TranscriptCase {
   readonly script: string;
 }
 
-const FOLDER = join(import.meta.dirname, 'testdata');
+const FOLDER = resolve('test/run/script/testdata');
 
 export const TRANSCRIPT_FILES = readdirSync(FOLDER).map((name) => ({ name, path: join(FOLDER, name) }));
 
