@@ -14,6 +14,11 @@ export function listSourceFiles(pattern: RegExp): string[] {
   return [...listFiles('src'), ...pluginSources].filter((file) => pattern.test(file));
 }
 
+/** Lists the matching files wherever a test might be put. */
+export function listTestFiles(pattern: RegExp): string[] {
+  return ['test', 'plugins', 'src', 'scripts'].flatMap(listFiles).filter((file) => pattern.test(file));
+}
+
 /** Lists the pages of the manual, including those of the plugins. */
 export function listManualPages(): string[] {
   return [...listFiles('docs'), ...listFiles('plugins')].filter(

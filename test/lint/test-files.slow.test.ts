@@ -1,0 +1,27 @@
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
+import { listTestFiles } from '../project-files.ts';
+
+function listWith(runner: string, ...args: string[]): string {
+  const env = { ...process.env, TEST_LEVEL: 'release' };
+  return execFileSync(process.execPath, [`node_modules/${runner}`, ...args], { encoding: 'utf8', env }).replaceAll(
+    '\\',
+    '/',
+  );
+}
+
+test('every test file is run by some level', () => {
+  const listed =
+    listWith('vitest/vitest.mjs', 'list', '--filesOnly', '--mode=full') +
+    listWith('@playwright/test/cli.js', 'test', '--list');
+
+  const files = listTestFiles(/\.(?:test|spec)\.\w+$/);
+  expect(files.length).toBeGreaterThan(0);
+  expect(files.filter((file) => !listed.includes(file))).toEqual([]);
+});
+
+test('the checks select no part of the tests', () => {
+  expect(manifest.scripts['test:heavy']).toBe('vitest run --mode full');
+  expect(manifest.scripts['test:browser']).toMatch(/ playwright test$/);
+});
