@@ -70,7 +70,7 @@ async function dropFile(page: Page, name: string, text: string): Promise<void> {
   );
 }
 
-test('a dropped file opens, and an unreadable one shows an error message', async ({ page }) => {
+test('a dropped file opens, and an unreadable one shows an error message', { tag: '@release' }, async ({ page }) => {
   await openPage(page, '');
   const scenario = defaultScenarioWith(THREE_CLIENT_COMMANDS, { title: 'Dropped', servers: 7 });
   await dropFile(page, 'mine.json', JSON.stringify(scenario));

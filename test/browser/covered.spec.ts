@@ -206,7 +206,7 @@ for (const [nth, [screen, width, height, view]] of sampleCases([...SCREENS.entri
       expect(await findProblemsAt(page, stops.flat())).toEqual([]);
     });
 
-    test('at random moments', async ({ page }) => {
+    test('at random moments', { tag: '@release' }, async ({ page }) => {
       const moments = Array.from({ length: RANDOM }, (_, index) =>
         randomMoment(firstSeed(0) + nth * RANDOM + index, view),
       );

@@ -146,7 +146,9 @@ test('a command, a crash and healing take one click; a partition and a drop take
   await expectLastAction({ do: 'crash', server: 'S1' });
 });
 
-test('a link, another language and a restored session never show the home cluster first', async ({ page }) => {
+test('a link, another language and a restored session never show the home cluster first', { tag: '@release' }, async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     new MutationObserver(() => {
       if (document.querySelector('#root .first-steps') !== null) document.documentElement.dataset['sawHome'] = '';
@@ -175,7 +177,9 @@ for (const [hash, shows] of [
   ['#/learn', '.place h1'],
   ['#/scene/split-vote', '.topbar-title:text-is("Split vote")'],
 ] as const) {
-  test(`a change of the hash to ${hash} right after the first picture is followed`, async ({ page }) => {
+  test(`a change of the hash to ${hash} right after the first picture is followed`, { tag: '@release' }, async ({
+    page,
+  }) => {
     const letGo = await holdBack(page, '**/assets/desk-*.js');
     await page.goto('./', { waitUntil: 'commit' });
     await expect(page.locator('#root .first-steps')).toBeVisible();

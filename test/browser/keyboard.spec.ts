@@ -22,9 +22,9 @@ async function expectFocusInPicture(page: Page): Promise<void> {
   await expect(page.locator('.live :focus')).toHaveCount(1);
 }
 
-test('a lecture can be presented by keyboard alone: answers, blank screen, pointer, pen and next scene', async ({
-  page,
-}) => {
+test('a lecture can be presented by keyboard alone: answers, blank screen, pointer, pen and next scene', {
+  tag: '@release',
+}, async ({ page }) => {
   const hand = createInputMethod('keys', page);
   const heading = page.locator('.headline-main');
   const next = LECTURE_PLAYLIST[LECTURE_PLAYLIST.findIndex(({ id }) => id === 'old-term-trap') + 1];

@@ -79,7 +79,9 @@ function findEnglishSentences(page: Page): Promise<readonly string[]> {
   });
 }
 
-test('a link selects the language, and links shared from it keep that language', async ({ page }) => {
+test('a link selects the language, and links shared from it keep that language', { tag: '@release' }, async ({
+  page,
+}) => {
   await open(page, `${SCENE}&l=zh-Hans`);
   await expect(page.getByRole('button', { name: zhHans.topbar.share })).toBeVisible();
   expect(await languageOf(page)).toBe('zh-Hans');

@@ -36,7 +36,7 @@ test('a lesson steps in both directions, asks a question, and takes the answer f
   await expect.poll(() => getCursorStep(page)).toBe(step);
 });
 
-test('a Raft page loads no code of the small protocols', async ({ page }) => {
+test('a Raft page loads no code of the small protocols', { tag: '@release' }, async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => {
     // `process-state` is a few accessors that the shared cluster drawing uses.

@@ -112,7 +112,7 @@ async function expectSettled(page: Page): Promise<void> {
   await expect.poll(kept, 'the step that the history entry keeps').toBe(step);
 }
 
-test('an action during playback updates the URL immediately', async ({ page, context }) => {
+test('an action during playback updates the URL immediately', { tag: '@release' }, async ({ page, context }) => {
   await openPage(page, '');
   await page.getByRole('button', { name: en.actionBar.crash('S1') }).click();
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#\/run\//);

@@ -34,7 +34,7 @@ async function openDebugger(page: Page): Promise<void> {
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
 }
 
-test('pressing F twice restores the same server positions and state', async ({ page }) => {
+test('pressing F twice restores the same server positions and state', { tag: '@release' }, async ({ page }) => {
   await openScenePage(page, SCENE);
   await advanceToQuestion(page);
   await openDebugger(page);
@@ -68,7 +68,7 @@ test('without panels, an election is announced once', { tag: '@release' }, async
   }
 });
 
-test('a what-if offers its link and updates the URL', async ({ page }) => {
+test('a what-if offers its link and updates the URL', { tag: '@release' }, async ({ page }) => {
   await openScenePage(page, SCENE);
   await advanceToQuestion(page);
   await createInputMethod('pointer', page).choose(serverTarget(4), en.menus.crash);

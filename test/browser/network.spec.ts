@@ -337,7 +337,7 @@ async function blockFiles(page: Page, files: string | RegExp): Promise<() => Pro
   return () => page.unroute(files);
 }
 
-test('a page that fails to load shows an error, and works after a reload', async ({ page }) => {
+test('a page that fails to load shows an error, and works after a reload', { tag: '@release' }, async ({ page }) => {
   const release = await blockFiles(page, '**/assets/*');
   await page.goto(`./${FIRST}`);
   await page.evaluate(() => {
@@ -360,7 +360,9 @@ test('a first visit can be acted on while the rest of the page fails to load', a
   await waitUntilIdle(page.mainFrame());
 });
 
-test('a user action supersedes a link that fails to load, which stays one history entry back', async ({ page }) => {
+test('a user action supersedes a link that fails to load, which stays one history entry back', {
+  tag: '@release',
+}, async ({ page }) => {
   const release = await blockFiles(page, '**/lease-*.js');
   await page.goto('./#/scene/lease');
   const notice = page.getByText(en.missing.things.link);

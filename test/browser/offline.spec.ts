@@ -154,7 +154,9 @@ test('a hosted page updates itself for a link that it does not understand, and l
   host.close();
 });
 
-test('a locally served page switches to the installed version immediately', async ({ browser }) => {
+test('a locally served page switches to the installed version immediately', { tag: '@release' }, async ({
+  browser,
+}) => {
   const host = await serveStaticFiles('dist');
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   const page = await context.newPage();

@@ -116,7 +116,9 @@ test('a step is animated unless reduced motion is requested', { tag: '@release' 
   }
 });
 
-test('on a slow processor, a request is never drawn beside the entry that it brings', async ({ page }) => {
+test('on a slow processor, a request is never drawn beside the entry that it brings', { tag: '@release' }, async ({
+  page,
+}) => {
   const scenario = defaultScenarioWith([{ at: 235, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' }]);
   await openMoment(page, await createMomentLink(scenario, 251));
   const cdp = await page.context().newCDPSession(page);

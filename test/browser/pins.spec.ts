@@ -32,7 +32,7 @@ test('dragging a pin replays the run under the pointer, as one undo step', async
   await expect.poll(() => getStateHash(page)).toBe(moment.stateHash);
 });
 
-test('Back undoes a whole drag, however slow', async ({ page }) => {
+test('Back undoes a whole drag, however slow', { tag: '@release' }, async ({ page }) => {
   const moment = await createMomentLink(withCrashAt(300), 900);
   await openMoment(page, moment);
   const countEntries = () => page.evaluate(() => history.length);
@@ -69,7 +69,7 @@ test('a long run is replayed on release', { tag: '@release' }, async ({ page }) 
   await expect.poll(() => getStateHash(page)).toBe(moved.stateHash);
 });
 
-test('a click on a pin goes there, and its button deletes it', async ({ page }) => {
+test('a click on a pin goes there, and its button deletes it', { tag: '@release' }, async ({ page }) => {
   await openMoment(page, await createMomentLink(withCrashAt(300), 900));
   const pin = page.getByRole('slider', { name: fillTemplate(en.actions.crash.sentence, { server: 'S1' }) });
   await pin.click();

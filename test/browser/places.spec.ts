@@ -59,9 +59,9 @@ for (const where of sampleCases(['served', 'from a disk'], 2, 'release')) {
   });
 }
 
-test('the top bar shows Learn, Teach, Tools, Share and Menu from the first render, and replays an early click', async ({
-  page,
-}) => {
+test('the top bar shows Learn, Teach, Tools, Share and Menu from the first render, and replays an early click', {
+  tag: '@release',
+}, async ({ page }) => {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => {
     release = resolve;
@@ -180,7 +180,9 @@ test('on a laptop, the answer control of a long question is visible as soon as a
   await expect(page.getByRole('button', { name: en.quiz.commit })).toBeInViewport({ ratio: 1 });
 });
 
-test('the logo leads home, Back returns to the scene, and Learn is one tap away on a phone', async ({ page }) => {
+test('the logo leads home, Back returns to the scene, and Learn is one tap away on a phone', {
+  tag: '@release',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#/scene/two-leaders?list=course');
   await expect(page.locator('.topbar-title')).toHaveText('Two leaders at once');

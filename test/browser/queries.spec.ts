@@ -74,7 +74,7 @@ test('breakpoints and properties work by keyboard and pass axe', { tag: '@releas
   await expectAccessible(page, '.inspector');
 });
 
-test('events are searched and highlighted by keyboard, and pass axe', async ({ page }) => {
+test('events are searched and highlighted by keyboard, and pass axe', { tag: '@release' }, async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 900));
   await page.keyboard.press('p');
   const last = await getCursorStep(page);

@@ -154,7 +154,9 @@ test('Send proposes a command that no line has, and a mistake says that it stops
   await expect(page.locator('.script-mistake')).toContainText(labels.stops);
 });
 
-test('a script in a playlist is presented line by line, and leads on to the next scene', async ({ page }) => {
+test('a script in a playlist is presented line by line, and leads on to the next scene', { tag: '@release' }, async ({
+  page,
+}) => {
   await openPage(page, toHash('# Mine\nS2 appends x=1'));
   await expect(getEditor(page)).toContainText(labels.refused);
   const scenes = [{ id: 'own-1', minutes: 2, scenario: await getPageScenario(page) }, 'same-log'];
@@ -177,7 +179,7 @@ test('a script in a playlist is presented line by line, and leads on to the next
   await expect.poll(async () => (await getPageScenario(page)).title).toBe('Same log, same state');
 });
 
-test('the route for drawn logs opens the editor, which judges a leader too', async ({ page }) => {
+test('the route for drawn logs opens the editor, which judges a leader too', { tag: '@release' }, async ({ page }) => {
   await openPage(page, '#/practise/logs');
   await click(page, labels.logs.show);
   await expect(getEditor(page)).toContainText('S1 becomes leader in term 1');
@@ -363,7 +365,9 @@ test('a script of logs alone shows its line and no time', async ({ page }) => {
   await expect(page.locator('.transport-position')).toHaveText(en.actionBar.lineOf(2, 2), { useInnerText: true });
 });
 
-test('new rules from the settings go into the script, and other settings start a what-if', async ({ page }) => {
+test('new rules from the settings go into the script, and other settings start a what-if', { tag: '@release' }, async ({
+  page,
+}) => {
   const { settings } = en.dialogs;
   const dialog = page.getByRole('dialog');
   await openPage(page, toHash('servers: A B C\nA wins\nA commits x=1'));

@@ -5,7 +5,11 @@ import { waitUntilIdle } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';
 import { serveStaticFiles } from './serve.ts';
 
-test('the same build works from a sub-path of a host, as a separate app', async ({ page, context, baseURL }) => {
+test('the same build works from a sub-path of a host, as a separate app', { tag: '@release' }, async ({
+  page,
+  context,
+  baseURL,
+}) => {
   const home = baseURL ?? '';
   const elsewhere = `${home}courses/42/raft/`;
   await page.route(`${home}**`, async (route) => {
@@ -59,7 +63,7 @@ test.describe('the error guard', { tag: '@release' }, () => {
   });
 });
 
-test('a paused moment of the first visit is in the address bar', async ({ page, context }) => {
+test('a paused moment of the first visit is in the address bar', { tag: '@release' }, async ({ page, context }) => {
   await page.goto('./');
   await waitUntilIdle(page);
   await page.keyboard.press('Space');

@@ -42,7 +42,7 @@ function visit(page: Page, moment: { readonly hash: string; readonly step: numbe
   }, moment);
 }
 
-for (let nth = 0; nth < (atLevel('release') ? 20 : 2); nth++) {
+for (let nth = 0; nth < (atLevel('release') ? 8 : 1); nth++) {
   const seed = 500 + nth;
   const { name, view, ...size } = SCREENS[nth % SCREENS.length] ?? SCREENS[0];
 

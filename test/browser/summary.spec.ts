@@ -110,7 +110,7 @@ test.describe('on a screen of 1366 by 768', () => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test('it has its own tab', async ({ page }) => {
+  test('it has its own tab', { tag: '@release' }, async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('p');
     await page.getByRole('tab', { name: en.shell.rulesTab }).click();

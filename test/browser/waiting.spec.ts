@@ -40,7 +40,7 @@ function untilShown(selector: string | null): { readonly ms: Promise<number> } {
 
 type Action = () => Promise<void>;
 
-test('keys, menus, panels and a practice question give immediate feedback', async ({ page }) => {
+test('keys, menus, panels and a practice question give immediate feedback', { tag: '@release' }, async ({ page }) => {
   const loadedAhead = page.waitForResponse(/practise-page.*\.js/);
   await openScenePage(page, '#/scene/split-vote');
   await loadedAhead;

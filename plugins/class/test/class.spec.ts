@@ -205,7 +205,10 @@ test('groups with cards play the servers, and the page names the decisions that 
   await takeScreenshots('broken-cards', page);
 });
 
-test('a phone learns nothing before the reveal, and then takes the same run home', async ({ browser, server }) => {
+test('a phone learns nothing before the reveal, and then takes the same run home', { tag: '@release' }, async ({
+  browser,
+  server,
+}) => {
   const room = await (await browser.newContext({ reducedMotion: 'reduce', serviceWorkers: 'block' })).newPage();
   let url = server.phones + (await openClass(room, server, 'first-election', en.menus.present));
   if (atLevel('release')) {

@@ -7,6 +7,7 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
+import { sampleSize } from '../../../test/level.ts';
 import {
   applyGroupAnswers,
   findDecisionsCausingViolation,
@@ -105,7 +106,7 @@ describe('the class as the cluster', () => {
     ).toEqual(scenarioToSpec(scene).actions);
   });
 
-  const seeds = Array.from({ length: Number(process.env['CLASS_SEEDS'] ?? 6) }, (_, nth) => nth + 1);
+  const seeds = Array.from({ length: sampleSize(6, 24) }, (_, nth) => nth + 1);
   it.each(seeds)(
     'attributes each violation to a decision, and replays from its link, with random mistakes %i',
     async (seed) => {

@@ -96,7 +96,7 @@ test('a user describes a custom log format, reads the report and saves the descr
   await page.close();
 });
 
-test('an error in a description is reported with its location', async ({ page }) => {
+test('an error in a description is reported with its location', { tag: '@release' }, async ({ page }) => {
   await openWith(page, [
     ['lab.json', '{\n  "logFormat": 1,\n  "lines": [{ "line": "{sever} leads", "means": "started" }]\n}'],
   ]);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fillTemplate } from '../../../src/texts/text.ts';
-import { sampleCases, sampleSize } from '../../../test/level.ts';
+import { sampleCases, sampleSeeds } from '../../../test/level.ts';
 import { anyOf, consecutive, patternOf, startingWith } from '../../../test/message-patterns.ts';
 import { localizeLogReport } from '../src/describe/report.ts';
 import type { DiagnoseTexts } from '../src/texts/index.ts';
@@ -18,8 +18,8 @@ import {
 } from './samples.ts';
 import { en, zhHans } from './texts.ts';
 
-/** Seed range for the random log damage. Override it with `SEEDS=1000..1399`. */
-const [FIRST = 0, LAST = sampleSize(1, 60) - 1] = (process.env['SEEDS']?.split('..') ?? []).map(Number);
+/** The seeds of the random damage to the logs. */
+const SEEDS = sampleSeeds([0], 11);
 
 const ESCAPE = String.fromCharCode(27);
 
@@ -54,7 +54,7 @@ function mergeLogs(logs: readonly SampleLogFile[]): SampleLogFile {
   };
 }
 
-describe.each(sampleCases(SAMPLE_CLUSTERS, 9))('the logs of %s', (cluster) => {
+describe.each(sampleCases(SAMPLE_CLUSTERS, 4, 'release'))('the logs of %s', (cluster) => {
   const logs = loadSampleLogs(cluster);
   const report = analyzeSampleLogs(logs);
   const sentences = listFindingSentences(report);
@@ -73,7 +73,7 @@ describe.each(sampleCases(SAMPLE_CLUSTERS, 9))('the logs of %s', (cluster) => {
   });
 });
 
-describe.each(sampleCases(SAMPLE_CLUSTERS, 9))('the report about %s', (cluster) => {
+describe.each(sampleCases(SAMPLE_CLUSTERS, 4, 'release'))('the report about %s', (cluster) => {
   const logs = loadSampleLogs(cluster);
   const whole = createFullLogReport(logs);
   const wrongAbout = (some: readonly SampleLogFile[]): string[] => {
@@ -98,7 +98,7 @@ describe.each(sampleCases(SAMPLE_CLUSTERS, 9))('the report about %s', (cluster) 
 
   it.each(LOG_DAMAGE_KINDS)('makes no false claim if %s', (damage) => {
     const wrong: string[] = [];
-    for (let seed = FIRST; seed <= LAST; seed++)
+    for (const seed of SEEDS)
       wrong.push(...wrongAbout(damageLogs(logs, damage, seed)).map((text) => `seed ${seed}: ${text}`));
     expect(wrong).toEqual([]);
   });

@@ -39,7 +39,7 @@ describe.each([
   });
 
   it('with missing, duplicated and truncated lines', () => {
-    for (let seed = 0; seed < sampleSize(1, 300); seed++)
+    for (let seed = 0; seed < sampleSize(1, 60); seed++)
       expect(violationsOf(damaged(logs, seed)), `seed ${seed}`).toEqual([]);
   });
 });

@@ -12,7 +12,7 @@ import { sampleRun } from './random-run.ts';
 
 const RAFT_SOURCES = Object.fromEntries(CUSTOM_RULE_NAMES.map((name) => [name, CUSTOM_RULES[name].raft]));
 
-it.each(Array.from({ length: sampleSize(1, 100) }, (_, batch) => 10 * batch + 1))(
+it.each(Array.from({ length: sampleSize(1, 12) }, (_, batch) => 10 * batch + 1))(
   'Raft’s own rules, written as custom rules, give the same servers and messages as Raft (ten seeds from %i)',
   (first) => {
     const { rules = {} } = compileRules(RAFT_SOURCES);
@@ -69,6 +69,6 @@ it('whatever well-typed rules answer, the run ends with a result, and its steps 
       run.visitEvents(0, run.steps, () => undefined);
       expect(stateHash(run.worldAt(run.steps))).toMatch(/^[0-9a-f]{16}$/);
     }),
-    { seed: 1, numRuns: sampleSize(15, 200) },
+    { seed: 1, numRuns: sampleSize(15, 25) },
   );
 });

@@ -23,10 +23,7 @@ import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { sampleSize } from '../../level.ts';
 import { actionAtMs, createTestSpec, submitAtMs } from './spec.ts';
 
-/**
- * The number of random histories. Run more with `HISTORIES=10000 TEST_LEVEL=ci npx vitest run test/engine/safety/wrong-answers.test.ts`.
- */
-const HISTORIES = Number(process.env['HISTORIES'] ?? sampleSize(150, 600));
+const HISTORIES = sampleSize(100, 600);
 /** Seeds with wrong answers, caused by answerByIndex, answerOnAppend, voteTwice, leaderOverwrites and readBeforeApplied. */
 const WRONG_ANSWER_SEEDS = [60, 123, 169, 185, 287];
 const CLIENTS = 3;

@@ -110,7 +110,9 @@ test('the first screen is painted with at most 100 kB besides fonts, before the 
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(100_000);
 });
 
-test('a click crashes the leader of the opening cluster, and the value survives', async ({ page }) => {
+test('a click crashes the leader of the opening cluster, and the value survives', { tag: '@release' }, async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.clock.install();
   await page.goto('./article/');
@@ -182,7 +184,10 @@ test('the mouse drags a crash, a late message and a timeout, and the consequence
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('a finger drags a command without scrolling, and picks groups', async ({ page, browserName }) => {
+  test('a finger drags a command without scrolling, and picks groups', { tag: '@release' }, async ({
+    page,
+    browserName,
+  }) => {
     await page.goto('./article/');
     const groups = await wake(page, 'majorities');
     await groups.getByRole('group', { name: 'Another group' }).getByLabel('S3').tap();
@@ -218,7 +223,7 @@ test('a question covers the ending until it is answered, but not in print', asyn
   await expect(figure.getByRole('status')).toContainText('S5 has overwritten x=2');
 });
 
-test('a typed rule plays at once, and a mistake in it is explained', async ({ page }) => {
+test('a typed rule plays at once, and a mistake in it is explained', { tag: '@release' }, async ({ page }) => {
   await page.goto('./article/');
   const figure = await wake(page, 'stale-candidate');
   await figure.getByRole('textbox').fill('lastLogTerm >= myLastLogTerm');
@@ -231,7 +236,7 @@ test('a typed rule plays at once, and a mistake in it is explained', async ({ pa
 test.describe('without the engine', () => {
   test.use({ expectedErrors: [/Failed to|^uncaught/] });
 
-  test('a figure stays a picture and says why', async ({ page }) => {
+  test('a figure stays a picture and says why', { tag: '@release' }, async ({ page }) => {
     await page.route('**/live-figure-*.js', (route) => route.abort());
     await page.goto('./article/#figure-quorum');
     await expect(page.locator('#figure-quorum')).toContainText('S4');
@@ -325,7 +330,9 @@ test('a rule that merely survives the figure’s run says so, and leads to a run
   await expect(page.locator('.rule-result[data-verdict="unsafe"]')).toBeVisible({ timeout: 90_000 });
 });
 
-test('a section names its chapter, and hides the answer until its question is answered', async ({ page }) => {
+test('a section names its chapter, and hides the answer until its question is answered', { tag: '@release' }, async ({
+  page,
+}) => {
   await page.goto('./article/');
   await expect(page.locator('#terms')).toHaveAttribute('data-chapter', '2');
   await expect(page.locator('#the-last-trap')).toHaveAttribute('data-chapter', '8');

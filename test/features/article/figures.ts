@@ -13,10 +13,10 @@ export const FIGURE_NAMES = [...ARTICLE.matchAll(/\(figures\/(.+)\.json\)/g)].ma
 
 const runs = new Map<string, FigureRun[]>();
 
-/** Returns the run for every setting of a figure's controls. Of the many pairs of groups, the quick run takes a sample. */
+/** Returns the run for every setting of a figure's controls. Of the many pairs of groups, only the release level takes all. */
 export async function listRuns(name: string): Promise<FigureRun[]> {
   const file = await loadFigure(name);
-  const isSampled = file.figure.picture.kind === 'groups' && !atLevel('ci');
+  const isSampled = file.figure.picture.kind === 'groups' && !atLevel('release');
   const settings = listSettings(file).filter((_, nth) => !isSampled || nth % 7 === 0);
   const own = runs.get(name) ?? settings.map((setting) => runFigure(file, setting));
   runs.set(name, own);

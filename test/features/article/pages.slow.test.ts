@@ -82,6 +82,7 @@ test.each(
   sampleCases(
     LIBRARY.filter((scene) => !isScript(scene)),
     12,
+    'release',
   ),
 )('the page of the scene $id folds away an answer for each question', async (scene) => {
   const { body, path } = await renderScenePage(scene);

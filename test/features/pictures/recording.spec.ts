@@ -16,7 +16,9 @@ test.beforeEach(async ({ page }) => {
   await page.getByRole('button', { name: en.figures.open }).click();
 });
 
-test('a long recording shows progress, and can be stopped by the key that started it', async ({ page }) => {
+test('a long recording shows progress, and can be stopped by the key that started it', { tag: '@release' }, async ({
+  page,
+}) => {
   await page.getByLabel(en.figures.recording.pace).selectOption('10 ms');
   const gif = page.getByRole('button', { name: 'GIF', exact: true });
   await gif.press('Enter');

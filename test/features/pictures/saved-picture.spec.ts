@@ -69,7 +69,7 @@ test('a picture that only the page can draw is saved as displayed', { tag: '@rel
   expect(svg).not.toMatch(/var\(--|class=/);
 });
 
-test('a picture is printed on one slide', async ({ page }) => {
+test('a picture is printed on one slide', { tag: '@release' }, async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await page.goto('/#/scene/old-term-trap?stop=2');
   await openDialog(page);

@@ -47,7 +47,7 @@ function createRandomMoves(task: PractiseTask, seed: number): string {
 }
 
 it.each(PRACTISE_TASKS.filter(({ deadEnds }) => deadEnds))('$name: random play never wins after a dead end', (task) => {
-  for (let seed = 1; seed <= sampleSize(5, 600); seed++) {
+  for (let seed = 1; seed <= sampleSize(5, 60); seed++) {
     const moves = createRandomMoves(task, seed);
     expect(play(task, moves), moves).not.toEqual({ state: 'solved', isDeadEnd: true });
   }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { sampleCases } from '../../level.ts';
 import { inOrder } from '../../message-patterns.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
@@ -51,10 +52,16 @@ test('search says which server is down while the cluster is stuck, and shows tha
   expect(output.split('\n').length).toBeLessThan(25);
 });
 
-test.each([
-  ['votes >= servers / 2', 'unsafe'],
-  ['votes == servers', 'stuck'],
-])('search exits with 3 for the rule %s, which is %s', async (win, verdict) => {
+test.each(
+  sampleCases(
+    [
+      ['votes >= servers / 2', 'unsafe'],
+      ['votes == servers', 'stuck'],
+    ],
+    2,
+    'release',
+  ),
+)('search exits with 3 for the rule %s, which is %s', async (win, verdict) => {
   const { exit, output } = await search({ win }, ' --json');
   expect(exit).toBe(3);
   expect(JSON.parse(output)).toMatchObject({ verdict, scenario: { rules: { win } } });

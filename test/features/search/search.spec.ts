@@ -51,7 +51,7 @@ test('a broken rule has a demonstration that needs no search, survives a reload 
   await expect(page.locator('.script-violation').last()).toContainText('S3 votes for S2');
 });
 
-test('a timed demonstration plays as a scene with its two stops', async ({ page }) => {
+test('a timed demonstration plays as a scene with its two stops', { tag: '@release' }, async ({ page }) => {
   await page.goto('./#/experiment/bug-sameTimeoutAgain');
   await page.getByRole('button', { name: words.demonstration.play }).click();
   await page.keyboard.press('ArrowRight');

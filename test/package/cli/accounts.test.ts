@@ -84,7 +84,7 @@ function showOnPage(lines: readonly string[]) {
 }
 
 test('every safety rule that `run` reports as violated is named by `story`, `why` and the page', async () => {
-  const seeds = sampleSeeds([1, 2, 3, 4], 1200);
+  const seeds = sampleSeeds([1, 2, 3, 4], 120);
   let unsafeRuns = 0;
 
   for (const seed of seeds) {

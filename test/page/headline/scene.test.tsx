@@ -209,7 +209,7 @@ it('persists answers across a reload', async () => {
   expect(restored?.guesses).toEqual({ 0: 5 });
 });
 
-it.each(sampleCases(SCENES, 8))('shows every text of $id to a reader who only advances', async ({ id }) => {
+it.each(sampleCases(SCENES, 8, 'release'))('shows every text of $id to a reader who only advances', async ({ id }) => {
   const { beats: stops = [] } = await openSceneAt(id);
   const words: TextContext = {
     text: getMessages('en'),

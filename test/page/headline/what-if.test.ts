@@ -13,7 +13,7 @@ import { seekToCursor } from '../../../src/page/store/store.ts';
 import type { TextContext } from '../../../src/page/store/text.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getMessages } from '../../../src/texts/index.ts';
-import { sampleCases } from '../../level.ts';
+import { firstSeed, sampleCases } from '../../level.ts';
 import { placeholder } from '../../message-patterns.ts';
 import { splitStatements } from '../../texts/describe/truth/facts.ts';
 import { ASK_FOR_VOTES } from '../../texts/describe/truth/present-facts.ts';
@@ -170,16 +170,13 @@ function momentsAfter(step: number, atUs: number): number[] {
   return [step, ...run.laneChanges.map((change) => change.step).filter((changeStep) => changeStep > step), ...seconds];
 }
 
-const SEED = Number(process.env['SEED'] ?? 29);
+const SEED = firstSeed(29);
 
 it.each(
   sampleCases(
-    sampleCases(
-      SCENES.map(({ id }, nth) => ({ id, nth })),
-      3,
-      'release',
-    ),
-    4,
+    SCENES.map(({ id }, nth) => ({ id, nth })),
+    12,
+    'release',
   ),
 )(
   'after a what-if at each stop of $id the script is suspended, the headline is true for ten seconds, and R returns',

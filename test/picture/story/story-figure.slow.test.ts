@@ -47,7 +47,8 @@ describe('nothing overlaps', () => {
   it.each(
     sampleCases(
       SCENES.map(({ id }) => id),
-      15,
+      5,
+      'release',
     ),
   )('in the scene %s', async (id) => {
     const scenario = await loadTestScene(id);

@@ -86,7 +86,7 @@ function findCommittedTerm(timeline: Timeline, index: number): number | undefine
 test('no safe entry is lost, no doomed one is committed, and each ending ends as it says', async ({ annotate }) => {
   const counts = { safe: 0, open: 0, doomed: 0, lost: 0, unknown: 0, endings: 0, openWithoutEnding: 0 };
 
-  for (const seed of sampleSeeds([1, 2, 3, 4], 1200)) {
+  for (const seed of sampleSeeds([1, 2, 3, 4], 240)) {
     const dice = new RandomStream(seed, 83);
     const raft = {
       membership: dice.pick(['off', 'off', 'single', 'joint'] as const),

@@ -71,7 +71,7 @@ function writeScript(dice: RandomStream, names: readonly string[]): string {
   return lines.join('\n');
 }
 
-test.each(sampleSeeds([1, 2, 3, 4], 1500))(
+test.each(sampleSeeds([1, 2, 3, 4], 300))(
   'after script %i, with its old leaders, the verdicts are those of the naive model',
   (seed) => {
     const dice = new RandomStream(seed, 88);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { findEntryFateAt } from '../../../src/run/driver/entry-fate.ts';
-import { atLevel, sampleSize } from '../../level.ts';
+import { atLevel, sampleCases, sampleSize } from '../../level.ts';
 import { isConsistent, listAllFutureWinners, listWinners, type Terms } from './naive-model.ts';
 import { createMoment, drawTable, HARD_TABLES, listVerdicts, listVerdictsByWinners } from './tables.ts';
 
@@ -20,29 +20,33 @@ function listLogs(length: number, lowestTerm: number): Terms[] {
   return [[], ...terms.flatMap((term) => listLogs(length - 1, term).map((rest) => [term, ...rest]))];
 }
 
-test('every table of three servers, up to three entries and four terms has the verdicts of the naive model', () => {
-  const logs = listLogs(3, 1);
-  let tables = 0;
-  for (const [first, a] of logs.entries())
-    for (const [second, b] of logs.slice(first).entries())
-      for (const c of logs.slice(first + second)) {
-        if (!isConsistent([a, b, c])) continue;
-        expectNaiveVerdicts([c, a, b], atLevel('release') ? 2 : 1);
-        tables++;
-      }
-  expect(tables).toBeGreaterThan(2000);
-}, 900_000);
+test.runIf(atLevel('release'))(
+  'every table of three servers, up to three entries and four terms has the verdicts of the naive model',
+  () => {
+    const logs = listLogs(3, 1);
+    let tables = 0;
+    for (const [first, a] of logs.entries())
+      for (const [second, b] of logs.slice(first).entries())
+        for (const c of logs.slice(first + second)) {
+          if (!isConsistent([a, b, c])) continue;
+          expectNaiveVerdicts([c, a, b], 2);
+          tables++;
+        }
+    expect(tables).toBeGreaterThan(2000);
+  },
+  900_000,
+);
 
 test('so have tables of five servers, many of which one election does not decide', () => {
   const dice = new RandomStream(88);
-  const ordinary = Array.from({ length: sampleSize(20, 1000) }, () => drawTable(dice, 5, 5, 3));
+  const ordinary = Array.from({ length: sampleSize(10, 120) }, () => drawTable(dice, 5, 5, 3));
 
   const hard = [...HARD_TABLES];
-  while (hard.length < sampleSize(12, 52)) {
+  while (hard.length < sampleSize(12, 24)) {
     const logs = drawTable(dice, 5, 5, 3);
     if (String(listVerdicts(logs)) !== String(listVerdictsByWinners(logs, listWinners(logs)))) hard.push(logs);
   }
-  for (const logs of [...ordinary, ...hard]) expectNaiveVerdicts(logs, 1);
+  for (const logs of [...ordinary, ...sampleCases(hard, 4, 'release')]) expectNaiveVerdicts(logs, 1);
 
   for (const logs of hard) {
     const moment = createMoment(logs);

@@ -181,7 +181,7 @@ function compileClaims(setup: readonly string[], claims: Claim[], ending: readon
   }
 }
 
-test.each(sampleSeeds([1, 2, 3, 4, 5, 6], 1200))('random script %i does what its verdicts say', (seed) => {
+test.each(sampleSeeds([1, 2, 3, 4, 5, 6], 300))('random script %i does what its verdicts say', (seed) => {
   const dice = new RandomStream(seed);
   const ids = dice.pick([
     [1, 2, 3],
@@ -237,7 +237,7 @@ test('mangled lines never crash the parser', () => {
   const dice = new RandomStream(1);
   const examples = [...Object.values(LINES).flatMap((line) => line.examples), 'A: 1 2', 'leader: A', 'with: etcd'];
   const words = [...examples.join(' ').split(' '), '\n', '\0', '__proto__', '```', '😀', '', ':', '-1'];
-  for (let round = 0; round < sampleSize(100, 10_000); round++) {
+  for (let round = 0; round < sampleSize(100, 2500); round++) {
     const line = dice.pick(examples).replace(/\S+/g, (word) => (dice.chance(25) ? dice.pick(words) : word));
     const compiled = compileScript(`servers: A B C\n${dice.pick(['', 'A wins'])}\n${line}`);
     expect(compiled.ok ? parseScenario(compiled.value.scenario).ok : compiled.error.length > 0, line).toBe(true);

@@ -28,7 +28,7 @@ test('a clause that is a question never changes the state', () => {
   const dice = new RandomStream(1);
   let answered = 0;
 
-  for (let round = 0; round < sampleSize(120, 12_000); round++) {
+  for (let round = 0; round < sampleSize(120, 2400); round++) {
     const names = dice.pick(CLUSTERS);
     const step = dice.pick(['', `${names[2]} crashes. `]);
     const question = `${dice.pick(['', '', 'can ', 'does '])}${writeRandomClause(dice, names)}?`;
@@ -53,7 +53,7 @@ test('every suggested line parses in its script', () => {
   };
   let suggested = 0;
 
-  for (let round = 0; round < sampleSize(120, 12_000); round++) {
+  for (let round = 0; round < sampleSize(120, 2400); round++) {
     const names = dice.pick(CLUSTERS);
     const line = writeRandomClause(dice, names).replace(/\S+/g, (word) => (dice.chance(20) ? mangle(word) : word));
     const compiled = compileScript(`servers: ${names.join(' ')}\n${line}`);

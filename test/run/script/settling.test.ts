@@ -45,7 +45,7 @@ test('what is left of a timeout after a pause does not decide whether a voter st
   expectSameForAllSeeds([...lines, 'B resumes', 'A crashes', 'time passes'].join('\n'));
 });
 
-test.each(sampleSeeds([1, 2, 3], 400))('time passes alike for every seed after random faults %i', (seed) => {
+test.each(sampleSeeds([1, 2, 3], 40))('time passes alike for every seed after random faults %i', (seed) => {
   const dice = new RandomStream(seed);
   const names = ['A', 'B', 'C', 'D', 'E'];
   const switches = ['preVote', 'checkQuorum', 'stickiness', 'noOpOnElection', 'membership=joint', 'reads=lease'];

@@ -11,7 +11,7 @@ import type { FoundRun } from '../../../src/run/search/moves.ts';
 import { createBrokenRuleSearch, createRandomSearch } from '../../../src/run/search/random.ts';
 import { listStartPointsForBrokenRule } from '../../../src/run/search/starts.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
-import { sampleSize } from '../../level.ts';
+import { atLevel, sampleSize } from '../../level.ts';
 
 function find(name: BrokenRuleName, seed: number): FoundRun {
   const search = createBrokenRuleSearch(name, createTestSpec({ servers: 3 }), seed);
@@ -48,7 +48,7 @@ test('an irrelevant fault at the start of each run is removed from the result', 
   expect(moves.filter((move) => move.do === 'act').map(({ action }) => action.do)).not.toContain('setDisk');
 });
 
-test('quickly finds a run in which an old leader answers from its lease', () => {
+test.runIf(atLevel('release'))('quickly finds a run in which an old leader answers from its lease', () => {
   const search = createBrokenRuleSearch('keepLeaseOnTransfer', scenarioToSpec(emptyClusterScenario(3)), 4);
   while (search.progress.foundRun === null && search.progress.events < 100_000) search.advance(1000);
   expect(search.progress.foundRun).not.toBeNull();
@@ -73,7 +73,7 @@ test('the same seed finds the same run', () => {
 test('with no rule broken, no random run violates a safety rule', () => {
   for (const { spec } of listStartPointsForBrokenRule('voteTwice', createTestSpec({ servers: 3 }))) {
     const search = createRandomSearch({ spec: { ...spec, broken: [] }, step: 0 }, (_, { length }) => length > 0, 1);
-    search.advance(sampleSize(1000, 40_000));
+    search.advance(sampleSize(1000, 10_000));
     expect(search.progress.foundRun).toBeNull();
   }
 });

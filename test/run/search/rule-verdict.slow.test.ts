@@ -6,6 +6,7 @@ import { writeVerdictScript } from '../../../src/run/search/verdict-script.ts';
 import { playCounterexample } from '../../../src/run/transcription/played-counterexample.ts';
 import { formatScriptedCounterexample } from '../../../src/texts/describe/story/scripted-counterexample.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { atLevel } from '../../level.ts';
 import { anyOf } from '../../message-patterns.ts';
 import { findCounterexample, tell } from './find-counterexample.ts';
 
@@ -26,7 +27,7 @@ describe('the stored scripts', () => {
     expect(tellScript(LONGER_LOG_WINS)).toMatchSnapshot();
   });
 
-  test('show that nobody wins if a vote needs a log that is both as long and as new', () => {
+  test.runIf(atLevel('release'))('show that nobody wins if a vote needs a log that is both as long and as new', () => {
     const vote = 'votedFor == none && lastLogIndex >= myLastLogIndex && lastLogTerm >= myLastLogTerm';
     expect(tellScript({ vote })).toMatchSnapshot();
   });
@@ -45,7 +46,7 @@ describe('a random counterexample', () => {
     expect(script?.text).not.toContain('noOpOnElection');
   });
 
-  test('shortens a request to refute an uncapped commit index', () => {
+  test.runIf(atLevel('release'))('shortens a request to refute an uncapped commit index', () => {
     const found = findCounterexample({ followerCommit: 'leaderCommit' }, RANDOM);
     expect(found.kind).toBe('unsafe');
     expect(tell(found)).toMatch(anyOf(en.story.messages.emptied, en.story.messages.shortened));

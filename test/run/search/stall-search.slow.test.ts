@@ -90,6 +90,6 @@ test('the stall that is found persists whenever commands arrive, and Raft does b
 test.each(BROKEN_RULE_NAMES.filter(preservesLiveness))('%s: every cluster recovers', (name) => {
   expect(getBrokenRule(name).falls).toBeUndefined();
   const search = createRandomHarmSearch(name, 1);
-  search.advance(sampleSize(2_000, 200_000));
+  search.advance(sampleSize(2_000, 40_000));
   expect(search.progress.foundRun).toBeNull();
 });

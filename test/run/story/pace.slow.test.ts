@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { atLevel } from '../../level.ts';
+import { sampleSize } from '../../level.ts';
 import { demonstrate } from './demonstration.ts';
 
-const SEEDS = Array.from({ length: atLevel('ci') ? 20 : 1 }, (_, nth) => 500 + nth);
+const SEEDS = Array.from({ length: sampleSize(1, 20) }, (_, nth) => 500 + nth);
 
 test.each(SEEDS)(
   'with seed %i, headlines are short, stand for two seconds, and follow an action within six',

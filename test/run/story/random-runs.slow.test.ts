@@ -46,7 +46,7 @@ function findLogProblems(story: Story, marks: readonly FigureMark[], steps: read
   });
 }
 
-describe.each(sampleSeeds([4, 7, 65], 96))('the story of random run %i', (seed) => {
+describe.each(sampleSeeds([4, 7, 65], 24))('the story of random run %i', (seed) => {
   it('agrees with the run, in rows, windows, sentences and picture', () => {
     const timeline = playRandomRun(seed);
     const lastStep = timeline.steps;

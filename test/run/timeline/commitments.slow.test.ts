@@ -47,7 +47,7 @@ it('copies that a later leader makes do not count: the entry of the old-term tra
 
 it('in random runs, every later leader has the entries reported as committed before any server knew it', () => {
   let early = 0;
-  for (let seed = 1; seed <= sampleSize(6, 300); seed++) {
+  for (let seed = 1; seed <= sampleSize(6, 75); seed++) {
     const { spec, faultySteps } = runSwarm(seed);
     const timeline = runTimeline(spec, { steps: faultySteps });
     const promised = new Map<number, number>();

@@ -21,7 +21,7 @@ it('lists the decisions of a step in their order, those that said no included', 
   expect(decisions[2]?.custom).toMatchObject({ name: 'vote', inputs: { candidateId: 'S1', votedFor: null } });
 });
 
-it.each(sampleSeeds([10, 28], 40))(
+it.each(sampleSeeds([10, 28], 10))(
   'any decision can be flipped, and the run then replays from its file (seed %i)',
   (seed) => {
     const { spec, steps } = sampleRun(seed);

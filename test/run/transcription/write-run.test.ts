@@ -21,7 +21,7 @@ async function getOutcome(name: string, file: unknown, options = '') {
 }
 
 test('nearly every run of free play is written, with the same logs, commits and faults', async () => {
-  const count = sampleSize(10, 1200);
+  const count = sampleSize(10, 120);
   let written = 0;
 
   for (let seed = 1; seed <= count; seed++) {

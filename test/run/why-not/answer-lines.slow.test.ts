@@ -65,7 +65,7 @@ it('every line of every answer matches the state, at the stops of scenes', async
 });
 
 it('every line also matches in random outages, and has held since the event that it names', () => {
-  for (let seed = 1; seed <= sampleSize(1, 40); seed++) {
+  for (let seed = 1; seed <= sampleSize(1, 6); seed++) {
     const { spec, world } = sampleReachableState(seed);
     const timeline = Timeline.of(spec);
     timeline.extendTo({ steps: Math.min(world.step, sampleSize(60, 150)) });

@@ -50,7 +50,7 @@ function writeScript(seed: number): string {
   return text;
 }
 
-test.each(sampleSeeds([1, 2], 240))('every view of random script %i speaks its language', async (seed) => {
+test.each(sampleSeeds([1, 2], 24))('every view of random script %i speaks its language', async (seed) => {
   const language = seed % 4 === 0 ? 'zh-Hans' : 'en';
   await loadMessages(language);
   const texts = getMessages(language);

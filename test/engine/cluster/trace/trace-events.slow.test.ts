@@ -16,7 +16,7 @@ import { findUnexplainedChanges, type RecordedStep, visitRecordedSteps } from '.
  */
 
 const AFTERWARDS_MS = 2_000;
-const SEEDS = Array.from({ length: sampleSize(1, 30) }, (_, place) => place + 1);
+const SEEDS = Array.from({ length: sampleSize(1, 10) }, (_, place) => place + 1);
 
 interface Found {
   readonly spec: ClusterSpec;
@@ -49,7 +49,7 @@ const NAMES = SCENES.flatMap(({ id, variants = [] }) => [
 ]);
 
 describe('every change is explained, and every decision follows from its values', () => {
-  it.each(sampleCases(NAMES, 8))('in the scene %s %s', async (id, variant) => {
+  it.each(sampleCases(NAMES, 8, 'release'))('in the scene %s %s', async (id, variant) => {
     const found = await sceneRun(id, variant);
     const { complaints: problems, decisions } = check(found);
     expect(problems).toEqual([]);

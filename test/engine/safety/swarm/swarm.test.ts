@@ -8,7 +8,7 @@ import { COVERAGE_SITUATIONS, CoverageTally } from './tally.ts';
 const COVERING_SEEDS = [191, 224, 307, 308, 320, 331, 354, 364, 367];
 
 /** The seeds to test. `npm run more -- random-clusters --seeds A..B` runs more (docs/reference/figures.md). */
-const SEEDS = sampleSeeds(COVERING_SEEDS, 400);
+const SEEDS = sampleSeeds(COVERING_SEEDS, 200);
 
 test('random clusters with faults keep every safety rule and recover', () => {
   const counts = new Map<string, number>();

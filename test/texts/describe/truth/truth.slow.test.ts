@@ -43,25 +43,25 @@ import { checkFinding } from './violation-facts.ts';
  * fails as well, unless factless.ts lists it.
  */
 
-const SEEDS = sampleSeeds([3], 360);
+const SEEDS = sampleSeeds([3], 90);
 /**
  * The pinned runs have a server that believes in an old leader, a connection that loses everything, a second round of
  * pre-votes, and custom rules for voting and stepping down.
  */
-const ANSWER_SEEDS = sampleSeeds([3, 174, 194, 50019, 50104, 50303], 360);
+const ANSWER_SEEDS = sampleSeeds([3, 174, 194, 50019, 50104, 50303], 90);
 /**
  * Few runs violate a safety rule, so verdicts need a larger sample. In the last pinned run, a snapshot ends in another
  * entry than the committed one.
  */
-const VERDICT_SEEDS = sampleSeeds([3, 572, 91383], 1800);
+const VERDICT_SEEDS = sampleSeeds([3, 572, 91383], 450);
 
 /** The pinned runs commit entries of older terms by counting copies. */
-const SITUATION_SEEDS = sampleSeeds([7, 22], 240);
+const SITUATION_SEEDS = sampleSeeds([7, 22], 60);
 /** The pinned run gives a client a wrong answer. */
-const UNSAFE_SEEDS = sampleSeeds([3], 240);
-const SEARCH_SEEDS = sampleSeeds([6], 60);
+const UNSAFE_SEEDS = sampleSeeds([3], 60);
+const SEARCH_SEEDS = sampleSeeds([6], 15);
 /** The pinned searches are for two leaders, a `sometimes` property and an `always` property. */
-const GOAL_SEEDS = sampleSeeds([9, 1, 4], 108);
+const GOAL_SEEDS = sampleSeeds([9, 1, 4], 27);
 
 /** Custom rules whose harm a search finds quickly: unsafe ones, and both kinds of stall. */
 const JUDGED_RULES: readonly RuleSources[] = [

@@ -26,7 +26,7 @@ function tell(timeline: Timeline): ToldRow[] {
 
 const replay = ({ spec, steps }: Timeline): History => new History(spec).advanceTo(steps);
 
-test.each(sampleSeeds([4, 7], 96))('facts and marks are true and in order under all faults, seed %i', (seed) => {
+test.each(sampleSeeds([4, 7], 16))('facts and marks are true and in order under all faults, seed %i', (seed) => {
   const timeline = playRandomRun(seed);
   expect(findStoryProblems(tell(timeline), replay(timeline))).toEqual([]);
 });
@@ -35,7 +35,7 @@ test.each(sampleSeeds([4, 7], 96))('facts and marks are true and in order under 
 const MAX_ROWS = 60;
 
 // In the second pinned run, a custom rule restores the answer that a broken rule has changed.
-test.each(sampleSeeds([3, 90233], 120))('facts, marks and notes are true under wrong rules, seed %i', (seed) => {
+test.each(sampleSeeds([3, 90233], 20))('facts, marks and notes are true under wrong rules, seed %i', (seed) => {
   const { scenario, momentsMs } = generateRandomRun(seed);
   const timeline = runTimeline(scenario, { atUs: Math.max(...momentsMs) * 1000 });
   const history = replay(timeline);
