@@ -39,6 +39,7 @@ export default defineConfig(({ mode }) => {
     env: { TEST_LEVEL: level }, // read by test/level.ts
     // Tests run in virtual time, so a busy machine's speed must not decide their result.
     testTimeout: level === 'release' ? 1_200_000 : 120_000,
+    hookTimeout: 120_000,
     experimental: { fsModuleCache: true }, // keeps the transformed modules between runs
     isolate: false, // tests share no mutable state, so each worker loads the modules only once
     // The engine allocates many short-lived objects, so a larger young generation avoids most garbage collections.
