@@ -14,7 +14,7 @@ export type RecordKind = 'manual' | 'results' | 'scripts';
 
 export const recordPath = (release: string, kind: RecordKind): string => `test/compat/records/${release}-${kind}.jsonl`;
 
-/** Reads the stored outputs of these releases. A release stores only those that no earlier one has. */
+/** Reads the stored outputs of these releases. What several releases share is stored for only one of them. */
 export function readRecords<Row>(
   kind: RecordKind,
   releases: readonly string[] = RELEASES,
