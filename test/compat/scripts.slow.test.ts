@@ -14,26 +14,26 @@ import { observeMarks, observeStates, recordScripts, type ScriptRecord } from '.
 /** The scripts that a release has misread. The changelog names their kinds. */
 const CORRECTED = readCases('test/run/script/testdata/corrected.txt').map(({ script }) => script);
 
-async function expectSameLines(records: readonly ScriptRecord[]): Promise<void> {
-  expect(records.length).toBeGreaterThan(200);
+const isPromised = ({ script }: ScriptRecord): boolean => !CORRECTED.includes(script);
 
-  for (const { script, states, marks } of records) {
-    if (CORRECTED.includes(script)) continue;
-
-    const currentStates = await observeStates(library, script);
-    expect.soft(currentStates?.slice(0, states.length), script).toBe(states);
-    expect.soft(observeMarks(compiler, script).slice(0, marks.length), script).toBe(marks);
-  }
+async function expectSameLines({ script, states, marks }: ScriptRecord): Promise<void> {
+  const currentStates = await observeStates(library, script);
+  expect.soft(currentStates?.slice(0, states.length), script).toBe(states);
+  expect.soft(observeMarks(compiler, script).slice(0, marks.length), script).toBe(marks);
 }
 
-test('scripts have the marks, terms and logs that the releases have stored', async () => {
-  await expectSameLines(readRecords<ScriptRecord>('scripts'));
-});
+test.each(readRecords<ScriptRecord>('scripts').filter(isPromised))(
+  'script %# has the marks, terms and logs of $release',
+  expectSameLines,
+);
 
 test.runIf(atLevel('release')).each(RELEASES.slice(-2))(
   'scripts that were written since %s play as they do there',
   async (release) => {
     buildRelease(release);
-    await expectSameLines(await recordScripts(release));
+    const records = (await recordScripts(release)).filter(isPromised);
+
+    expect(records.length).toBeGreaterThan(200);
+    for (const record of records) await expectSameLines(record);
   },
 );
