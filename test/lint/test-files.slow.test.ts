@@ -5,16 +5,17 @@ import { listTestFiles } from '../project-files.ts';
 
 function listWith(runner: string, ...args: string[]): string {
   const env = { ...process.env, TEST_LEVEL: 'release' };
-  return execFileSync(process.execPath, [`node_modules/${runner}`, ...args], { encoding: 'utf8', env }).replaceAll(
-    '\\',
-    '/',
-  );
+  return execFileSync(process.execPath, [`node_modules/${runner}`, ...args], {
+    encoding: 'utf8',
+    env,
+    maxBuffer: 1e8,
+  }).replaceAll('\\', '/');
 }
 
 test('every test file is run by some level', () => {
   const listed =
     listWith('vitest/vitest.mjs', 'list', '--filesOnly', '--mode=full') +
-    listWith('@playwright/test/cli.js', 'test', '--list');
+    listWith('@playwright/test/cli.js', 'test', '--list', '--reporter=json');
 
   const files = listTestFiles(/\.(?:test|spec)\.\w+$/);
   expect(files.length).toBeGreaterThan(0);
