@@ -11,14 +11,23 @@ const inDom = {
 
 const ALL_TESTS = [
   { name: 'node', include: ['{test,plugins}/**/*.test.ts'], exclude: DOM_TESTS },
-  { name: 'dom', include: DOM_TESTS, ...inDom },
+  { name: 'dom', include: DOM_TESTS, exclude: [], ...inDom },
 ];
 
-/** The part that `npm test` selects with `--mode quick`. */
-const QUICK_TESTS = [
-  { name: 'node', include: ['test/**/*.test.ts'], exclude: [...DOM_TESTS, '**/*.slow.test.ts'] },
-  { name: 'dom', include: ['test/page/main-job.test.tsx', 'test/page/random-use/random-use.test.ts'], ...inDom },
-];
+const QUICK_DOM_TESTS = ['test/page/main-job.test.tsx', 'test/page/random-use/random-use.test.ts'];
+const SLOW_NODE_TESTS = ['test/**/*.slow.test.ts', 'plugins/**/*.test.ts'];
+
+/** `npm test` and `npm run test:heavy` select these two parts by their mode. Each file is in exactly one. */
+const PARTS: Record<string, typeof ALL_TESTS> = {
+  quick: [
+    { name: 'node', include: ['test/**/*.test.ts'], exclude: [...DOM_TESTS, ...SLOW_NODE_TESTS] },
+    { name: 'dom', include: QUICK_DOM_TESTS, exclude: [], ...inDom },
+  ],
+  heavy: [
+    { name: 'node', include: SLOW_NODE_TESTS, exclude: DOM_TESTS },
+    { name: 'dom', include: DOM_TESTS, exclude: QUICK_DOM_TESTS, ...inDom },
+  ],
+};
 
 /** Vite expands an import of a computed path to the files that exist, so a cached module would miss a new language. */
 const uncachedFolderImports: Plugin = {
@@ -30,10 +39,10 @@ const uncachedFolderImports: Plugin = {
 
 // Separate from vite.config.ts, whose build plugins import the engine and take seconds to load.
 export default defineConfig(({ mode }) => {
-  // An npm script cannot set a variable in a way that works in every shell, so it passes `--mode full` instead.
-  const defaultLevel = mode === 'full' ? 'ci' : 'quick';
+  // An npm script cannot set a variable in a way that works in every shell, so it passes a mode instead.
+  const defaultLevel = mode === 'full' || mode === 'heavy' ? 'ci' : 'quick';
   const level = process.env['TEST_LEVEL'] ?? defaultLevel;
-  const projects = mode === 'quick' ? QUICK_TESTS : ALL_TESTS;
+  const projects = PARTS[mode] ?? ALL_TESTS;
 
   const shared = {
     env: { TEST_LEVEL: level }, // read by test/level.ts

@@ -2,6 +2,8 @@
 // result of each, and fails if any has failed.
 import spawn from 'cross-spawn'; // on Windows, npm is a batch file, which Node cannot start directly
 
+process.env.TEST_LEVEL ??= 'ci';
+
 function runStage(name) {
   const startMs = performance.now();
   const { status } = spawn.sync('npm', ['run', name], { stdio: 'inherit' });

@@ -14,7 +14,8 @@ function listWith(runner: string, ...args: string[]): string {
 
 test('every test file is run by some level', () => {
   const listed =
-    listWith('vitest/vitest.mjs', 'list', '--filesOnly', '--mode=full') +
+    listWith('vitest/vitest.mjs', 'list', '--filesOnly', '--mode=quick') +
+    listWith('vitest/vitest.mjs', 'list', '--filesOnly', '--mode=heavy') +
     listWith('@playwright/test/cli.js', 'test', '--list', '--reporter=json');
 
   const files = listTestFiles(/\.(?:test|spec)\.\w+$/);
@@ -22,7 +23,9 @@ test('every test file is run by some level', () => {
   expect(files.filter((file) => !listed.includes(file))).toEqual([]);
 });
 
-test('the checks select no part of the tests', () => {
-  expect(manifest.scripts['test:heavy']).toBe('vitest run --mode full');
+test('the checks run the commands whose files are listed above', () => {
+  expect(manifest.scripts['test:all']).toMatch(/ test .* test:heavy .* test:browser /);
+  expect(manifest.scripts.test).toMatch(/ vitest run --mode quick$/);
+  expect(manifest.scripts['test:heavy']).toBe('vitest run --mode heavy');
   expect(manifest.scripts['test:browser']).toMatch(/ playwright test$/);
 });

@@ -12,7 +12,7 @@ import { type Evidence, isMajority, listVoters } from './evidence.ts';
 
 /** What the run must show for each kind of remark. The table is exhaustive, so a new kind does not compile without one. */
 
-export interface Said {
+interface Said {
   readonly remark: Remark;
   readonly server: number;
   readonly others: readonly number[];
