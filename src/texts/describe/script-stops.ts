@@ -148,7 +148,7 @@ function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Text
 
   // Only the line says what exactly is asked, so it stays above the author's words.
   const unsaidAction = action === question ? '' : action;
-  return {
+  const stop: RunStop = {
     afterStep: played.lastStep,
     line: played.line,
     text: toText(said === '' ? unsaidAction : question),
@@ -157,6 +157,10 @@ function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Text
     parts: { ...parts, question: withInstruction(question) },
     ...form,
   };
+
+  // What is committed does not tell who wins. Typed logs come in the table of verdicts, which has to stay hidden.
+  const isAboutElection = played.question === 'canWin' && played.lastStep > 0;
+  return isAboutElection ? { ...stop, focus: { hides: 'nothing' } } : stop;
 }
 
 /** Logs alone are a question. */
