@@ -40,7 +40,7 @@ afterEach(async () => {
   await vi.dynamicImportSettled();
 });
 
-// jsdom lacks these methods of dialogs, scrolling and SVG elements.
+// jsdom lacks these methods of dialogs, popovers, scrolling and SVG elements.
 HTMLDialogElement.prototype.showModal = function showModal() {
   this.open = true;
 };
@@ -50,6 +50,7 @@ HTMLDialogElement.prototype.close = function close() {
   queueMicrotask(() => this.dispatchEvent(new Event('close')));
 };
 Object.assign(Element.prototype, { scrollTo: () => undefined, scrollIntoView: () => undefined });
+Object.assign(HTMLElement.prototype, { hidePopover: () => undefined });
 // Without layout no size ever changes. Tests that need sizes use stub-element-size.ts.
 window.ResizeObserver = class {
   observe = () => undefined;

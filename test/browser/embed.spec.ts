@@ -250,6 +250,7 @@ test('a link gets a QR code that encodes it, or a message if it is too long', { 
   await page.getByRole('link', { name: en.topbar.places.teach }).click();
   await page.getByRole('link', { name: learnTexts.playlistCards.pick }).click();
   await page.getByRole('searchbox').fill('lease');
+  await page.getByRole('button', { name: learnTexts.playlistCards.moreFor('Figure 6.3: a lease') }).click();
   await page.getByRole('button', { name: en.embed.qrOf('Figure 6.3: a lease') }).click();
   await expect(page.getByRole('img', { name: /#\/scene\/lease$/ })).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);

@@ -1,4 +1,5 @@
 import type { BrowserContext, Frame, Page } from '@playwright/test';
+import { playlistCards } from '../../src/features/learn/texts/en/playlist-cards.ts';
 import { author } from '../../src/features/lecture/texts/en/author.ts';
 import { speaker } from '../../src/features/lecture/texts/en/speaker.ts';
 import { en } from '../../src/texts/en/index.ts';
@@ -121,7 +122,10 @@ const MOMENTS: readonly Moment[] = [
   {
     name: 'the code of a scene',
     // Use the keyboard, because late-loading styles can move the button away from the pointer.
-    action: (user) => user.frame.getByRole('button', { name: en.embed.qrOf('Split vote') }).press('Enter'),
+    action: async ({ frame }) => {
+      for (const name of [playlistCards.moreFor('Split vote'), en.embed.qrOf('Split vote')])
+        await frame.getByRole('button', { name, exact: true }).press('Enter');
+    },
     shows: '.code-large',
     end: (user) => close(user).then(() => user.frame.locator('.topbar-back, .topbar-home').last().click()),
   },

@@ -13,7 +13,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 test('a scene is dragged to another place of the list, and moved on with the arrow keys', async ({ page }) => {
   await page.goto('/#/teach');
-  await button(page, learnTexts.playlistCards.planOf(learnTexts.playlistCards.shortLecture)).click();
+  await button(page, learnTexts.playlistCards.moreFor(learnTexts.playlistCards.shortLecture)).click();
   await button(page, learnTexts.playlistCards.editCopyOf(learnTexts.playlistCards.shortLecture)).click();
   const [first = '', second = '', third = '', fourth = ''] = await titles(page).allInnerTexts();
   const getOrder = async () => (await titles(page).allInnerTexts()).slice(0, 4);
@@ -29,7 +29,7 @@ test('a scene is dragged to another place of the list, and moved on with the arr
 
 test('a list with an edited scene is saved as a file and opens from it', { tag: '@release' }, async ({ page }) => {
   await page.goto('/#/learn/playlists');
-  await button(page, learnTexts.playlistCards.planOf(learnTexts.playlistCards.shortLecture)).click();
+  await button(page, learnTexts.playlistCards.moreFor(learnTexts.playlistCards.shortLecture)).click();
   await button(page, learnTexts.playlistCards.editCopyOf(learnTexts.playlistCards.shortLecture)).click();
   await button(page, 'Edit Same log, same state').click();
   await page.getByRole('textbox', { name: lectureTexts.author.sceneTitle }).fill('My opening');
@@ -37,11 +37,13 @@ test('a list with an edited scene is saved as a file and opens from it', { tag: 
   expect(await findAxeViolations(page)).toEqual([]);
   await button(page, lectureTexts.author.saveInPlaylist).click();
   await button(page, lectureTexts.author.showPlaylist).click();
+  await button(page, learnTexts.playlistCards.moreFor(learnTexts.playlistCards.own)).click();
   const downloading = page.waitForEvent('download');
   await button(page, en.dialogs.share.save).click();
   const file = await (await downloading).path();
+  await button(page, learnTexts.playlistCards.moreFor(learnTexts.playlistCards.own)).click();
   await button(page, learnTexts.playlistCards.clear).click();
-  await page.locator('.learn-lists input[type="file"]').setInputFiles(file);
+  await page.locator('.playlist-own input[type="file"]').setInputFiles(file);
   await expect(page.locator('.topbar-title')).toHaveText('My opening');
   await expect(page.getByRole('link', { name: en.playlists.placeSaid(1, 10) })).toBeVisible();
 });

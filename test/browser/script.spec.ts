@@ -164,7 +164,7 @@ test('a script in a playlist is presented line by line, and leads on to the next
 
   await page.goto('/#/learn/playlists');
   await page
-    .locator('.learn-lists input[type="file"]')
+    .locator('.playlist-own input[type="file"]')
     .setInputFiles({ name: 'list.json', mimeType: 'application/json', buffer });
   await expect(page.getByRole('link', { name: en.playlists.placeSaid(1, 2) })).toBeVisible();
   await page.keyboard.press('f');

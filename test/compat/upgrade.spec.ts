@@ -60,7 +60,7 @@ for (const release of RELEASES) {
         await test.step('progress, playlist and preferences are intact', async () => {
           await page.goto(`${home}#/learn/playlists`);
           await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-          const lists = page.getByRole('region', { name: playlistCards.heading });
+          const lists = page.getByRole('listitem', { name: playlistCards.own });
           await expect(lists.locator('.playlist-rows li')).toHaveCount(2);
           expect(await page.evaluate(() => Object.fromEntries(Object.entries(localStorage)))).toMatchObject(STORED);
         });

@@ -31,9 +31,10 @@ async function openProfile(browser: Browser, url: string, viewport = { width: 13
 /** Returns the list's link, and the state at the question. */
 async function prepareLecture(page: Page): Promise<{ readonly link: string; readonly hash: string }> {
   await page.getByRole('link', { name: en.topbar.places.teach }).click();
-  await button(page, 'View plan: A 45-minute lecture').click();
+  await button(page, playlistCards.moreFor(playlistCards.shortLecture)).click();
   await button(page, 'Edit a copy: A 45-minute lecture').click();
   await button(page, 'Remove Split vote').click();
+  await button(page, playlistCards.moreFor(playlistCards.own)).click();
   await button(page, lectureLabels.addRun).click();
   await page
     .locator('.live-foot')
@@ -52,6 +53,7 @@ async function prepareLecture(page: Page): Promise<{ readonly link: string; read
   await button(page, lectureTexts.author.showPlaylist).click();
   await button(page, 'Move My crash').press('Home');
   await page.keyboard.press('ArrowDown');
+  await button(page, playlistCards.moreFor(playlistCards.own)).click();
   await button(page, 'Copy link: Your playlist').click();
   const confirmation = [en.playlists.copied, playlistCards.includesNotes, en.embed.onlyHere].join(' ');
   await expect(page.getByText(confirmation, { exact: true })).toBeVisible();

@@ -25,6 +25,7 @@ import {
 import { formatPlaylistFile } from '../../run/scenario/playlist-file.ts';
 import { hasNotes } from '../../run/script/writing/student-copy.ts';
 import { getMessages } from '../../texts/index.ts';
+import { CardMenu } from './card-menu.tsx';
 import { LIBRARY_PART } from './library.tsx';
 import { getLearnTexts } from './texts/index.ts';
 import { useReorder } from './use-reorder.ts';
@@ -35,7 +36,7 @@ interface CardProps {
 }
 
 /** Shows the prepared lectures, a playlist that came as a link or file, and the user's own. */
-export function PlaylistsSection() {
+export function PlaylistCards() {
   const { playlistCards: messages } = useToolTexts(getLearnTexts);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
   const active = useAppState(getActivePlaylist);
@@ -43,23 +44,19 @@ export function PlaylistsSection() {
   const isKnown = [[], own, shortLecture, secondLecture, lecture].map(formatPlaylist).includes(formatPlaylist(active));
   const isReceived = !isKnown && !isCoursePlaylist(formatPlaylist(active));
   return (
-    <section className="learn-lists" aria-label={messages.heading}>
-      <div className="learn-lectures">
-        {isReceived && <FixedPlaylistCard name={messages.received} list={active} pictures={[]} />}
+    <>
+      {isReceived && (
         <FixedPlaylistCard
-          name={messages.shortLecture}
-          list={shortLecture}
-          pictures={['first-election', 'up-to-date-log']}
+          name={messages.received}
+          list={active}
+          picture={active.find((scene) => scene.own === undefined)?.id}
         />
-        <FixedPlaylistCard name={messages.lecture} list={lecture} pictures={['two-leaders', 'repairing-logs']} />
-        <FixedPlaylistCard
-          name={messages.secondLecture}
-          list={secondLecture}
-          pictures={['too-far-behind', 'old-and-new']}
-        />
-      </div>
+      )}
+      <FixedPlaylistCard name={messages.shortLecture} list={shortLecture} picture="first-election" />
+      <FixedPlaylistCard name={messages.lecture} list={lecture} picture="repairing-logs" />
+      <FixedPlaylistCard name={messages.secondLecture} list={secondLecture} picture="old-and-new" />
       <OwnPlaylistCard name={messages.own} list={own} />
-    </section>
+    </>
   );
 }
 
@@ -106,7 +103,7 @@ function PlaylistButtons({ name, list, children }: CardProps & { readonly childr
   ];
 
   return (
-    <div className="place-actions">
+    <>
       {actions.map(({ label, text, run }) => (
         <Button key={label} className="place-link" aria-label={label} onClick={() => void run()}>
           {text}
@@ -119,7 +116,7 @@ function PlaylistButtons({ name, list, children }: CardProps & { readonly childr
           {playlists.leave}
         </Button>
       )}
-    </div>
+    </>
   );
 }
 
@@ -128,105 +125,94 @@ function PlaylistSummary({ list }: { readonly list: Playlist }) {
   return <p>{messages.about(list.length, buildPlaylistSchedule(list).at(-1)?.to ?? 0)}</p>;
 }
 
-/** `pictures` are the ids of the scenes that illustrate the list. */
-function FixedPlaylistCard({ name, list, pictures }: CardProps & { readonly pictures: readonly string[] }) {
+/** `picture` is the id of the scene that illustrates the list. */
+function FixedPlaylistCard({ name, list, picture }: CardProps & { readonly picture: string | undefined }) {
   const { playlistCards: messages } = useToolTexts(getLearnTexts);
   const [showsPlan, setShowsPlan] = useState(false);
-
-  return (
-    <section className="place-tile" aria-label={name}>
-      <div className="playlist-pictures">
-        {pictures.map((scene) => (
-          <LazySceneThumbnail key={scene} scene={scene} />
-        ))}
-      </div>
-      <h2>{name}</h2>
-      <PlaylistSummary list={list} />
-      <div className="place-actions">
-        <PresentButton name={name} list={list} />
-        <Button
-          className="place-link"
-          aria-label={messages.planOf(name)}
-          aria-expanded={showsPlan}
-          onClick={() => setShowsPlan(!showsPlan)}
-        >
-          {messages.plan}
-        </Button>
-      </div>
-      {showsPlan && <PlaylistPlan name={name} list={list} />}
-    </section>
-  );
-}
-
-function PlaylistPlan({ name, list }: CardProps) {
-  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
-  const getTitle = useSceneTitle();
   const copy = (): void =>
     editWithUndo(() => list, persistedUserPlaylist.get().length === 0 ? messages.copied : messages.replaced);
 
   return (
-    <>
-      <PlaylistButtons name={name} list={list}>
-        <Button className="place-link" aria-label={messages.editCopyOf(name)} onClick={copy}>
-          {messages.editCopy}
-        </Button>
-      </PlaylistButtons>
-      <ol className="playlist-rows">
-        {buildPlaylistSchedule(list).map(({ ref, from }, index) => (
-          <li key={formatSceneRef(ref)}>
-            <Button className="playlist-title" onClick={() => void openPlaylist(list, index)}>
-              {getTitle(ref)}
+    <li className="place-tile" aria-label={name}>
+      {picture !== undefined && <LazySceneThumbnail scene={picture} />}
+      <h2>{name}</h2>
+      <PlaylistSummary list={list} />
+      <div className="place-actions">
+        <PresentButton name={name} list={list} />
+        <CardMenu name={name}>
+          <Button className="place-link" onClick={() => setShowsPlan(!showsPlan)}>
+            {showsPlan ? messages.hidePlan : messages.plan}
+          </Button>
+          <PlaylistButtons name={name} list={list}>
+            <Button className="place-link" aria-label={messages.editCopyOf(name)} onClick={copy}>
+              {messages.editCopy}
             </Button>
-            <small>{playlists.from(from)}</small>
-          </li>
-        ))}
-      </ol>
-    </>
+          </PlaylistButtons>
+        </CardMenu>
+      </div>
+      {showsPlan && <PlaylistPlan list={list} />}
+    </li>
+  );
+}
+
+function PlaylistPlan({ list }: Pick<CardProps, 'list'>) {
+  const { playlists } = useToolTexts(getLearnTexts);
+  const getTitle = useSceneTitle();
+
+  return (
+    <ol className="playlist-rows">
+      {buildPlaylistSchedule(list).map(({ ref, from }, index) => (
+        <li key={formatSceneRef(ref)}>
+          <Button className="playlist-title" onClick={() => void openPlaylist(list, index)}>
+            {getTitle(ref)}
+          </Button>
+          <small>{playlists.from(from)}</small>
+        </li>
+      ))}
+    </ol>
   );
 }
 
 function OwnPlaylistCard({ name, list }: CardProps) {
   const { playlistCards: messages } = useToolTexts(getLearnTexts);
   const save = (): void => downloadFile('playlist.raftlight.json', formatPlaylistFile(list), 'application/json');
+  const isEmpty = list.length === 0;
+  const pick = (
+    <RouteLink className="place-link" route="teach" part={LIBRARY_PART}>
+      {messages.pick}
+    </RouteLink>
+  );
 
   return (
-    <div className="place-tile">
+    <li className="place-tile playlist-own" aria-label={name}>
       <h2>{name}</h2>
-      {list.length === 0 ? (
-        <>
-          <p>{messages.empty}</p>
-          <p className="playlist-note">{messages.elsewhere}</p>
-        </>
-      ) : (
-        <>
-          <PlaylistSummary list={list} />
-          <div className="place-actions">
-            <PresentButton name={name} list={list} />
-          </div>
-          <PlaylistButtons name={name} list={list}>
-            <Button className="place-link" onClick={save}>
-              {messages.save}
-            </Button>
-          </PlaylistButtons>
-          <EditableRows list={list} />
-        </>
-      )}
+      {isEmpty ? <p>{messages.empty}</p> : <PlaylistSummary list={list} />}
+      {isEmpty && <p className="playlist-note">{messages.elsewhere}</p>}
       <div className="place-actions">
-        <RouteLink className="place-link" route="teach" part={LIBRARY_PART}>
-          {messages.pick}
-        </RouteLink>
-        <ToolSlot at="ownPlaylist" list={list} index={null} />
-        <OpenFileButton
-          className="place-link"
-          onProblem={(text) => appStore.getState().setNotice({ kind: 'problem', text })}
-        />
-        {list.length > 0 && (
-          <Button className="place-link" onClick={() => editWithUndo(() => [], messages.cleared)}>
-            {messages.clear}
-          </Button>
-        )}
+        {isEmpty ? pick : <PresentButton name={name} list={list} />}
+        <CardMenu name={name}>
+          {!isEmpty && pick}
+          <ToolSlot at="ownPlaylist" list={list} index={null} />
+          <OpenFileButton
+            className="place-link"
+            onProblem={(text) => appStore.getState().setNotice({ kind: 'problem', text })}
+          />
+          {!isEmpty && (
+            <>
+              <PlaylistButtons name={name} list={list}>
+                <Button className="place-link" onClick={save}>
+                  {messages.save}
+                </Button>
+              </PlaylistButtons>
+              <Button className="place-link" onClick={() => editWithUndo(() => [], messages.cleared)}>
+                {messages.clear}
+              </Button>
+            </>
+          )}
+        </CardMenu>
       </div>
-    </div>
+      {!isEmpty && <EditableRows list={list} />}
+    </li>
   );
 }
 

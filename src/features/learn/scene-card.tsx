@@ -3,6 +3,7 @@ import { openSceneByRef, useSceneTitle } from '../../page/api/scene.ts';
 import { getPageBaseUrl } from '../../page/api/sharing.ts';
 import { openDialog, useSceneTextLocalizer, useToolTexts } from '../../page/api/state.ts';
 import { Button, LazySceneThumbnail, ToolSlot } from '../../page/api/ui.ts';
+import { CardMenu } from './card-menu.tsx';
 import { AddToPlaylistButton } from './playlists.tsx';
 import { getLearnTexts } from './texts/index.ts';
 
@@ -79,12 +80,14 @@ function LecturerLinks({ id }: ListedScene) {
   return (
     <div className="place-actions">
       <AddToPlaylistButton scene={scene} title={title} />
-      <ToolSlot at="scenes" name={title} list={[scene]} />
-      {isPublic && (
-        <Button className="place-link" aria-label={embed.qrOf(title)} onClick={showCode}>
-          {embed.qr}
-        </Button>
-      )}
+      <CardMenu name={title}>
+        <ToolSlot at="scenes" name={title} list={[scene]} />
+        {isPublic && (
+          <Button className="place-link" aria-label={embed.qrOf(title)} onClick={showCode}>
+            {embed.qr}
+          </Button>
+        )}
+      </CardMenu>
     </div>
   );
 }

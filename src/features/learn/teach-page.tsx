@@ -1,9 +1,9 @@
 import { startScriptFromLogs, type ToolSlotProps, useToolTexts } from '../../page/api/state.ts';
-import { Button, RouteCard, RoutePageHeader, ToolSlot } from '../../page/api/ui.ts';
+import { Button, PopoverMenu, RouteCard, RoutePageHeader, ToolSlot } from '../../page/api/ui.ts';
 import { COURSE_PARTS } from '../../run/scenario/course.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { Library } from './library.tsx';
-import { PlaylistsSection } from './playlist-cards.tsx';
+import { PlaylistCards } from './playlist-cards.tsx';
 import { getLearnTexts } from './texts/index.ts';
 
 /** What a lecturer needs: the lectures, their own playlist, the class, and material for a course. */
@@ -14,8 +14,8 @@ export default function TeachPage({ part }: ToolSlotProps['teach']) {
   return (
     <>
       <RoutePageHeader title={teach.title} about={teach.about} />
-      <PlaylistsSection />
-      <ul className="place-tiles">
+      <ul className="place-tiles teach-tiles">
+        <PlaylistCards />
         <RouteCard title={teach.example} about={teach.aboutExample}>
           <Button className="place-link" onClick={startScriptFromLogs}>
             {teach.writeScript}
@@ -23,12 +23,14 @@ export default function TeachPage({ part }: ToolSlotProps['teach']) {
         </RouteCard>
         <ToolSlot at="forLecturers" />
         <RouteCard title={teach.homework} about={teach.aboutHomework}>
-          {COURSE_PARTS.map(({ playlist }) => (
-            <span key={playlist} className="teach-homework">
-              {teach.parts[playlist]}
-              <ToolSlot at="scenes" name={teach.courses[playlist]} list={NAMED_PLAYLISTS[playlist]} />
-            </span>
-          ))}
+          <PopoverMenu label={teach.homework} button={{ className: 'place-link', children: teach.choosePart }}>
+            {COURSE_PARTS.map(({ playlist }) => (
+              <span key={playlist}>
+                {teach.parts[playlist]}
+                <ToolSlot at="scenes" name={teach.courses[playlist]} list={NAMED_PLAYLISTS[playlist]} />
+              </span>
+            ))}
+          </PopoverMenu>
         </RouteCard>
       </ul>
     </>

@@ -10,6 +10,7 @@ export { lazyComponent, preload } from '../controls/lazy-component.ts';
 export { lazyModule } from '../controls/lazy-module.ts';
 export { ModalDialog, SandboxWarning, ValidationErrorList } from '../controls/modal-dialog.tsx';
 export { ariaRoleProps } from '../controls/pointing.ts';
+export { PopoverMenu } from '../controls/popover-menu.tsx';
 export { openPrintDialog, PrintOnlyContent } from '../controls/print-layout.tsx';
 export { QueryEditor } from '../controls/query-editor.tsx';
 export { ScriptCounterexampleView } from '../controls/script-counterexample-view.tsx';

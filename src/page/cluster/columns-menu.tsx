@@ -1,16 +1,14 @@
-import { memo, type ToggleEvent, useId, useRef } from 'react';
+import { memo } from 'react';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ColumnChoices } from '../../picture/figure/logs.ts';
 import { COUNT_LINE_HEIGHT, type LogGrid } from '../../picture/layout/log-grid.ts';
 import type { TableColumn } from '../../run/scenario/types.ts';
 import { Button } from '../controls/button.tsx';
+import { PopoverMenu } from '../controls/popover-menu.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useText } from '../store/text.ts';
 import { chooseColumns, foldTable } from '../store/view-actions.ts';
-
-/** The approximate height of the open menu, in px. */
-const MENU_HEIGHT = 290;
 
 interface Props {
   readonly grid: LogGrid;
@@ -22,8 +20,6 @@ interface Props {
 /** A button below the commitIndex column that opens the list of optional columns. */
 export const ColumnsMenu = memo(function ColumnsMenu({ grid, zoom, columns }: Props) {
   const { table } = useText();
-  const id = useId();
-  const button = useRef<HTMLButtonElement>(null);
   const choices = useAppState((state) => state.columns);
   const { canFold } = useLayout().table;
 
@@ -34,42 +30,22 @@ export const ColumnsMenu = memo(function ColumnsMenu({ grid, zoom, columns }: Pr
   const isShown = (column: TableColumn): boolean =>
     column === 'progress' ? columns.progress === true : grid.sideColumns.some((shown) => shown.id === column);
 
-  const placeMenu = ({ currentTarget: { style } }: ToggleEvent<HTMLElement>): void => {
-    const box = button.current?.getBoundingClientRect();
-    if (box === undefined) return;
-    // Below the button, the menu leaves the columns in view while they change.
-    const isAbove = innerHeight - box.bottom < Math.min(MENU_HEIGHT, box.top);
-    style.right = `${Math.max(8, innerWidth - box.right)}px`;
-    style.top = isAbove ? 'auto' : `${box.bottom}px`;
-    style.bottom = isAbove ? `${innerHeight - box.top}px` : 'auto';
-    style.maxHeight = `${(isAbove ? box.top : innerHeight - box.bottom) - 8}px`;
-  };
+  const button = { className: 'columns-button', style: { ...position, fontSize: 12 * zoom }, children: table.menu };
 
   return (
-    <>
-      <button
-        type="button"
-        ref={button}
-        className="columns-button"
-        style={{ ...position, fontSize: 12 * zoom }}
-        popoverTarget={id}
-      >
-        {table.menu}
-      </button>
-      <fieldset id={id} className="columns-menu" popover="auto" aria-label={table.menu} onBeforeToggle={placeMenu}>
-        {(Object.keys(table.columns) as TableColumn[]).map((column) => (
-          <label key={column}>
-            <input
-              type="checkbox"
-              checked={choices[column] ?? isShown(column)}
-              onChange={({ target }) => chooseColumns({ ...choices, [column]: target.checked })}
-            />
-            {table.columns[column]}
-          </label>
-        ))}
-        {Object.keys(choices).length > 0 && <Button onClick={() => chooseColumns({})}>{table.automatic}</Button>}
-        {canFold && <Button onClick={foldTable}>{table.fold}</Button>}
-      </fieldset>
-    </>
+    <PopoverMenu label={table.menu} button={button}>
+      {(Object.keys(table.columns) as TableColumn[]).map((column) => (
+        <label key={column}>
+          <input
+            type="checkbox"
+            checked={choices[column] ?? isShown(column)}
+            onChange={({ target }) => chooseColumns({ ...choices, [column]: target.checked })}
+          />
+          {table.columns[column]}
+        </label>
+      ))}
+      {Object.keys(choices).length > 0 && <Button onClick={() => chooseColumns({})}>{table.automatic}</Button>}
+      {canFold && <Button onClick={foldTable}>{table.fold}</Button>}
+    </PopoverMenu>
   );
 }, isDeepEqual);

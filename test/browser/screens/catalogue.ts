@@ -180,9 +180,9 @@ async function selectServer(page: Page): Promise<void> {
 }
 
 async function planCourse(page: Page): Promise<void> {
-  const { planOf, shortLecture } = learnTexts.playlistCards;
+  const { moreFor, shortLecture } = learnTexts.playlistCards;
   await page.goto('./#/teach');
-  await click(page, planOf(shortLecture));
+  await click(page, moreFor(shortLecture));
   await click(page, `${pictureTexts.figures.course.title}: ${shortLecture}`);
 }
 
@@ -232,9 +232,9 @@ async function finishPartOne(page: Page): Promise<void> {
 }
 
 async function editPlaylist(page: Page): Promise<void> {
-  const { planOf, editCopyOf, shortLecture } = learnTexts.playlistCards;
+  const { moreFor, editCopyOf, shortLecture } = learnTexts.playlistCards;
   await page.goto('./#/teach');
-  await click(page, planOf(shortLecture));
+  await click(page, moreFor(shortLecture));
   await click(page, editCopyOf(shortLecture));
 }
 

@@ -85,7 +85,7 @@ test('a lecture is exported for a course: its questions, a handout without answe
   const { figures, quiz } = en;
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await page.goto('/#/teach');
-  await page.getByRole('button', { name: playlistCards.planOf(playlistCards.shortLecture) }).click();
+  await page.getByRole('button', { name: playlistCards.moreFor(playlistCards.shortLecture) }).click();
   await page.getByRole('button', { name: `${figures.course.title}: ${playlistCards.shortLecture}` }).click();
   const gift = String((await save(page, quiz.saveGift)).bytes);
   const questions = gift.match(/^::/gm)?.length ?? 0;
@@ -124,7 +124,7 @@ test.describe('in a browser whose language has a decimal comma', () => {
 
   test('the questions of a course are separated by semicolons', async ({ page }) => {
     await page.goto('/#/teach');
-    await page.getByRole('button', { name: playlistCards.planOf(playlistCards.shortLecture) }).click();
+    await page.getByRole('button', { name: playlistCards.moreFor(playlistCards.shortLecture) }).click();
     await page.getByRole('button', { name: `${en.figures.course.title}: ${playlistCards.shortLecture}` }).click();
     const [head] = String((await save(page, en.quiz.saveCsv)).bytes).split(/\r?\n/);
     expect(head).toMatch(/^[^,]+;[^,]+$/);

@@ -48,6 +48,7 @@ export const teach = {
   example: 'Your own example',
   aboutExample: 'Enter your slide’s logs and describe what happens next.',
   writeScript: 'Write a script',
+  choosePart: 'Choose a part…',
   homework: 'Homework',
   aboutHomework: 'The course’s scenes as links, a handout or a Moodle quiz.',
   parts: { course: 'Part one:', 'course-2': 'Part two:' },

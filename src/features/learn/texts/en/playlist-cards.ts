@@ -2,7 +2,7 @@ import { fillTemplate } from '../../../../texts/text.ts';
 
 /** Texts for choosing, editing and stepping through playlists, beyond the page's own `playlists`. */
 export const playlistCards = {
-  heading: 'Playlists',
+  moreFor: (name: string) => `More actions: ${name}`,
   shortLecture: 'A 45-minute lecture',
   secondLecture: 'A lecture on part two',
   lecture: 'A 90-minute lecture',
@@ -10,10 +10,10 @@ export const playlistCards = {
   received: 'Shared playlist',
   about: (scenes: number, minutes: number) =>
     fillTemplate('{scenes} {scenes:scene|scenes}, {minutes} min', { scenes, minutes }),
-  empty: 'Pick scenes from the library and add your own, or open a lecture’s plan and edit a copy.',
+  empty: 'Pick scenes from the library and add your own, or edit a copy of a lecture.',
   pick: 'Pick scenes',
   plan: 'View plan',
-  planOf: (name: string) => `View plan: ${name}`,
+  hidePlan: 'Hide plan',
   elsewhere:
     'Playlists are stored separately for each address and port. To bring one over from another address, save it as a file and open it here.',
   open: 'Open',

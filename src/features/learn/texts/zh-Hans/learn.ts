@@ -45,6 +45,7 @@ export const teach: typeof englishTeach = {
   example: '您自己的例子',
   aboutExample: '输入幻灯片上的日志，以及接下来发生的事。',
   writeScript: '编写脚本',
+  choosePart: '选择一个部分…',
   homework: '作业',
   aboutHomework: '把课程的场景做成链接、讲义或 Moodle 测验。',
   parts: { course: '第一部分：', 'course-2': '第二部分：' },

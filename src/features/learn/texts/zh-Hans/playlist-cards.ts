@@ -1,17 +1,17 @@
 import type { playlistCards as english } from '../en/playlist-cards.ts';
 
 export const playlistCards: typeof english = {
-  heading: '播放列表',
+  moreFor: (name) => `更多操作：${name}`,
   shortLecture: '45 分钟讲座',
   secondLecture: '第二部分的讲座',
   lecture: '90 分钟讲座',
   own: '您的播放列表',
   received: '您打开的播放列表',
   about: (scenes, minutes) => `${scenes} 个场景，${minutes} 分钟`,
-  empty: '从场景库挑选场景并加入您自己的，或打开一场讲座的安排并编辑副本。',
+  empty: '从场景库挑选场景并加入您自己的，或编辑某场讲座的副本。',
   pick: '挑选场景',
   plan: '查看安排',
-  planOf: (name) => `查看安排：${name}`,
+  hidePlan: '收起安排',
   elsewhere: '在其他地址或端口准备的播放列表保存在那里。请在那里把它存为文件，再在这里打开。',
   open: '打开',
   openList: (name) => `打开：${name}`,

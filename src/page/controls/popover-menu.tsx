@@ -1,0 +1,50 @@
+import './popover-menu.css';
+import { type ComponentProps, type MouseEvent, type ReactNode, type ToggleEvent, useId, useRef } from 'react';
+
+/** The approximate size of an open menu, in px. */
+const MENU_SIZE = { width: 220, height: 290 };
+const MARGIN = 8;
+
+interface Props {
+  readonly label: string;
+  readonly button: ComponentProps<'button'>;
+  readonly children: ReactNode;
+}
+
+/** Checkboxes leave the menu open, so that several can be changed. */
+function closeAfterAction({ target, currentTarget }: MouseEvent<HTMLElement>): void {
+  if (target instanceof Element && target.closest('button, a') !== null) currentTarget.hidePopover();
+}
+
+/** A button that opens a list of ordinary controls. Menus of commands use `openMenu`. */
+export function PopoverMenu({ label, button, children }: Props) {
+  const id = useId();
+  const opener = useRef<HTMLButtonElement>(null);
+
+  const place = ({ currentTarget: { style } }: ToggleEvent<HTMLElement>): void => {
+    const box = opener.current?.getBoundingClientRect();
+    if (box === undefined) return;
+    // Below the button, the menu leaves in view what it is about.
+    const isAbove = innerHeight - box.bottom < Math.min(MENU_SIZE.height, box.top);
+    style.right = `${Math.max(MARGIN, innerWidth - Math.max(box.right, MENU_SIZE.width))}px`;
+    style.top = isAbove ? 'auto' : `${box.bottom}px`;
+    style.bottom = isAbove ? `${innerHeight - box.top}px` : 'auto';
+    style.maxHeight = `${(isAbove ? box.top : innerHeight - box.bottom) - MARGIN}px`;
+  };
+
+  return (
+    <>
+      <button type="button" {...button} ref={opener} popoverTarget={id} />
+      <fieldset
+        id={id}
+        className="popover-menu"
+        popover="auto"
+        aria-label={label}
+        onBeforeToggle={place}
+        onClickCapture={closeAfterAction}
+      >
+        {children}
+      </fieldset>
+    </>
+  );
+}
