@@ -1,5 +1,5 @@
 import './debugger.css';
-import type { ReactNode } from 'react';
+import { type ReactNode, useCallback } from 'react';
 import { Group, type Layout, Panel, Separator } from 'react-resizable-panels';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
@@ -11,9 +11,10 @@ import type { DebuggerArea } from '../store/pane-choice.ts';
 import { persistedValue } from '../store/persisted.ts';
 import { useText } from '../store/text.ts';
 import { maximiseArea } from '../store/view-actions.ts';
+import { useHandlerRoom } from './use-handler-room.ts';
 
 /** The share of each split's first part, in percent. */
-const DEFAULT_SHARES = { story: 57, now: 45, script: 65, nowBesideScript: 70 };
+const DEFAULT_SHARES = { story: 54, now: 60, script: 69, nowBesideScript: 70 };
 type SplitName = keyof typeof DEFAULT_SHARES;
 const SPLIT_LABELS = { story: 'story', script: 'story', now: 'now', nowBesideScript: 'now' } as const;
 const MIN_SHARE = 15;
@@ -104,6 +105,12 @@ function Split({ name, orientation, first, second }: SplitProps) {
   const firstId = `split-${name}-1`;
   const secondId = `split-${name}-2`;
   const share = getShare(name);
+  // A size that the user has chosen stays.
+  const getEventShare = useCallback(
+    () => (name === 'now' && !(name in persistedShares.get()) ? 100 - DEFAULT_SHARES.now : null),
+    [name],
+  );
+  const secondRefs = useHandlerRoom(getEventShare);
 
   const save = (layout: Layout, { isUserInteraction }: { readonly isUserInteraction: boolean }): void => {
     if (isUserInteraction) persistedShares.update((shares) => ({ ...shares, [name]: layout[firstId] }));
@@ -119,7 +126,7 @@ function Split({ name, orientation, first, second }: SplitProps) {
         {first}
       </Panel>
       <Separator className="workbench-separator" aria-label={splits[SPLIT_LABELS[name]]} />
-      <Panel id={secondId} minSize={`${MIN_SHARE}%`}>
+      <Panel {...secondRefs} id={secondId} minSize={`${MIN_SHARE}%`}>
         {second}
       </Panel>
     </Group>

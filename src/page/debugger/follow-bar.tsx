@@ -24,7 +24,7 @@ export function FollowBar() {
     followServers(followed.includes(server) ? followed.filter((other) => other !== server) : [...followed, server]);
 
   return (
-    <div className="follow-bar">
+    <div className="text-buttons follow-bar">
       <Button aria-label={workbench.previousEvent} title={workbench.previousEvent} onClick={stepBack}>
         <Icon name="previous" size={14} />
       </Button>

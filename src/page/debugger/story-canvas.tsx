@@ -17,6 +17,8 @@ interface Props {
   readonly sheet: StorySheet;
   /** The position of the current item, or -1. */
   readonly current: number;
+  /** The cursor's step, up to which the current item has happened. */
+  readonly step?: number;
   /** Items outside it are not rendered. */
   readonly visible?: VisibleRange;
   readonly onGo: (step: number) => void;
@@ -66,7 +68,16 @@ function listItemKeys(items: readonly DrawnItem[]): string[] {
 }
 
 /** Draws a story, with a button over each item. For a screen reader, it is the list of these buttons. */
-export function StoryCanvas({ sheet, current, visible = EVERYTHING, onGo, onOpen, onPress, children }: Props) {
+export function StoryCanvas({
+  sheet,
+  current,
+  step = Infinity,
+  visible = EVERYTHING,
+  onGo,
+  onOpen,
+  onPress,
+  children,
+}: Props) {
   const { drawing, layout, targets } = sheet;
   const keys = listItemKeys(drawing.items);
   const shown = [...drawing.items.entries()].filter(
@@ -84,8 +95,8 @@ export function StoryCanvas({ sheet, current, visible = EVERYTHING, onGo, onOpen
       <SvgCanvas width={layout.width} height={drawing.bottom} aria-hidden="true">
         <SvgMarks marks={drawing.lanes} />
         <SvgMarks marks={drawing.header} />
-        {shown.map(([position, { marks }]) => (
-          <SvgMarks key={keys[position]} marks={marks} />
+        {shown.map(([position, { marks, drawUntil }]) => (
+          <SvgMarks key={keys[position]} marks={position === current ? drawUntil(step) : marks} />
         ))}
       </SvgCanvas>
       <ol className="story-rows">

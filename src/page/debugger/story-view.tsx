@@ -77,6 +77,7 @@ export function StoryView({ story, step, events, onOpen, isOpen, before, after }
       <StoryCanvas
         sheet={sheet}
         current={current}
+        step={step}
         visible={visible}
         onGo={goToStep}
         onOpen={onOpen}

@@ -53,9 +53,8 @@ class NoteWidget extends WidgetType {
 }
 
 function classifyWord(word: string, names: readonly string[]): string | null {
-  // Narration is the author's text, in which nothing is a comment or an entry.
-  if (word.includes(':') && !word.startsWith('#')) return null;
-  if (word.startsWith('#')) return 'script-comment';
+  // Narration is the author's text, which steps back as a comment does.
+  if (word.includes(':') || word.startsWith('#')) return 'script-comment';
   if (word.includes('=')) return 'script-entry';
   return names.includes(word) ? 'script-server' : null;
 }

@@ -209,11 +209,14 @@ interface Scale {
 
 /** If not all terms fit, only the last term that starts within each bucket of this many px is drawn. */
 const MIN_TERM_WIDTH = 8;
+/** A term that has just begun reaches out from under the thumb. */
+const MIN_LATEST_TERM_WIDTH = 32;
 
 /** Draws the terms twice: pale for the future, and solid up to the thumb. The thumb is moved through a ref. */
 function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
   const { run, endUs, span, width, xOf } = props;
   const { cluster } = useText();
+  const cursorStep = useDisplayedStep().step;
   const clip = useId();
   const past = useRef<SVGRectElement>(null);
   const thumb = useRef<SVGGElement>(null);
@@ -239,14 +242,14 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
   // Leave gaps, so that two terms of the same colour with omitted terms between them do not look like one.
   const gap = isCrowded ? 1.5 : 0;
 
-  const terms = shown.map(({ term, atUs }, index, all) => {
+  const terms = shown.map(({ term, atUs, step }, index, all) => {
     const x = xOf(atUs);
-    const band = {
-      x,
-      y: TERMS_Y - 7,
-      width: xOf(Math.min(endUs, all[index + 1]?.atUs ?? endUs)) - x - gap,
-      height: 14,
-    };
+    const nextUs = all[index + 1]?.atUs ?? Infinity;
+    let right = xOf(Math.min(endUs, nextUs));
+    if (step <= cursorStep && (all[index + 1]?.step ?? Infinity) > cursorStep && nextUs >= endUs)
+      right = Math.max(right, Math.min(width, x + MIN_LATEST_TERM_WIDTH));
+    const band = { x, y: TERMS_Y - 7, width: right - x - gap, height: 14 };
+    const isUnderThumb = right > xOf(endUs);
     if (term === 0 || band.width < 1) return null;
     const pattern = getTermPatternFill(term);
     return (
@@ -254,7 +257,7 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
         <rect className="scrub-term" {...band} />
         {pattern !== null && <rect {...band} fill={pattern} />}
         {band.width > 14 + 8 * String(term).length && (
-          <text x={x + 6} y={TERMS_Y + 4.3}>
+          <text x={isUnderThumb ? right - 3 : x + 6} y={TERMS_Y + 4.3} textAnchor={isUnderThumb ? 'end' : undefined}>
             {band.width > 12 + estimateTextWidth(cluster.term(term), 12) ? cluster.term(term) : term}
           </text>
         )}

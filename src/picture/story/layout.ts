@@ -49,6 +49,11 @@ const TEXT_WIDTH = 340;
 const MIN_TEXT_WIDTH = 240;
 const MAX_TEXT_WIDTH = 480;
 const MIN_LANE_WIDTH = 72;
+/** Sentences and lanes get this narrow before the sentences have to cut across the lanes. */
+const TIGHT_TEXT_WIDTH = 160;
+const TIGHT_LANE_WIDTH = 44;
+/** On a phone, even two lanes leave no room for a column of sentences. */
+const MIN_UNSTACKED_WIDTH = 440;
 const ROOMY_LANE_WIDTH = 104;
 /** Even a single lane has room for the longest tag. */
 const MIN_LANES_WIDTH = 140;
@@ -80,12 +85,14 @@ export function computeStoryLayout(stories: readonly Story[], maxWidth?: number,
   const width =
     maxWidth ??
     Math.min(getWidth(TEXT_WIDTH, wantedLane), Math.max(DEFAULT_WIDTH, getWidth(TEXT_WIDTH, MIN_LANE_WIDTH)));
-  const isStacked = mustStack || width < getWidth(MIN_TEXT_WIDTH, MIN_LANE_WIDTH);
+  const isStacked = mustStack || width < Math.max(MIN_UNSTACKED_WIDTH, getWidth(TIGHT_TEXT_WIDTH, TIGHT_LANE_WIDTH));
   // The sentences give way to the commands in the cells, if that is enough to show them.
   const neededCells = length > MAX_CELLS ? MIN_CELLS + 1 : Math.min(length, MIN_CELLS);
   const commandLane = Math.max(MIN_LANE_WIDTH, neededCells * wideCell + LOG_GAP);
-  const neededLane = width >= getWidth(MIN_TEXT_WIDTH, commandLane) ? commandLane : MIN_LANE_WIDTH;
+  const fitsCommands = wideCell > narrowCell && width >= getWidth(TIGHT_TEXT_WIDTH, commandLane);
+  const neededLane = fitsCommands ? commandLane : MIN_LANE_WIDTH;
   const besideWidth = Math.max(
+    fitsCommands ? 0 : Math.min(MIN_TEXT_WIDTH, width - getWidth(0, TIGHT_LANE_WIDTH)),
     Math.min(TEXT_WIDTH, width - getWidth(0, neededLane)),
     Math.min(MAX_TEXT_WIDTH, width - getWidth(0, wantedLane)),
   );

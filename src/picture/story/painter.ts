@@ -15,7 +15,7 @@ import { describeStoryItem, type StoryItemText, toPlainText } from '../../texts/
 import { type FigureMark, groupAt, labelAt, type TextMark } from '../figure/mark.ts';
 import { captionAt } from '../figure/subject.ts';
 import { FontSize } from '../layout/font-size.ts';
-import type { Point } from '../layout/point.ts';
+import type { Box, Point } from '../layout/point.ts';
 import { estimateTextWidth, truncateDistinctly, wrapText } from '../layout/text-metrics.ts';
 import { drawArrow, drawLateArrow, drawSigns, getHeadroom, listArrows } from './arrows.ts';
 import { LanePainter } from './lanes.ts';
@@ -53,6 +53,8 @@ export interface DrawnItem extends Handled {
   readonly label: string;
   readonly top: number;
   readonly bottom: number;
+  /** Returns its marks as of a step within it: the words say what has happened, and the rest is veiled. */
+  readonly drawUntil: (step: number) => readonly FigureMark[];
 }
 
 /** A story in layers, bottom-most first, so that a page can render and highlight single items. */
@@ -201,7 +203,8 @@ class StoryPainter {
     const top = this.y;
     const text = this.options.describe?.(item) ?? describeStoryItem(item, context);
     const isRow = item.kind !== 'fold' && item.kind !== 'quiet';
-    const words = this.drawWords(item, text, top + (isRow && !layout.isStacked ? 4 : 0));
+    const wordsTop = top + (isRow && !layout.isStacked ? 4 : 0);
+    const words = this.drawWords(item, text, wordsTop);
     const lanesTop = layout.isStacked ? top + words.height + 3 : top;
     const lanes = isRow ? this.drawRow(item, lanesTop) : { ...this.drawFold(item, lanesTop), handles: [] };
     const gap = this.options.isDense === true ? DENSE_ROW_GAP : ROW_GAP;
@@ -209,7 +212,33 @@ class StoryPainter {
     const steps = listRowsOf(item).flatMap((row) => row.steps);
     if (steps.length > 0) this.ends.push({ steps, y: this.y - ROW_GAP / 2 });
     const marks = [...words.marks, ...lanes.marks];
-    return { item, label: toPlainText(text, context), top, bottom: this.y, marks, handles: lanes.handles };
+
+    const maxHeight = layout.isStacked ? words.height : this.y - wordsTop;
+    const drawUntil = (step: number): readonly FigureMark[] => {
+      if (!isRow) return marks;
+      // A sender's sign leads to a later step, but stands for the request, which has left.
+      const senders = listArrows(item).map(({ from }) => getLaneX(layout, from));
+      const isSender = ({ kind, x, width }: StoryHandle): boolean =>
+        kind === 'sign' && senders.some((lane) => lane >= x && lane <= x + width);
+      const veils = lanes.handles.filter((handle) => handle.step > step && !isSender(handle)).map(drawVeil);
+      const told = this.drawWordsUntil(item, step, wordsTop) ?? words;
+      if (told.height <= maxHeight) return [...told.marks, ...lanes.marks, ...veils];
+      return [
+        ...marks,
+        ...veils,
+        drawVeil({ x: layout.textLeft, y: wordsTop, width: layout.textWidth, height: words.height }),
+      ];
+    };
+    return { item, label: toPlainText(text, context), top, bottom: this.y, marks, handles: lanes.handles, drawUntil };
+  }
+
+  /** Null once the row's main fact has happened. */
+  private drawWordsUntil(row: StoryRow, step: number, top: number): Block | null {
+    const hasHappened = (each: StoryStep): boolean => each.step <= step;
+    if (hasHappened(getMainStep(row, this.story.timeline)) || !row.steps.some(hasHappened)) return null;
+
+    const begun = { ...row, steps: row.steps.filter(hasHappened), losses: row.losses.filter(hasHappened) };
+    return this.drawWords(begun, describeStoryItem(begun, this.context), top);
   }
 
   private drawWords(item: StoryItem, { sentence, notes, emphasis }: StoryItemText, top: number): Block {
@@ -352,6 +381,10 @@ class StoryPainter {
     );
     return { marks, height: shown.length === 0 ? 0 : PILL_HEIGHT + 3 };
   }
+}
+
+function drawVeil({ x, y, width, height }: Box): FigureMark {
+  return { kind: 'rect', x, y, width, height, fill: 'paper', className: 'story-ahead' };
 }
 
 /** `at` is the middle of the pill's top edge. */

@@ -13,6 +13,7 @@ import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,
   factTypesAtCursor,
+  getRaftState,
   goToNextStop,
   openDefaultRun,
   openSceneAt,
@@ -230,4 +231,16 @@ it('is hidden by a question, and tells nothing that a later one asks about', asy
   expect(rows()).toEqual([]);
   seekToMs(10_000);
   expect(rows()).not.toEqual([]);
+});
+
+it('tells of the current row only what has happened, and veils the rest', () => {
+  openDefaultRun(RUN, 390);
+  render(<StoryPane />);
+  const getDrawnText = () => document.querySelector('.story-canvas > svg')?.textContent;
+  expect(getDrawnText()).toContain('commits');
+  expect(document.querySelector('.story-ahead')).toBeNull();
+
+  while (getRaftState(2).log.lastIndex + getRaftState(3).log.lastIndex > 1) seekStep(app().cursor.step - 1);
+  expect(getDrawnText()).not.toContain('commits');
+  expect(document.querySelector('.story-ahead')).not.toBeNull();
 });

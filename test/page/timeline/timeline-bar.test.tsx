@@ -65,11 +65,11 @@ it('shows all stops of a scene without playing its run, and goes to each by a cl
 
 it('hides terms that follow an open question', async () => {
   const { beats: stops = [] } = await openSceneAt('old-term-trap');
-  const asked = stops.findLastIndex(({ question }) => question !== undefined);
+  const asked = stops.findIndex(({ question }) => question !== undefined);
   render(<PlaybackBar />);
   clickStop(asked);
   const shown = all('.scrub-term').length;
-  act(() => appStore.setState({ guesses: { [asked]: 0 } }));
+  act(() => appStore.setState({ guesses: Object.fromEntries(stops.map((_, index) => [index, 0])) }));
   expect(all('.scrub-term').length).toBeGreaterThan(shown);
 });
 
@@ -82,4 +82,12 @@ it('keeps the scene’s stops in a what-if, and they lead back to the scene', as
   clickStop(3);
   expect(getStopAtCursor(app())).toBe(stops[3]);
   expect(all('.scrub-plan')).toHaveLength(0);
+});
+
+it('shows a term from the moment at which it begins', () => {
+  seekToMs(400);
+  const { atUs } = at(timeline().termChanges, timeline().termChanges.length - 1);
+  openDefaultRun({}, atUs / 1000);
+  render(<PlaybackBar />);
+  expect(document.querySelector('.scrub-past')).toHaveTextContent('1');
 });

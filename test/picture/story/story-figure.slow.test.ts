@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
 import { createFigureInput, type FigureInput } from '../../../src/picture/figure/subject.ts';
 import { buildStoryFigure, buildStoryPages } from '../../../src/picture/story/export.ts';
+import { computeStoryLayout } from '../../../src/picture/story/layout.ts';
 import { drawStoryComparison } from '../../../src/picture/story/story-figure.ts';
 import { findSceneEnd, simulateToLastStop } from '../../../src/run/questions/locate-stops.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
@@ -122,4 +123,13 @@ it.each(WIDTHS)('draws the common beginning of two runs once, at %i px', (width)
     count(fillTemplate(en.story.faults.Crashed, { who: 'S1', count: 1 })),
   ]).toEqual([1, 2]);
   expect(findOverlaps(figure)).toEqual([]);
+});
+
+it.each([
+  [5, 640, false],
+  [9, 640, false],
+  [3, 358, true],
+])('with %i servers at %i px, sentences cross the lanes: %s', (servers, width, isStacked) => {
+  const { timeline, step } = playForStory({ servers }, 400);
+  expect(computeStoryLayout([buildStory(timeline, { lastStep: step })], width).isStacked).toBe(isStacked);
 });
