@@ -1,5 +1,13 @@
 import './action-bar.css';
-import { type ComponentProps, type MouseEvent, type SubmitEvent, useEffect, useState } from 'react';
+import {
+  type ComponentProps,
+  type KeyboardEvent,
+  type MouseEvent,
+  type SubmitEvent,
+  useEffect,
+  useRef,
+  useState,
+} from 'react';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
@@ -80,12 +88,17 @@ function keepFocusInBar({ currentTarget: bar }: MouseEvent<HTMLElement>): void {
   });
 }
 
+function discardDraftOnEscape({ key }: KeyboardEvent): void {
+  if (key === 'Escape') clearCommandDraft();
+}
+
 /** The command field with its buttons. The field shows a suggestion until the user edits it. */
 function SendControl({ context, isCompact }: { readonly context: CommandContext; readonly isCompact: boolean }) {
   const { world } = context;
   const text = context.text.actionBar;
   const draft = useAppState((state) => state.commandDraft);
   const [rejectedDraft, setRejectedDraft] = useState<string | null>(null);
+  const field = useRef<HTMLInputElement>(null);
   useEffect(() => clearCommandDraft, []);
 
   const script = useAppState((state) => state.scenario.script);
@@ -96,7 +109,10 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
   const asksForLeader = isCompact && listLeaders(world).length > 1;
 
   const send = (): void => {
-    if (parsed?.ok === false) return setRejectedDraft(draft);
+    if (parsed?.ok === false) {
+      field.current?.focus();
+      return setRejectedDraft(draft);
+    }
     command.run();
     clearCommandDraft();
   };
@@ -116,6 +132,9 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
           spellCheck={false}
           autoCapitalize="off"
           autoComplete="off"
+          ref={field}
+          onBlur={() => setRejectedDraft(null)}
+          onKeyDown={discardDraftOnEscape}
           onChange={({ target }) => editCommandDraft(target.value)}
         />
       )}

@@ -238,3 +238,15 @@ it('does not send to a crashed server while there is no leader', async () => {
   await press(en.actionBar.withoutLeader);
   expect(lastAction()).toMatchObject({ do: 'tell', order: { server: 2 } });
 });
+
+it('discards a refused command and its error with Escape', async () => {
+  openDefaultRun({}, 400);
+  render(<ActionBar />);
+  const field = screen.getByRole('textbox', { name: en.actionBar.field });
+  await userEvent.type(field, ' ???{Enter}');
+  expect(screen.getByRole('alert')).toBeVisible();
+
+  await userEvent.keyboard('{Escape}');
+  expect(screen.queryByRole('alert')).toBeNull();
+  expect(field).toBeValid();
+});
