@@ -107,16 +107,17 @@ for (const { name, width, hasTouch, command } of [
   });
 }
 
-test('the answers stay in place from a wrong guess to its feedback', async ({ page }) => {
+test('the group of answers stays in place from a wrong guess to its feedback', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '#/scene/shared-voter');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await page.getByRole('button', { name: 'Continue', exact: true }).click();
   const answer = page.getByRole('button', { name: 'rejects both' });
-  const { y = 0 } = (await answer.boundingBox()) ?? {};
+  const answers = page.locator('.answers');
+  const { y = 0 } = (await answers.boundingBox()) ?? {};
 
   await answer.click();
-  expect((await answer.boundingBox())?.y).toBeCloseTo(y, 0);
+  expect((await answers.boundingBox())?.y).toBeCloseTo(y, 0);
   await expect(page.locator('.answers-reply')).toBeVisible();
-  expect((await answer.boundingBox())?.y).toBeCloseTo(y, 0);
+  expect((await answers.boundingBox())?.y).toBeCloseTo(y, 0);
 });

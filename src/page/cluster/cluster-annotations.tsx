@@ -54,7 +54,7 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
   const processes = world.hosts.filter(({ state }) => state.kind === 'process');
   return (
     <>
-      {!isDragging && <NetworkNode network={network} />}
+      {!isDragging && <NetworkNode network={network} isDimmed={(focus?.entries.length ?? 0) > 0} />}
       <g pointerEvents="none">
         <SvgMarks marks={lines} />
         {notes.gauges.map((gauge) => (
@@ -81,10 +81,16 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
   );
 }
 
+interface NetworkProps {
+  readonly network: NetworkFigure;
+  /** Single cut links fade at a stop that is about entries. */
+  readonly isDimmed: boolean;
+}
+
 /** A cut between groups represents many links, so clicking it opens the cluster's menu. */
-const NetworkNode = memo(function NetworkNode({ network }: { readonly network: NetworkFigure }) {
+const NetworkNode = memo(function NetworkNode({ network, isDimmed }: NetworkProps) {
   return (
-    <g>
+    <g className={isDimmed ? 'network dimmed' : 'network'}>
       <SvgMarks marks={network.partition} />
       {[...network.connections]
         .sort((a, b) => a.marks.length - b.marks.length)

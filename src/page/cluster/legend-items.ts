@@ -95,7 +95,7 @@ function listServerItems(view: LegendView, term: number): LegendItem[] {
     ...includeIf(usesPreVote(view), ['preCandidate', drawDisc('pre-candidate', term)]),
     ...includeIf(discs.includes('learner'), ['learner', drawDisc('learner', term)]),
     ...includeIf(discs.includes('outside'), ['outside', drawDisc('outside', term)]),
-    ...includeIf(spec.raft.membership !== 'off', ['members', drawConfigurationBadge('123', true).marks]),
+    ...includeIf(spec.raft.membership !== 'off', ['members', drawConfigurationBadge('123', 'committed').marks]),
     ['crashed', drawDisc('down', term)],
     ...includeIf(spec.raft.reads === 'lease', [
       'lease',

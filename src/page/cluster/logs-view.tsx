@@ -32,6 +32,7 @@ import {
   useSelectionHighlight,
 } from '../controls/pointing.ts';
 import { useElementSize } from '../controls/use-size.ts';
+import type { Layout } from '../layout/layout.ts';
 import { getLayout, useLayout } from '../layout/use-layout.ts';
 import {
   areCellsNeutral,
@@ -43,6 +44,7 @@ import {
 } from '../scene/focus.ts';
 import { isNarrated, narrator } from '../scene/narration.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { getSceneSurvey } from '../scene/survey.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { isScriptPresented } from '../store/script.ts';
@@ -135,19 +137,35 @@ function useFirstVisibleIndex() {
   return [from, setFrom] as const;
 }
 
+const MAX_ZOOM = 1.5;
+const FREE_PLAY_SIZE = { width: 620, height: 300 };
+/** A scene's table is scaled up once its rows have this height, and this much is left for the lines around them. */
+const SCENE_HEIGHTS = { cluster: { row: 26, margins: 22 }, logs: { row: 36, margins: 96 } };
+
+function getZoom({ width, height }: Size, rows: number, { table, stage }: Layout): number {
+  if (!table.canScale) return 1;
+  const { row, margins } = stage?.subject === 'cluster' ? SCENE_HEIGHTS.cluster : SCENE_HEIGHTS.logs;
+  const needed = stage === null ? FREE_PLAY_SIZE : { width: stage.tableWidth, height: rows * row + margins };
+  return clamp(Math.min(width / needed.width, height / needed.height), 1, MAX_ZOOM);
+}
+
 function Logs({ width, height }: Size) {
-  const { screen, table, hasPaneControls, isEnlarged } = useLayout();
+  const layout = useLayout();
+  const { screen, table, stage, hasPaneControls, isEnlarged } = layout;
+  const fullestWorld = useAppState((state) => (stage === null ? undefined : getSceneSurvey(state)?.fullestWorld));
   const options = useLogViewOptions(table.isDetailed);
   const [from, setFrom] = useFirstVisibleIndex();
   const isLong = listLogRows(options.world).some(({ member }) => member.raft.log.lastIndex > LONG_LOG_ENTRIES);
   const hasTools = hasPaneControls && (table.isDetailed || isLong);
-  const zoom = table.canScale ? clamp(Math.min(width / 620, height / 300), 1, 1.5) : 1;
+  const rowCount = listLogRows(options.world).length;
+  const zoom = getZoom({ width, height }, rowCount, layout);
   const size = { width: width / zoom, height: (height - (hasTools ? TOOLBAR_HEIGHT : 0)) / zoom };
-  // A phone squeezes the table only once the ring has become too small to show the terms.
-  const isSqueezed =
-    screen === 'phone' && height < listLogRows(options.world).length * PHONE_ROW_HEIGHT + PHONE_MARGINS;
-  const columns = isSqueezed ? { term: true, ...options.columns } : (options.columns ?? {});
-  const picture = drawLogs({ ...options, columns, from, omitsKey: isEnlarged }, size);
+  // In these cases the ring is too small to show the terms.
+  const isSqueezed = screen === 'phone' && height < rowCount * PHONE_ROW_HEIGHT + PHONE_MARGINS;
+  const isAboveAnswers =
+    stage?.answers === 'below' && layout.main.active === 'cluster' && (screen === 'phone' || screen === 'room');
+  const columns = isSqueezed || isAboveAnswers ? { term: true, ...options.columns } : (options.columns ?? {});
+  const picture = drawLogs({ ...options, columns, from, fullestWorld, omitsKey: isEnlarged }, size);
   const { grid, rows, lastIndex } = picture;
   const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
 

@@ -1,13 +1,19 @@
 import './cluster.css';
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { buildHostFigure, type ClusterDrawContext } from '../../picture/figure/hosts.ts';
-import { type ClusterLayout, findHostByAddress, layOutCluster } from '../../picture/layout/cluster-layout.ts';
+import {
+  type ClusterLayout,
+  findHostByAddress,
+  layOutCluster,
+  simplifyForScene,
+} from '../../picture/layout/cluster-layout.ts';
 import type { Size } from '../../picture/layout/point.ts';
 import type { RenderedStep } from '../controls/displayed-step.ts';
 import { lazyComponent } from '../controls/lazy-component.ts';
 import { findSelectionForElement } from '../controls/pointing.ts';
 import { isCommitmentHidden, type StopFocus } from '../scene/focus.ts';
-import { useAppState } from '../store/hooks.ts';
+import { getSceneSurvey, listIdleClients } from '../scene/survey.ts';
+import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
@@ -21,10 +27,15 @@ export function useClusterLayout({ world, timeline }: RenderedStep, { width, hei
   const { links } = world;
   // The table of a small protocol does not have what its messages carry.
   const hasTable = timeline.spec.lesson === undefined;
-  return useMemo(
-    () => layOutCluster(addresses.split(',').map(Number), links, { width, height }, hasTable),
-    [addresses, links, width, height, hasTable],
+  // A client that has no part in a scene appears once the user makes it act.
+  const idleClients = useAppStateShallow((state) =>
+    getSceneSurvey(state)?.idleClients.filter((client) => listIdleClients(world).includes(client)),
   );
+
+  return useMemo(() => {
+    const layout = layOutCluster(addresses.split(',').map(Number), links, { width, height }, hasTable);
+    return idleClients !== undefined && hasTable ? simplifyForScene(layout, idleClients) : layout;
+  }, [addresses, links, width, height, hasTable, idleClients]);
 }
 
 interface Props {

@@ -91,7 +91,8 @@ function Table() {
 
   const selected = isHidden ? null : findOpenEntry(table, clicked?.instead === asked ? clicked.id : asked);
   const maxScale = isEnlarged ? MAX_SCALE.room : MAX_SCALE.desk;
-  const figure = table && buildVerdictTable(table, { name, text: texts, room, isHidden, selected, maxScale });
+  const figure =
+    table && buildVerdictTable(table, { timeline, step, name, text: texts, room, isHidden, selected, maxScale });
 
   const select = (event: MouseEvent | KeyboardEvent): void => {
     const id = (event.target as Element).closest('[data-open-entry]')?.getAttribute('data-open-entry');

@@ -46,6 +46,12 @@ function judgeGuess(answer: CorrectAnswer | null, guessed: QuestionGuess): 'righ
   return isGuessCorrect(answer, guessed) ? 'right' : 'wrong';
 }
 
+/** Once a question is decided, only the right answer and a wrong guess stay. */
+function countShownChoices({ json }: DisplayedQuestion, right: QuestionGuess | null, isWrong: boolean): number {
+  if (right === null) return json.choices?.length ?? 1;
+  return isWrong ? 2 : 1;
+}
+
 function AnswerForm(question: DisplayedQuestion) {
   const { stopIndex, json, stage } = question;
   const texts = useTextContext();
@@ -59,16 +65,22 @@ function AnswerForm(question: DisplayedQuestion) {
   const { tap } = json;
 
   return (
-    <fieldset tabIndex={-1} onClickCapture={keepFocus} className="answers" aria-label={texts.text.presentation.answers}>
+    <fieldset
+      tabIndex={-1}
+      onClickCapture={keepFocus}
+      className="answers"
+      data-choices={countShownChoices(question, right, isWrong)}
+      aria-label={texts.text.presentation.answers}
+    >
       <Choices {...question} guessed={guessed} right={right} />
       {tap !== undefined && stage === 'asked' && <TargetPicker stopIndex={stopIndex} isIndex={'index' in tap} />}
-      {tap !== undefined && guessed !== REVEALED_WITHOUT_GUESS && (
+      {tap !== undefined && guessed !== REVEALED_WITHOUT_GUESS && verdict !== 'right' && (
         <p className={isWrong ? 'answer wrong' : undefined}>{quiz.running(formatGuess(texts, json, guessed))}</p>
       )}
       {tap !== undefined && right !== null && (
         <p className="answer right">{quiz.rightIs(formatGuess(texts, json, right))}</p>
       )}
-      {stage !== 'resolved' && <SkipButton stage={stage} />}
+      {stage === 'asked' && <SkipButton />}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
       {stage === 'resolved' && (
         <p className="answers-reply">
@@ -85,11 +97,9 @@ function AnswerForm(question: DisplayedQuestion) {
 }
 
 /** A presenter skips with the clicker, so the room has no button for it. */
-function SkipButton({ stage }: Pick<DisplayedQuestion, 'stage'>) {
+function SkipButton() {
   const { scenePlayback } = useTextContext().text;
   const { hasPaneControls } = useLayout();
-  // Keeps the button's row, so that the answers stay in place.
-  if (stage === 'running') return <div className="answers-pending" />;
 
   return (
     hasPaneControls && (
@@ -107,7 +117,7 @@ function keepFocus({ target, currentTarget }: MouseEvent<HTMLElement>): void {
 
 const VERDICT_SIGNS = { right: '✓', wrong: '✗' };
 
-/** Multiple-choice buttons. They stay mounted after an answer, so the focus is not lost. */
+/** Multiple-choice buttons. The chosen one stays mounted, so the focus is not lost. */
 function Choices({
   stopIndex,
   json,
@@ -123,6 +133,8 @@ function Choices({
 
   return json.choices?.map((choice, index) => {
     const verdict = getVerdict(index);
+    if (right !== null && verdict === null) return null;
+
     const says = localize(getChoiceText(choice));
     const log = isClaimChoice(choice) ? choice.log : undefined;
     return (

@@ -15,7 +15,6 @@ import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { TimelineStep } from '../controls/displayed-step.ts';
-import { getLayout } from '../layout/use-layout.ts';
 import { FIRST_MOMENT_US } from '../scene/first-run.ts';
 import { isEventRequested, isNarrated, narrator } from '../scene/narration.ts';
 import { isAtSceneEnd } from '../scene/presenting.ts';
@@ -29,7 +28,7 @@ import { findOriginalSceneBranch, getCurrentRun, getRunRules } from '../store/cu
 import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { getFixedSpeed } from '../store/playback-speed.ts';
 import { getRunningLineStop, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline, isPresentationMode } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppState, AppStore } from '../store/types.ts';
@@ -147,7 +146,7 @@ function describeOpening(state: AppStore, { localize, text, name }: TextContext)
   const [, question, summary = ''] = /^([^.。?？]+[?？])?\s*(.*)$/s.exec(localize(about)) ?? [];
 
   // Presentation mode has no title bar, and the scene's summary could give away the speaker's questions.
-  if (getLayout(state).isEnlarged)
+  if (isPresentationMode(state))
     return {
       kind: 'opening',
       ...(question !== undefined && { above: localize(title) }),

@@ -2,7 +2,6 @@ import './headline.css';
 import { useDeferredValue, useEffect, useState } from 'react';
 import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
 import { isClient } from '../../engine/simulation/types.ts';
-import { countDisplayColumns } from '../../picture/layout/text-metrics.ts';
 import { ViolationIcon } from '../../picture/marks/icons.tsx';
 import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
@@ -20,19 +19,9 @@ import type { AppStore } from '../store/types.ts';
 import type { Selection } from '../store/view-types.ts';
 import { FirstSteps } from './first-steps.tsx';
 import { buildHeadline, type HeadlineContent } from './headline-content.ts';
+import { splitMainText } from './main-text.ts';
 import { OfferButton } from './offer-button.tsx';
 import { Sentence } from './sentence.tsx';
-
-/** Number of characters that fill two lines in the large font. */
-const MAX_MAIN_TEXT_LENGTH = 118;
-
-/** Splits a text into the sentences that fit on two large lines (at least one sentence) and the rest. */
-function splitMainText(text: string): readonly [large: string, small: string] {
-  const ends = [...text.matchAll(/[.?!](?= \p{Lu})|[。？！]|.$/gu)].map(({ index }) => index + 1);
-  const end =
-    ends.filter((offset) => countDisplayColumns(text.slice(0, offset)) <= MAX_MAIN_TEXT_LENGTH).pop() ?? ends[0];
-  return [text.slice(0, end), text.slice(end)];
-}
 
 /** The main caption, which describes what the picture shows. */
 export function Headline() {
@@ -42,7 +31,7 @@ export function Headline() {
   useTools();
   const content = useAppStateShallow((state) => buildHeadline(state, texts, paced));
   const { kind, tag = '', above = '', main, offer } = content;
-  const [large, small] = splitMainText(main);
+  const { large, small, isLong } = splitMainText(main);
 
   // The bet takes the place of an optional line, so that its buttons do not move.
   const isBetOpen = useAppState((state) => isLeaderBetOpen(state, state.bet));
@@ -70,7 +59,7 @@ export function Headline() {
             {tag !== '' && <b>{tag}</b>} <Sentence>{above}</Sentence>
           </p>
         )}
-        <h2 className={countDisplayColumns(large) > MAX_MAIN_TEXT_LENGTH ? 'headline-main long' : 'headline-main'}>
+        <h2 className={isLong ? 'headline-main long' : 'headline-main'}>
           {kind === 'broken' && <ViolationIcon size={24} />}
           <Sentence>{large}</Sentence>
         </h2>

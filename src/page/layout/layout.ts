@@ -2,6 +2,7 @@ import type { PaneChoice, PaneId } from '../store/pane-choice.ts';
 import { LIST_PANES, PLAIN_PICTURE } from '../store/pane-choice.ts';
 import type { ViewState } from '../store/view.ts';
 import type { ScreenSize, Viewport } from '../store/view-types.ts';
+import { arrangeStage, type Stage, type StageNeeds } from './stage.ts';
 
 /** What the layout depends on in the scene, at the cursor. */
 export interface SceneFacts {
@@ -22,6 +23,8 @@ export interface SceneFacts {
   readonly isScriptOpen: boolean;
   /** Whether the headline has more to say than the story: a stop's text, or that of a tool. */
   readonly hasOwnHeadline: boolean;
+  /** Null if the run has no stops. */
+  readonly needs: StageNeeds | null;
 }
 
 type LayoutView = Pick<
@@ -49,6 +52,8 @@ export interface Layout {
   /** The slots of the plain picture. */
   readonly main: PaneSlot;
   readonly beside: readonly PaneSlot[];
+  /** Null in free play and in the debugger, whose future is open. */
+  readonly stage: Stage | null;
   /** If this is not null, the debugger replaces `main` and `beside`. */
   readonly debugger: {
     readonly story: PaneSlot;
@@ -147,14 +152,18 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const [main = [], ...beside] = arrangePicture(open, inputs);
   const hasDebugger = (choice.isDebuggerOpen && !isSmall) || hasStoryBesideScript(inputs);
   const hasHeadline = needsHeadline(hasDebugger, inputs);
+  const besideSlots = beside.map(toSlot);
+  const mainSlot = toSlot(main);
+  const activePanes = [mainSlot, ...besideSlots].map(({ active }) => active);
 
   return {
     shell: chooseShell(inputs),
     screen,
     isComparison: scene.isComparing,
     hasComparisonAnswer: view.whyNot !== null && !hasDebugger && screen !== 'room',
-    main: toSlot(main),
-    beside: beside.map(toSlot),
+    main: mainSlot,
+    beside: besideSlots,
+    stage: scene.needs === null || hasDebugger ? null : arrangeStage(scene.needs, activePanes, screen),
     debugger: hasDebugger ? arrangeDebugger(open, inputs) : null,
     hasHeadline,
     isDebugging: choice.isDebuggerOpen,
@@ -180,7 +189,7 @@ function describeFoot(inputs: Inputs): Foot {
   return {
     hasCompactActionBar: !hasSpace || scene.isScriptOpen,
     hasSafetyStatus: hasSpace && (!scene.isScriptOpen || choice.isDebuggerOpen),
-    hasImproviseButton: hasImproviseButton(inputs),
+    hasImproviseButton: !scene.isLesson && !scene.isScriptOpen && !isFrame && !isSmall,
     hasDebuggerButton: hasSpace && !(isFrame && view.view.panels !== undefined),
     hasScriptButton: hasSpace && !isFrame && !scene.isLesson,
   };
@@ -211,12 +220,6 @@ function arrangeDebugger(open: readonly PaneId[], inputs: Inputs): NonNullable<L
 /** The small protocols have no values to watch. */
 function listOfferedLists({ scene, choice }: Inputs): readonly PaneId[] {
   return LIST_PANES.filter((pane) => choice.isDebuggerOpen && !(scene.isLesson && pane === 'list-watches'));
-}
-
-/** Only the room and the plain picture of a large screen have the width for it. */
-function hasImproviseButton({ scene, choice, isRoom, isFrame, isSmall }: Inputs): boolean {
-  if (scene.isLesson || scene.isScriptOpen || isFrame || isSmall) return false;
-  return isRoom || !choice.isDebuggerOpen;
 }
 
 function chooseShell({ view: { route, isOpeningLink, view } }: Inputs): Layout['shell'] {

@@ -1,13 +1,14 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
+import type { Scenario, TableColumn } from '../../run/scenario/types.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { getTablePlacement } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
+import { getSceneSurvey, type SceneSurvey } from '../scene/survey.ts';
 import { getBesideBranch } from '../store/comparison.ts';
 import { hasStops, isOwnRun } from '../store/current-run.ts';
-import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { useAppState } from '../store/hooks.ts';
 import { resizeViewport } from '../store/page-actions.ts';
 import type { PaneId } from '../store/pane-choice.ts';
 import { getLastReachedStop } from '../store/scene-stops.ts';
@@ -19,6 +20,7 @@ import type { ScreenSize } from '../store/view-types.ts';
 import type { Layout, SceneFacts } from './layout.ts';
 import { computeLayout, PANES_BY_LINK_NAME } from './layout.ts';
 import { getLessonPanes } from './lesson-panes.ts';
+import type { StageNeeds } from './stage.ts';
 
 /** Connects the pure layout function to the store and the window. */
 
@@ -33,20 +35,31 @@ function getPrimaryPane(state: AppState): PaneId {
 
 /** In the room, this many entries fit beside the cluster. */
 const MAX_ENTRIES_BESIDE_CLUSTER = 4;
+/** The columns that the table has only on request. */
+const EXTRA_COLUMNS: readonly TableColumn[] = ['lastApplied', 'disk', 'progress'];
 
-function presentsLongLogs(state: AppState): boolean {
-  if (!isScriptPresented(state)) return false;
-  return listRaftStates(getWorldAtCursor(state)).some(({ log }) => log.lastIndex > MAX_ENTRIES_BESIDE_CLUSTER);
+function getStageNeeds({ subject, entries, stops }: SceneSurvey, { view }: Scenario): StageNeeds {
+  const columns = stops.flatMap(({ focus }) => focus?.columns ?? []).concat(view?.columns ?? []);
+  return {
+    subject,
+    entries,
+    extraColumns: new Set(columns.filter((column) => EXTRA_COLUMNS.includes(column))).size,
+    hasQuestions: stops.some(({ question }) => question !== undefined),
+  };
 }
 
 function getSceneFacts(state: AppState): SceneFacts {
   const lesson = getLessonPanes(state);
+  const survey = getSceneSurvey(state);
+  const presentsLongLogs = isScriptPresented(state) && (survey?.entries ?? 0) > MAX_ENTRIES_BESIDE_CLUSTER;
+
   return {
+    needs: survey && getStageNeeds(survey, state.scenario),
     isLesson: lesson !== null,
     hasDiagram: getSceneDiagram(state) !== 'none' || lesson?.drawing !== undefined,
     mainPane: lesson?.main ?? 'cluster',
     primaryPane: getPrimaryPane(state),
-    isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs(state),
+    isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs,
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
     isFreePlay: !hasStops(state) && isOwnRun(state),
     isFirstVisit: state.firstVisit,

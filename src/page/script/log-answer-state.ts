@@ -1,6 +1,7 @@
-import { type CompiledScript, isAnsweredByLogs } from '../../run/script/compile.ts';
+import type { CompiledScript } from '../../run/script/compile.ts';
 import { parseSetupLine } from '../../run/script/setup/lines.ts';
 import { splitLines } from '../../run/script/source-lines.ts';
+import { isAnsweredByVerdicts } from '../../run/script/verdict-questions.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { hasStops } from '../store/current-run.ts';
 import { refreshViews } from '../store/page-actions.ts';
@@ -34,7 +35,7 @@ export function showsLogAnswer(state: AppState): boolean {
   const script = getRunScript(state);
   // A stop that only says something shows the cluster.
   const isNarration = script?.narration.some((each) => each.line === line) === true && hasStops(state);
-  return script !== null && !isNarration && isAnsweredByLogs(script, line);
+  return script !== null && !isNarration && isAnsweredByVerdicts(script, line);
 }
 
 /** The starting logs of the exercise whose answers the student has asked for. */

@@ -1,4 +1,5 @@
 import './live-picture.css';
+import './stage.css';
 import { type CSSProperties, Fragment, type ReactNode, type TouchEvent, useRef } from 'react';
 import { takesPart } from '../../engine/protocols/process-state.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
@@ -13,8 +14,10 @@ import { QuestionAnswers } from '../headline/answers.tsx';
 import { Headline } from '../headline/headline.tsx';
 import { HeadlineActions, WhatIfActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
-import type { Layout, PaneSlot } from '../layout/layout.ts';
+import { AnswersSpacer, HeadlineSpacer } from '../headline/spacers.tsx';
+import type { Layout } from '../layout/layout.ts';
 import { useLayout } from '../layout/use-layout.ts';
+import { getSceneSurvey } from '../scene/survey.ts';
 import { scriptRuntime } from '../script/open.ts';
 import { hasStops } from '../store/current-run.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
@@ -25,22 +28,10 @@ import { unfoldTable } from '../store/view-actions.ts';
 import type { ScreenSize } from '../store/view-types.ts';
 import { DebuggerButton, DebuggerPanes, PaneRegion, PaneTabs, ScriptButton } from './panels.tsx';
 
-/** Logs with more entries than this take space from the cluster, and the full width of a 4:3 projector. */
-const LONG_LOG_ENTRIES = 8;
-
 function countTableRows(state: AppStore): number {
   const world = getWorldAtCursor(state);
   if (state.scenario.lesson === undefined) return listLogRows(world).length;
   return world.hosts.filter((host) => host.state.kind === 'process' && takesPart(host.state.values)).length;
-}
-
-function hasLongLogs(state: AppStore): boolean {
-  return (
-    hasStops(state) &&
-    getWorldAtCursor(state).hosts.some(
-      ({ state }) => state.kind === 'server' && state.raft.log.lastIndex > LONG_LOG_ENTRIES,
-    )
-  );
 }
 
 /**
@@ -71,32 +62,38 @@ function Foot({ layout }: { readonly layout: Layout }) {
   );
 }
 
-const CLUSTER_SLOT: PaneSlot = { panes: ['cluster'], active: 'cluster', isClosable: false };
-
-/** In a scene, the table of logs comes with the answers. Short logs would leave most of a slide empty, so with the ring too. */
-function LogAnswerArea({ screen, asks }: { readonly screen: Layout['screen']; readonly asks: ReactNode }) {
+/** In a scene, the table of verdicts comes with the answers, and the ring stays where it is if both fit. */
+function LogAnswerArea({ layout, asks }: { readonly layout: Layout; readonly asks: ReactNode }) {
+  const { stage, screen, main, beside } = layout;
   const isScene = useAppState(hasStops);
-  const areLogsLong = useAppState(hasLongLogs);
-  const hasRing = isScene && !areLogsLong && screen !== 'phone' && screen !== 'sideways';
+  const hasRing = stage?.hasLongLogs === false && beside.length === 1 && screen !== 'phone';
 
   return (
     <>
+      {hasRing && <PaneRegion slot={main} isMain />}
       <LogAnswer />
-      {hasRing && (
-        <div className="live-panels">
-          <PaneRegion slot={CLUSTER_SLOT} isMain />
-        </div>
-      )}
       {isScene && asks}
     </>
   );
 }
 
+function Spacers({ layout: { stage, screen } }: { readonly layout: Layout }) {
+  const survey = useAppState(getSceneSurvey);
+  // On a phone in landscape, all text is beside the picture and cannot move it.
+  if (survey === null || stage === null || screen === 'sideways') return null;
+
+  return (
+    <ErrorBoundary>
+      <HeadlineSpacer survey={survey} />
+      {stage.answers !== null && <AnswersSpacer survey={survey} />}
+    </ErrorBoundary>
+  );
+}
+
 function RunPicture({ layout }: { readonly layout: Layout }) {
-  const { screen, main, beside, debugger: areas, headlineActions } = layout;
+  const { screen, main, beside, stage, debugger: areas, headlineActions } = layout;
   const rows = useAppState(countTableRows);
   const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
-  const areLogsLong = useAppState(hasLongLogs);
   const isReplaced = useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
 
   const asks = <Asks hasActions={headlineActions === 'asks'} />;
@@ -106,9 +103,11 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
     <div
       className={`live live-${screen}${areas === null ? '' : ' live-workbench'}`}
       data-slots={areas === null ? beside.length : undefined}
-      data-long-logs={areLogsLong}
+      data-subject={stage?.subject}
+      data-answers={stage?.answers}
+      data-long-logs={stage?.hasLongLogs}
       data-lesson={isLesson || undefined}
-      style={{ '--rows': rows } as CSSProperties}
+      style={{ '--rows': rows, '--table-share': stage && `${stage.tableShare}%` } as CSSProperties}
       {...useSwipe()}
     >
       <div className={layout.hasHeadline ? 'live-head' : 'live-head live-head-spoken'}>
@@ -118,7 +117,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
           <ToolSlot at="head" />
         </ErrorBoundary>
       </div>
-      {isReplaced && <LogAnswerArea screen={screen} asks={asks} />}
+      {isReplaced && <LogAnswerArea layout={layout} asks={asks} />}
       {!isReplaced && areas === null && (
         <>
           <PaneRegion slot={main} isMain />
@@ -140,6 +139,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
         </ErrorBoundary>
       )}
       <Foot layout={layout} />
+      <Spacers layout={layout} />
     </div>
   );
 }

@@ -7,7 +7,6 @@ import type { Address } from '../../engine/simulation/types.ts';
 import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
 import type { Server } from '../../raft/server.ts';
 import { formatCommandResult } from '../../texts/describe/message.ts';
-import type { HostNamer } from '../../texts/types.ts';
 import {
   type ClusterLayout,
   getHostPosition,
@@ -282,16 +281,23 @@ export function addFrozenAnnotation(
  */
 export function buildConfigurationBadge(
   { configuration, configurationIndex, commitIndex }: Server,
-  name: HostNamer,
+  { name, hidesCommitment }: ClusterDrawContext,
 ): Annotation {
   const label = formatConfigurationLabel(configuration, name).replace('C ', '');
-  return drawConfigurationBadge(label, configurationIndex <= commitIndex);
+  if (hidesCommitment === true) return drawConfigurationBadge(label, 'neutral');
+  return drawConfigurationBadge(label, configurationIndex <= commitIndex ? 'committed' : 'uncommitted');
 }
 
-export function drawConfigurationBadge(label: string, isCommitted: boolean): Annotation {
+/** Either outline would say whether the configuration is committed, so a neutral badge has none. */
+const BADGE_STYLES = {
+  committed: { ...OUTLINE_STYLE, stroke: 'line-strong' },
+  uncommitted: { ...OUTLINE_STYLE, dash: [3, 2.5] },
+  neutral: { fill: 'tint-0' },
+} as const;
+
+export function drawConfigurationBadge(label: string, look: keyof typeof BADGE_STYLES): Annotation {
   const box = boxAround(ORIGIN, { width: estimateTextWidth(label, FontSize.caption) / 2 + 6, height: 9 });
-  const line = isCommitted ? ({ stroke: 'line-strong' } as const) : { dash: [3, 2.5] };
-  const frame = { kind: 'rect', ...box, radius: 9, ...OUTLINE_STYLE, ...line, className: 'configuration' } as const;
+  const frame = { kind: 'rect', ...box, radius: 9, ...BADGE_STYLES[look], className: 'configuration' } as const;
   return { ...box, marks: [frame, labelAt(ORIGIN, label, FontSize.caption)] };
 }
 

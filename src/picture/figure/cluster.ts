@@ -193,8 +193,9 @@ interface ServerState {
 function addNamesAndConfigurations(
   notes: AnnotationLayout,
   servers: readonly ServerState[],
-  { scene, spec, name }: ClusterDrawContext,
+  setting: ClusterDrawContext,
 ): void {
+  const { scene, spec, name } = setting;
   for (const server of scene.servers.filter(
     (address) => getServerNameFontSize(name(address), scene.ring.scale) === null,
   )) {
@@ -202,7 +203,7 @@ function addNamesAndConfigurations(
   }
   if (spec.raft.membership !== 'off') {
     for (const raft of listServersWithBadge(servers, scene.ring.detail))
-      notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft, name)]);
+      notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft, setting)]);
   }
 }
 
@@ -225,8 +226,7 @@ function addStatusAnnotations(notes: AnnotationLayout, world: World, setting: Cl
 
 /**
  * Returns the servers that show their configuration, while it is joint or they disagree about it. If all agree, or the
- * cluster is large, those that agree with the newest leader leave it to that leader. In a small ring, only those
- * that count votes or copies show it.
+ * ring is crowded, those that agree with the newest leader leave it to that leader.
  */
 function listServersWithBadge(
   hosts: readonly ServerState[],
@@ -241,9 +241,10 @@ function listServersWithBadge(
   const members = servers.filter(({ configuration }) => configuration.voters.length > 0);
   const allAgree = new Set(members.map(getLabel)).size < 2;
   if (allAgree && members.every(({ configuration }) => configuration.old === null)) return [];
-  if (!showsAllConfigurations) return members.filter(({ role }) => role !== 'follower');
+
+  const hasRoom = showsAllConfigurations && servers.length < LARGE_CLUSTER_SIZE;
   const leader = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
-  if (leader === undefined || (!allAgree && servers.length < LARGE_CLUSTER_SIZE)) return members;
+  if (leader === undefined || (!allAgree && hasRoom)) return members;
   return members.filter((server) => server === leader || getLabel(server) !== getLabel(leader));
 }
 

@@ -21,14 +21,13 @@ const PATTERN_EDGE_WIDTH = 4;
 const SMALL_CELL_HEIGHT = 20;
 const THIN_BORDER = 1.2;
 const THICK_BORDER = 1.7;
-const CASING_THICKNESS = 0.8;
 const MAX_TERM_FONT_SIZE = 18;
 const MAX_COMMAND_FONT_SIZE = 17;
 const TERM_FONT_SCALE = 1.2;
 /** The width of a letter as a share of its font size. */
 const LETTER_ASPECT = 0.6;
 
-/** The one hue whose outline is too pale to see without a casing. */
+/** The one hue whose outline is too pale to see, so that it is drawn in ink. */
 const YELLOW_HUE = 3;
 
 /**
@@ -82,9 +81,11 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
 
   const thickness = height < SMALL_CELL_HEIGHT ? THIN_BORDER : THICK_BORDER;
   const border = look === 'uncommitted' ? { ...outline, dash: [5, 3] } : outline;
-  if (term % TERM_HUE_COUNT === YELLOW_HUE)
-    body.push({ ...border, stroke: 'casing', thickness: thickness + CASING_THICKNESS });
-  body.push({ ...border, stroke: `term-${term}`, thickness });
+  if (term % TERM_HUE_COUNT === YELLOW_HUE) {
+    const lining = { ...outline, ...expandBox(outline, -thickness), radius: radius - 1 };
+    body.push({ ...lining, stroke: `term-${term}`, thickness: 2 * thickness });
+    body.push({ ...border, stroke: 'text-2', thickness });
+  } else body.push({ ...border, stroke: `term-${term}`, thickness });
   return [...body, ...drawEntryLabels(cell, { ink: 'text' })];
 }
 

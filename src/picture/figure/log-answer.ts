@@ -1,6 +1,7 @@
 import { runToCompletion } from '../../base/work.ts';
 import { buildLogTableAt } from '../../run/driver/entry-fate.ts';
-import { compileScript, isAnsweredByLogs } from '../../run/script/compile.ts';
+import { compileScript } from '../../run/script/compile.ts';
+import { isAnsweredByVerdicts } from '../../run/script/verdict-questions.ts';
 import { findScriptEnd } from '../../run/timeline/source-map.ts';
 import { observeMoment } from '../../run/why-not/finding.ts';
 import { describeTableVerdicts, describeTableWinners } from '../../texts/describe/log-table.ts';
@@ -26,12 +27,14 @@ export function buildLogAnswerFigure({
 
   const compiled = compileScript(script.text);
   const line = script.lines.findLast(({ lastStep }) => lastStep === step)?.line ?? 0;
-  if (!compiled.ok || !isAnsweredByLogs(compiled.value, line)) return null;
+  if (!compiled.ok || !isAnsweredByVerdicts(compiled.value, line)) return null;
 
   const moment = observeMoment(timeline, step);
   const table = runToCompletion(buildLogTableAt(moment, moment.violations.length > 0));
   const isHidden = compiled.value.hidesAnswers || isCommitmentHidden === true;
   const figure = buildVerdictTable(table, {
+    timeline,
+    step,
     name,
     text,
     isHidden,

@@ -3,6 +3,7 @@ import type { Log } from '../../raft/log.ts';
 import type { Messages } from '../../texts/index.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getLogCellBox, type LogGrid } from '../layout/log-grid.ts';
+import type { Box } from '../layout/point.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type CommittedPrefix, findCommittedTerm, findNewestLeaderRow, type LogRowData } from './log-facts.ts';
 import { type ColourToken, type FigureMark, groupAt } from './mark.ts';
@@ -101,6 +102,7 @@ export function drawStoredCounts(
   counts: readonly StoredCount[],
   focusIndex: number,
   text: Messages,
+  occupied: Box | null,
 ): FigureMark[] {
   const y = grid.bottom + COUNT_LINE_HEIGHT / 2 + 3;
   const hasSecondLine = countExtraCountLines(counts, grid) > 0;
@@ -111,6 +113,8 @@ export function drawStoredCounts(
     if (isFree) taken.push({ from, to: from + width });
     return isFree;
   };
+
+  if (occupied !== null) reserve(occupied.x, occupied.width);
 
   const byPriority = counts.toSorted((a, b) => Math.abs(a.index - focusIndex) - Math.abs(b.index - focusIndex));
   const marks = byPriority.map((count): FigureMark => {

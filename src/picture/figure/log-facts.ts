@@ -108,6 +108,15 @@ export interface LogComparison {
   readonly theirs: { readonly address: Address; readonly index: number };
   readonly own: { readonly address: Address; readonly index: number };
   readonly label: string;
+  /** The relation alone, in a long and a short form: "term 2 < 3" and "2 < 3". Empty if an entry is missing. */
+  readonly relations: readonly string[];
+  /** Whether it is a consistency check that passed, as nearly all do. */
+  readonly isRoutine?: boolean;
+}
+
+function listRelations(noun: string, theirs: number, sign: string, own: number): string[] {
+  const relation = `${theirs} ${theirs === own ? '=' : sign} ${own}`;
+  return [`${noun} ${relation}`, relation];
 }
 
 type VerdictTexts = Messages['logs']['verdicts'];
@@ -152,6 +161,7 @@ function findConflictComparison(
     theirs: { address: leader, index: fact.fromIndex },
     own: { address: server, index: fact.fromIndex },
     label,
+    relations: listRelations(labels.term, existingTerm, '≠', newTerm),
   };
 }
 
@@ -174,6 +184,7 @@ function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts):
     theirs: { address: candidate, index: decision.values.candidateLastLogIndex },
     own: { address: server, index: decision.values.lastLogIndex },
     label: byTerm ? labels.newerTerm(theirs, own, verdict) : labels.sameTerm(theirs, own, verdict),
+    relations: listRelations(byTerm ? labels.term : labels.index, theirs, theirs < own ? '<' : '>', own),
   };
 }
 
@@ -187,6 +198,8 @@ function findConsistencyComparison({ server, fact }: TraceEvent, labels: Verdict
     theirs: { address: fact.leader, index },
     own: { address: server, index },
     label: own === null ? labels.nothingThere(index) : labels.termThere(prevLogTerm, own, verdict),
+    relations: own === null ? [] : listRelations(labels.term, prevLogTerm, '≠', own),
+    isRoutine: own === prevLogTerm,
   };
 }
 

@@ -1,4 +1,5 @@
 import { machineFromSnapshotData } from '../../engine/cluster/machine.ts';
+import type { Log } from '../../raft/log.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -26,7 +27,7 @@ export function drawLogSummaryCards(
   { log, snapshot }: Server,
   text: Messages,
 ): FigureMark[] {
-  const { baseIndex, baseTerm, lastIndex } = log;
+  const { baseIndex, lastIndex } = log;
   const folded = Math.min(grid.first - 1, lastIndex);
   const start = getLogCellBox(grid, row, 1);
   const after = lastIndex > Math.max(grid.last, baseIndex) && baseIndex <= grid.last;
@@ -40,17 +41,25 @@ export function drawLogSummaryCards(
 
   const end = getLogCellBox(grid, row, baseIndex);
   const contents = snapshot === null ? '' : formatStateMachine(machineFromSnapshotData(snapshot.data));
-  const long = text.logs.snapshot(baseIndex, baseTerm);
-  const short = text.logs.snapshotShort(baseIndex);
-  const titles = contents === '' ? [] : [long, short].map((title) => title + text.common.signs.colon + contents);
+  return [...marks, drawSnapshotCard({ ...start, width: end.x + end.width - start.x }, log, contents, text)];
+}
 
-  const inside = drawCard(
-    { ...start, width: end.x + end.width - start.x },
-    [...titles, long, short, String(baseIndex)],
-    1,
-  );
-  const attributes = { role: 'img', 'aria-label': titles[0] ?? long };
-  return [...marks, { kind: 'group', x: 0, y: 0, marks: inside, className: 'snapshot-card', attributes }];
+/** Where space is short, the card keeps the last index and term rather than the contents. */
+export function drawSnapshotCard(
+  box: Box,
+  { baseIndex, baseTerm }: Pick<Log, 'baseIndex' | 'baseTerm'>,
+  contents: string,
+  { logs, common, cluster }: Messages,
+): FigureMark {
+  const titles = [logs.snapshot(baseIndex, baseTerm), logs.snapshotMedium(baseIndex, baseTerm)];
+  if (contents !== '') titles.unshift(...titles.map((title) => title + common.signs.colon + contents));
+
+  const short = logs.snapshotShort(baseIndex);
+  const marks = drawCard(box, [...titles, `${short}\n${cluster.term(baseTerm)}`, short, String(baseIndex)], 1);
+  return groupAt({ x: 0, y: 0 }, marks, {
+    className: 'snapshot-card',
+    attributes: { role: 'img', 'aria-label': titles[0] },
+  });
 }
 
 /** Draws a card in place of a log that an open question asks about. */
@@ -60,25 +69,26 @@ export function drawHiddenLog(grid: LogGrid, row: number): FigureMark[] {
   return drawCard({ ...start, width: end.x + end.width - start.x }, ['?']);
 }
 
-/** Draws a card labelled with the first title that fits. */
+function measureTitle(lines: readonly string[]): number {
+  return Math.max(0, ...lines.map((line) => estimateMaxTextWidth(line, FontSize.caption)));
+}
+
+/** Draws a card labelled with the first title that fits. A title can have several lines. */
 function drawCard(box: Box, titles: readonly string[], hatchedShare = 0): FigureMark[] {
-  const title = titles.find((candidate) => estimateMaxTextWidth(candidate, FontSize.caption) <= box.width) ?? '';
+  const maxLines = Math.max(1, box.height / CARD_TITLE_HEIGHT);
+  const fits = (title: readonly string[]): boolean => title.length <= maxLines && measureTitle(title) <= box.width;
+  const lines = titles.map((title) => title.split('\n')).find(fits) ?? [''];
+
+  const width = Math.min(box.width - 2, measureTitle(lines) + 4);
+  const height = lines.length * CARD_TITLE_HEIGHT;
   const x = box.x + box.width / 2;
-  const y = box.y + box.height / 2;
-  const width = Math.min(box.width - 2, estimateMaxTextWidth(title, FontSize.caption) + 4);
-  const background: FigureMark = {
-    kind: 'rect',
-    x: x - width / 2,
-    y: y - CARD_TITLE_HEIGHT / 2,
-    width,
-    height: CARD_TITLE_HEIGHT,
-    fill: 'paper',
-  };
+  const y = box.y + (box.height - height) / 2;
   const frame: FigureMark = { kind: 'rect', ...box, radius: 4, stroke: 'line-strong' };
-  const titleMark = captionAt(x, y, title, { anchor: 'middle' });
-  if (hatchedShare === 0) return [frame, titleMark];
+  const words = lines.map((line, nth) => captionAt(x, y + (nth + 0.5) * CARD_TITLE_HEIGHT, line, { anchor: 'middle' }));
+  if (hatchedShare === 0) return [frame, ...words];
+
   const hatching: FigureMark = { ...frame, width: hatchedShare * box.width, pattern: 'hatch' };
-  return [frame, hatching, background, titleMark];
+  return [frame, hatching, { kind: 'rect', x: x - width / 2, y, width, height, fill: 'paper' }, ...words];
 }
 
 export function drawSnapshotSymbol(box: Box, title: string): FigureMark[] {

@@ -37,7 +37,9 @@ import {
   type CommittedPrefix,
   findFirstConflictIndex,
   findLogComparison,
+  formatStateMachine,
   getReplicationFlow,
+  type LogComparison,
   type LogRowData,
   listLogRows,
   listTruncatedEntries,
@@ -45,6 +47,7 @@ import {
   pickReferenceLog,
   type TruncatedEntries,
 } from './log-facts.ts';
+import { type PlacedRelation, placeRelation } from './log-relation.ts';
 import { drawCommitBar, drawEmptyLogCell, drawHiddenLog, drawLogSummaryCards } from './log-row.ts';
 import { type Figure, type FigureMark, type GroupMark, groupAt, type ShapeStyle, type TextMark } from './mark.ts';
 import { isCommitGuaranteed } from './not-raft.ts';
@@ -60,6 +63,9 @@ const KEY_LABEL_OFFSET = 14;
 const KEY_ITEM_GAP = 12;
 const KEY_SYMBOL_WIDTH = 27;
 const EXPORTED_COLUMN_WIDTH = 66;
+/** Columns for a scene's later entries are reserved only while every command still fits on one line. */
+const MIN_SIDE_COLUMNS_WIDTH = 135;
+const RESERVED_CELL_PADDING = 32;
 const SHARED_CELL_GAP = 2;
 const SHARED_CELL_PADDING = 6;
 
@@ -72,6 +78,8 @@ export interface LogViewOptions
   readonly world: World;
   /** Other worlds that must be drawn at the same scale. */
   readonly twins?: readonly World[];
+  /** The moment of a scene at which its logs are longest. The table has room for that throughout, and for no more. */
+  readonly fullestWorld?: World | undefined;
   /** The events of the current step, which may have compared or truncated entries. */
   readonly events?: readonly TraceEvent[];
   /** Entries that earlier steps have erased, and that stay in view, struck out. */
@@ -137,8 +145,10 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   const { timeline, world, name, text, isCommitmentHidden = false, isVoteHidden = false, selected = null } = options;
   const rows = listLogRows(world);
   const committed = isCommitmentHidden ? null : timeline.commitments.getActualCommitPoint(timeline.spec, world);
-  // Configurations need wide cells.
-  const hasLongLogs = rows.some(({ member: { raft } }) => raft.log.lastIndex > 6 || raft.configurationIndex > 0);
+  // Configurations need wide cells, and a scene's headings must not change as its logs grow.
+  const hasLongLogs =
+    options.fullestWorld !== undefined ||
+    rows.some(({ member: { raft } }) => raft.log.lastIndex > 6 || raft.configurationIndex > 0);
   const hasPreVote = timeline.spec.raft.preVote;
   const showsDiskVote = options.columns?.votedFor === true;
   const shown = { isCommitmentHidden, isVoteHidden, showsDiskVote };
@@ -154,18 +164,21 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     head: drawSideCells(grid, rowData, row, isRowDimmed(options, rowData), context),
     cells: isLogHidden(options, rowData.address) ? [] : listCells(table, rowData, row, indexes, needs.letters),
   }));
+  const comparison = options.isAsking ? null : findLogComparison(options.events ?? [], world, text.logs.verdicts);
+  const relation = comparison && placeRelation(comparison, grid, drawn, options.focus?.entries ?? []);
+  const belowLogs = relation?.isBelowLogs === true ? relation.box : null;
   const layers = [
     drawHeadings(table, indexes, context),
-    drawStoredCounts(grid, counts, pickCountFocus(table), text),
+    drawStoredCounts(grid, counts, pickCountFocus(table), text, belowLogs),
     ...rows.map(({ address, member }, row) =>
       isLogHidden(options, address) ? drawHiddenLog(grid, row) : drawLogSummaryCards(grid, row, member.raft, text),
     ),
     drawFlowStates(table),
 
-    drawComparison(table) ?? drawKey(table),
+    drawComparison(table, comparison, relation) ?? drawKey(table),
     drawViolations(table),
   ];
-  const hasCommitBars = !isCommitmentHidden && options.columns?.commitIndex !== false;
+  const hasCommitBars = !isCommitmentHidden && options.columns?.commitIndex !== false && indexes.length > 0;
   return {
     grid,
     lastIndex: needs.lastIndex,
@@ -290,7 +303,7 @@ function computeGridRequirements(
   committed: CommittedPrefix | null,
   context: ColumnContext,
 ): LogGridRequirements {
-  const { twins = [], columns = {} } = options;
+  const { twins = [], columns = {}, fullestWorld } = options;
   const allRows = [...rows, ...twins.flatMap(listLogRows)];
   const logs = allRows.map(({ member }) => member.raft.log);
   const erasedEnds = listErased(options).map(({ fromIndex, entries }) => fromIndex + entries.length - 1);
@@ -302,12 +315,26 @@ function computeGridRequirements(
   const conflicts = logs.flatMap((log) => findFirstConflictIndex(log, reference) ?? []);
   const equal = Math.min(...lengths, ...conflicts.map((index) => index - 1));
 
-  const commands = measureCommands(logs, options);
+  const reservedRows = fullestWorld === undefined ? [] : listLogRows(fullestWorld);
+  const reservedLogs = reservedRows.map(({ member }) => member.raft.log);
+  const isFixed = fullestWorld !== undefined;
+
+  const commands = measureCommands([...logs, ...reservedLogs], options);
   const chosen = chooseSideColumns(options, commands.letters, context);
+  const affordable =
+    (context.width - MIN_SIDE_COLUMNS_WIDTH) / (commands.letters * MONO_LETTER_WIDTH + RESERVED_CELL_PADDING);
+  const reserved = reservedLogs.map((log) => Math.min(log.lastIndex, Math.max(1, Math.floor(affordable))));
+  const lastIndex = Math.max(0, ...lengths, ...erasedEnds, ...reserved);
+  if (isFixed) {
+    if (lastIndex === 0) chosen.commitIndex ??= false;
+    if ([...rows, ...reservedRows].every(({ member }) => formatStateMachine(member.machine) === ''))
+      chosen.state ??= false;
+  }
 
   return {
     rows: rows.length,
-    lastIndex: Math.max(0, ...lengths, ...erasedEnds),
+    lastIndex,
+    isFixed,
     endIndex: Math.max(0, ...(isCompared ? lengths : lengths.slice(0, rows.length)), ...erasedEnds),
     anchor: getAnchorIndex(options, equal, isCompared ? null : committed),
     // The frames of a recording must share one layout, which a passing conflict would change.
@@ -317,9 +344,9 @@ function computeGridRequirements(
     digits: String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length,
     ...commands,
     hasProgress: columns.progress === true,
-    needsCountLine: !context.isCommitmentHidden,
+    needsCountLine: isFixed ? lastIndex > 0 : !context.isCommitmentHidden,
     maxCaptionLines: options.omitsKey ? 2 : 3,
-    measureColumns: (fontSize) => measureSideColumns(allRows, chosen, fontSize, context),
+    measureColumns: (fontSize) => measureSideColumns([...allRows, ...reservedRows], chosen, fontSize, context),
   };
 }
 
@@ -352,7 +379,7 @@ function drawHeadings({ grid, focus, text }: Table, indexes: readonly number[], 
     const strong = focused.includes(index) && ({ isStrong: true, ink: 'accent-text' } as const);
     return captionAt(getColumnEndX(grid, index) - columnWidth / 2, y, String(index), { ...style, ...strong });
   });
-  const title = top > 30 ? [captionAt(left + 3, 9, text.table.log)] : [];
+  const title = top > 30 && indexes.length > 0 ? [captionAt(left + 3, 9, text.table.log)] : [];
   return [...title, ...numbers, ...drawSideHeadings(grid, y, context)];
 }
 
@@ -407,10 +434,13 @@ function listFreeCaptionLines({ grid, counts }: Table): number[] {
   return lines.slice(grid.notes > 2 ? 1 : countExtraCountLines(counts, grid));
 }
 
-/** Outlines the two cells that the event compared, and shows the outcome below the logs. */
-function drawComparison(table: Table): FigureMark[] | null {
-  const { events = [], world, name, text } = table;
-  const comparison = table.isAsking ? null : findLogComparison(events, world, text.logs.verdicts);
+/** Outlines the two cells that the event compared, with their relation, and says below the logs what follows from it. */
+function drawComparison(
+  table: Table,
+  comparison: LogComparison | null,
+  relation: PlacedRelation | null,
+): FigureMark[] | null {
+  const { grid, name, text } = table;
   if (comparison === null) return null;
   const { theirs, own, label } = comparison;
   const frames = [theirs, own].flatMap(({ address, index }) =>
@@ -419,9 +449,14 @@ function drawComparison(table: Table): FigureMark[] | null {
   if (frames.length === 0) return null;
   const caption = text.logs.compares(name(own.address), label);
   const captions = listFreeCaptionLines(table)
+    .filter((y) => relation?.isBelowLogs !== true || y > grid.bottom + COUNT_LINE_HEIGHT)
     .slice(0, 1)
     .map((y) => captionAt(5, y, caption, { ink: 'accent-text', isStrong: true }));
-  return [groupAt(ORIGIN, [...frames, ...captions], { attributes: { role: 'img', 'aria-label': caption } })];
+  return [
+    groupAt(ORIGIN, [...frames, ...(relation?.marks ?? []), ...captions], {
+      attributes: { role: 'img', 'aria-label': caption },
+    }),
+  ];
 }
 
 /** Draws a solid cell in the colour of the last committed entry in view, or else of the first one that may follow. */

@@ -54,7 +54,7 @@ function patternText(name: FillPattern, theme: FigureTheme): string {
     dots: element('circle', { cx: 2, cy: 2, r: 1.5, ...shade }),
     grid: element('rect', { ...line, width: 1.6 }) + element('rect', { ...shade, x: 1.6, width: 5.4, height: 1.6 }),
   };
-  const turn = name === 'hatch' || name === 'stripe' ? { patternTransform: 'rotate(45)' } : {};
+  const turn = name === 'hatch' ? { patternTransform: 'rotate(45)' } : {};
   const box = { id: name, width: 7, height: 7, patternUnits: 'userSpaceOnUse', ...turn };
   return `<pattern ${formatAttributes(box)}>${insides[name]}</pattern>`;
 }

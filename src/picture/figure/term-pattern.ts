@@ -1,9 +1,12 @@
-const PATTERNS = ['none', 'stripe', 'dots', 'grid'] as const;
+const PATTERNS = ['none', 'dots', 'grid', 'stripe'] as const;
 export type TermPatternName = (typeof PATTERNS)[number];
 
 export const TERM_HUE_COUNT = 8;
 
-/** Terms from 8 on add a pattern to their hue: stripes, then dots, then a grid. The cycle repeats from term 32. */
+/**
+ * Terms from 8 on add a pattern to their hue: dots, then a grid, then upright stripes. The cycle repeats from term 32.
+ * None is diagonal, because hatching means a crashed server.
+ */
 function getTermPattern(term: number): TermPatternName {
   return PATTERNS[Math.floor(term / TERM_HUE_COUNT) % PATTERNS.length] ?? 'none';
 }

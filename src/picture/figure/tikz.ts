@@ -16,7 +16,7 @@ const POINTS_PER_PX = 0.6;
 /** Uses TikZ's built-in patterns, which print more sharply than ours. */
 const PATTERNS: { readonly [fill in FillPattern]: string } = {
   hatch: 'north east lines',
-  stripe: 'north east lines',
+  stripe: 'vertical lines',
   dots: 'dots',
   grid: 'grid',
 };

@@ -1,23 +1,23 @@
 import { clamp } from '../../base/clamp.ts';
+import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { LogTable, LogTableRow } from '../../run/driver/fate-types.ts';
 import type { EntryId } from '../../run/logs/entry-copies.ts';
 import { describeOutlook, getOutlookHeading } from '../../texts/describe/log-table.ts';
 import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import type { HostNamer } from '../../texts/types.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { MONO_LETTER_WIDTH } from '../layout/log-grid.ts';
 import { expandBox, type Size } from '../layout/point.ts';
-import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
-import { drawEntryCell } from './entry-cell.ts';
+import { countDisplayColumns, estimateMaxTextWidth } from '../layout/text-metrics.ts';
+import { drawEntryCell, MAX_COMMAND_LETTERS } from './entry-cell.ts';
+import { formatEntryLabel } from './entry-label.ts';
+import { drawSnapshotCard } from './log-row.ts';
 import { type Figure, type FigureMark, groupAt, strokedPathMark } from './mark.ts';
-import { captionAt } from './subject.ts';
+import { captionAt, type FigureInput } from './subject.ts';
 
 /** Draws whole logs with who can win and the verdict on each entry. No verdict relies on colour. */
 
-export interface VerdictTableOptions {
-  readonly name: HostNamer;
-  readonly text: Messages;
+export interface VerdictTableOptions extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text'> {
   /** The figure is larger than this only if its cells would become too small. */
   readonly room: Size;
   /** Shows only the logs, in the places that they have with the answer. */
@@ -27,26 +27,34 @@ export interface VerdictTableOptions {
   readonly maxScale?: number;
 }
 
-type Cell = LogTableRow['cells'][number];
+type Cell = LogTableRow['cells'][number] & { readonly command: string };
+
+interface Row extends LogTableRow {
+  readonly baseTerm: number;
+  readonly cells: readonly Cell[];
+}
 
 const MIN_CELL = 18;
 const MIN_ROW_HEIGHT = 24;
 const MAX_CELL = 46;
 const CELL_GAP = 3;
-const CELL_PADDING = 10;
 const COLUMN_GAP = 16;
 const HEADER_HEIGHT = 22;
 const BRACKET_HEIGHT = 32;
 /** Below this cell size, the voters give up their column. */
 const MIN_CELL_WITH_VOTERS = 32;
 
-const UNKNOWN_MARK = '?';
+const UNKNOWN_MARK_RADIUS = 6.5;
+/** Enough for a snapshot's last index and term. */
+const SNAPSHOT_WIDTH = 84;
 
 interface Grid {
   readonly firstIndex: number;
   readonly columns: number;
   readonly left: number;
   readonly cellWidth: number;
+  /** The length of the longest command. */
+  readonly letters: number;
   readonly rowHeight: number;
   readonly outlookX: number;
   /** Null if there is no room for them. */
@@ -55,19 +63,20 @@ interface Grid {
   readonly height: number;
 }
 
-/** Returns the width of a cell that has its term and this text side by side. */
-function measureCell(term: number, text: string): number {
-  return Math.ceil((String(term).length + text.length) * MONO_LETTER_WIDTH) + CELL_PADDING;
+/** Labels the entries as the server table does. */
+function labelRows({ rows }: LogTable, { timeline, step, name }: VerdictTableOptions): Row[] {
+  const servers = listRaftStates(timeline.worldAt(step));
+  return rows.map((row) => {
+    const log = servers.find(({ id }) => id === row.server)?.log;
+    const cells = row.cells.map((cell) => {
+      const entry = log?.entryAt(cell.index);
+      return { ...cell, command: entry === undefined ? '' : formatEntryLabel(timeline.spec, cell.index, entry, name) };
+    });
+    return { ...row, baseTerm: log?.baseTerm ?? 0, cells };
+  });
 }
 
-/** The mark of an unknown entry must fit beside its term. */
-function getMinCellWidth(rows: readonly LogTableRow[]): number {
-  const unknown = rows.flatMap(({ cells }) => cells).filter(({ verdict }) => verdict === 'unknown');
-  return Math.max(MIN_CELL, ...unknown.map(({ term }) => measureCell(term, UNKNOWN_MARK) + CELL_GAP));
-}
-
-function layOut(table: LogTable, { name, text, room }: VerdictTableOptions): Grid {
-  const { rows } = table;
+function layOut(table: LogTable, rows: readonly Row[], { name, text, room }: VerdictTableOptions): Grid {
   const { logs } = text.scriptTexts;
   const measure = (texts: readonly string[]): number =>
     Math.max(...texts.map((each) => estimateMaxTextWidth(each, FontSize.body)));
@@ -85,14 +94,18 @@ function layOut(table: LogTable, { name, text, room }: VerdictTableOptions): Gri
   const votersWidth = measure([logs.votesFrom, ...rows.map(({ votes }) => votes.map(name).join(text.betweenNames))]);
 
   const free = room.width - left - COLUMN_GAP / 2 - outlookWidth;
-  const hasVoters = (free - COLUMN_GAP - votersWidth) / columns >= MIN_CELL_WITH_VOTERS;
-  const labelWidth = Math.max(
-    0,
-    ...rows.flatMap(({ cells }) => cells.map(({ label }) => (label === null ? 0 : 10 * label.length + 28))),
+  const cells = rows.flatMap((row) => row.cells);
+  const letters = Math.min(
+    MAX_COMMAND_LETTERS,
+    Math.max(0, ...cells.map(({ command }) => countDisplayColumns(command))),
   );
+  const snapshotWidth = rows.some(({ baseIndex }) => baseIndex === firstIndex) ? SNAPSHOT_WIDTH : 0;
+  const labelWidth = Math.max(snapshotWidth, letters === 0 ? 0 : 10 * letters + 28);
+  const neededWidth = Math.max(MIN_CELL_WITH_VOTERS, (letters + 2) * MONO_LETTER_WIDTH);
+  const hasVoters = (free - COLUMN_GAP - votersWidth) / columns >= neededWidth;
   const cellWidth = clamp(
     (hasVoters ? free - COLUMN_GAP - votersWidth : free) / columns,
-    getMinCellWidth(rows),
+    cells.some(({ verdict }) => verdict === 'unknown') ? MIN_CELL + 2 * UNKNOWN_MARK_RADIUS : MIN_CELL,
     clamp(labelWidth, MAX_CELL, 2 * MAX_CELL),
   );
   const rowHeight = clamp(
@@ -105,7 +118,7 @@ function layOut(table: LogTable, { name, text, room }: VerdictTableOptions): Gri
   const votersX = hasVoters ? outlookX + outlookWidth + COLUMN_GAP : null;
   const width = votersX === null ? outlookX + outlookWidth : votersX + votersWidth;
   const height = HEADER_HEIGHT + rows.length * rowHeight + BRACKET_HEIGHT;
-  return { firstIndex, columns, left, cellWidth, rowHeight, outlookX, votersX, width, height };
+  return { firstIndex, columns, left, cellWidth, letters, rowHeight, outlookX, votersX, width, height };
 }
 
 function getCellX({ left, firstIndex, cellWidth }: Grid, index: number): number {
@@ -115,7 +128,8 @@ function getCellX({ left, firstIndex, cellWidth }: Grid, index: number): number 
 export function buildVerdictTable(table: LogTable, options: VerdictTableOptions): Figure {
   const { text, room, isHidden = false, maxScale = 1 } = options;
   const { logs } = text.scriptTexts;
-  const grid = layOut(table, options);
+  const rows = labelRows(table, options);
+  const grid = layOut(table, rows, options);
 
   const marks: FigureMark[] = [];
   for (let column = 0; column < grid.columns; column++) {
@@ -125,7 +139,7 @@ export function buildVerdictTable(table: LogTable, options: VerdictTableOptions)
   }
 
   const shown = new Set<string>();
-  for (const [position, row] of table.rows.entries())
+  for (const [position, row] of rows.entries())
     marks.push(groupAt({ x: 0, y: HEADER_HEIGHT + position * grid.rowHeight }, drawRow(row, grid, options, shown)));
 
   if (!isHidden) {
@@ -146,7 +160,7 @@ export function buildVerdictTable(table: LogTable, options: VerdictTableOptions)
 }
 
 /** `shown` collects the open entries, so that only the first copy of each is a button. */
-function drawRow(row: LogTableRow, grid: Grid, options: VerdictTableOptions, shown: Set<string>): FigureMark[] {
+function drawRow(row: Row, grid: Grid, options: VerdictTableOptions, shown: Set<string>): FigureMark[] {
   const { name, text, isHidden = false } = options;
   const { logs } = text.scriptTexts;
   const size = { width: grid.cellWidth - CELL_GAP, height: grid.rowHeight - CELL_GAP };
@@ -157,23 +171,13 @@ function drawRow(row: LogTableRow, grid: Grid, options: VerdictTableOptions, sho
   if (!row.isRunning) marks.push(captionAt(grid.left - 8, middle, logs.crashed, { anchor: 'end' }));
   if (row.baseIndex >= grid.firstIndex) {
     const width = getCellX(grid, row.baseIndex + 1) - grid.left - CELL_GAP;
-    marks.push({
-      kind: 'rect',
-      x: grid.left,
-      y: 0,
-      width,
-      height: size.height,
-      radius: 4,
-      fill: 'region',
-      pattern: 'hatch',
-      stroke: 'line-strong',
-    });
+    marks.push(drawSnapshotCard({ x: grid.left, y: 0, width, height: size.height }, row, '', text));
   }
 
   for (const cell of row.cells) {
     const position = { x: getCellX(grid, cell.index), y: 0 };
     if (isHidden || cell.verdict !== 'open') {
-      marks.push(groupAt(position, drawCell(cell, size, options)));
+      marks.push(groupAt(position, drawCell(cell, size, grid, options)));
       continue;
     }
 
@@ -185,7 +189,7 @@ function drawRow(row: LogTableRow, grid: Grid, options: VerdictTableOptions, sho
     };
     const attributes = shown.has(id) ? { 'data-open-entry': id } : { 'data-open-entry': id, ...button };
     shown.add(id);
-    marks.push(groupAt(position, drawCell(cell, size, options), { attributes }));
+    marks.push(groupAt(position, drawCell(cell, size, grid, options), { attributes }));
   }
   if (isHidden) return marks;
 
@@ -208,18 +212,15 @@ function drawRow(row: LogTableRow, grid: Grid, options: VerdictTableOptions, sho
 }
 
 function drawCell(
-  { index, term, label, verdict }: Cell,
+  { index, term, command, verdict }: Cell,
   size: Size,
+  { letters }: Grid,
   { isHidden, selected }: VerdictTableOptions,
 ): FigureMark[] {
-  const cell = { ...size, term, command: label ?? '' };
+  const cell = { ...size, term, command, letters };
   if (isHidden === true || verdict === 'safe') return drawEntryCell({ ...cell, look: 'neutral' });
   if (verdict === 'doomed' || verdict === 'lost') return drawEntryCell({ ...cell, look: 'removed' });
-  if (verdict === 'unknown') {
-    const marked = cell.command + UNKNOWN_MARK;
-    const command = measureCell(term, marked) <= size.width ? marked : UNKNOWN_MARK;
-    return drawEntryCell({ ...cell, command, look: 'neutral' });
-  }
+  if (verdict === 'unknown') return [...drawEntryCell({ ...cell, look: 'neutral' }), drawUnknownMark(size)];
 
   const marks = drawEntryCell({ ...cell, look: 'uncommitted' });
   if (selected?.index === index && selected.term === term)
@@ -231,6 +232,15 @@ function drawCell(
       thickness: 3,
     });
   return marks;
+}
+
+/** It sits on the cell's corner, because behind a command it would look like a read, such as `x?`. */
+function drawUnknownMark({ width }: Size): FigureMark {
+  const radius = UNKNOWN_MARK_RADIUS;
+  return groupAt({ x: width - radius + CELL_GAP, y: radius - CELL_GAP }, [
+    { kind: 'circle', x: 0, y: 0, radius, fill: 'text' },
+    captionAt(0, 0, '?', { anchor: 'middle', ink: 'paper', isStrong: true }),
+  ]);
 }
 
 function drawBrackets({ rows, safeIndex }: LogTable, grid: Grid, text: Messages): FigureMark[] {

@@ -1,5 +1,6 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { type Address, isClient, type NetworkLink } from '../../engine/simulation/types.ts';
+import { getSceneDetail } from './detail-level.ts';
 import { createMessagePath, getPointOnPath, isLineObstructed, type MessagePath } from './message-path.ts';
 import {
   type Box,
@@ -196,6 +197,16 @@ export function layOutCluster(
     places.set(clients[index] ?? 0, position);
   });
   return { ring, servers, clients, groups, order, places, hostIndex };
+}
+
+/** Leaves out the clients that have no part in a scene, and the words for which its ring is too low. */
+export function simplifyForScene(layout: ClusterLayout, idleClients: readonly Address[]): ClusterLayout {
+  const { ring, clients } = layout;
+  return {
+    ...layout,
+    ring: { ...ring, detail: getSceneDetail(ring.detail, ring.height) },
+    clients: clients.filter((client) => !idleClients.includes(client)),
+  };
 }
 
 /**

@@ -4,7 +4,7 @@ export interface DetailLevel {
   readonly discLines: 1 | 2 | 3;
   /** Whether every message shows what it carries. If not, they are small marks, and only one of them has a label. */
   readonly labelsAllMessages: boolean;
-  /** Whether followers show their configuration, and not only those that count votes or copies. */
+  /** Whether a server shows its configuration even if the leader has the same one. */
   readonly showsAllConfigurations: boolean;
   /** Whether the marks are explained in words, such as "client", "partition" and "election timeout". */
   readonly hasCaptions: boolean;
@@ -38,4 +38,11 @@ export const SMALL_SCALE = 0.5;
 /** Returns the level for discs of a scale that have to speak for themselves, without a server table. */
 export function getStandaloneDetail(scale: number): DetailLevel {
   return scale >= MIN_LARGE_SCALE ? LARGE : MEDIUM_DETAIL;
+}
+
+const MIN_UNCROWDED_HEIGHT = 220;
+
+/** A scene's headline says what happens, so a low ring can do without most of the words between its discs. */
+export function getSceneDetail(detail: DetailLevel, height: number): DetailLevel {
+  return height < MIN_UNCROWDED_HEIGHT ? { ...detail, labelsAllMessages: false, hasCaptions: false } : detail;
 }

@@ -6,6 +6,15 @@ import type { Box, Size } from './point.ts';
 const MIN_ROW_HEIGHT = 12;
 /** Lines below the table get only the space that rows of this height leave. */
 const ROOMY_ROW_HEIGHT = 29;
+const FIXED_ROOMY_ROW_HEIGHT = 35;
+/** Cells that need not leave space for later entries may be this wide. */
+const MAX_FIXED_COLUMN_WIDTH = 110;
+/** A column of this width fits `x=1` below its term. */
+const SHORT_COMMAND_WIDTH = 30;
+/** Without logs, each of the other columns gets up to this much of their width. */
+const MAX_COLUMN_SPREAD = 44;
+/** In a scene, lower cells would rather have the width for one line than the columns that the ring repeats. */
+const ROOMY_TWO_LINE_CELL_HEIGHT = 32;
 const TALL_HEADER_HEIGHT = 36;
 const TWO_LINE_HEADER_HEIGHT = 32;
 const HEADER_HEIGHT = 18;
@@ -90,6 +99,8 @@ export interface LogGridRequirements {
    * refer to any index.
    */
   readonly isWhole: boolean;
+  /** If true, the logs will not grow beyond `lastIndex`, so they get no spare columns, and none if they are empty. */
+  readonly isFixed: boolean;
   readonly digits: number;
   readonly letters: number;
   /** A cell is worth its width if it fits this many letters. Longer commands are left out if space is short. */
@@ -134,7 +145,11 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
 
   const getSpaceBeside = (some: readonly MeasuredColumn[]): number =>
     some.reduce((space, column) => space - column.width, width - 2);
-  const shown = pickSideColumns(needs.measureColumns(vertical.fontSize), getSpaceBeside, cells, needs);
+  let shown = pickSideColumns(needs.measureColumns(vertical.fontSize), getSpaceBeside, cells, needs);
+  if (needs.isFixed && needs.lastIndex === 0) {
+    const spread = clamp(getSpaceBeside(shown) / shown.length, 0, MAX_COLUMN_SPREAD);
+    shown = shown.map((column) => (column.id === 'name' ? column : { ...column, width: column.width + spread }));
+  }
   const { used, ...columns } = layOutIndexColumns(Math.max(MIN_LOG_WIDTH, getSpaceBeside(shown)), cells, needs);
 
   const sumWidths = (some: readonly MeasuredColumn[]): number => some.reduce((sum, column) => sum + column.width, 0);
@@ -150,16 +165,19 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
 function layOutRows(
   width: number,
   height: number,
-  { rows, hasProgress, needsCountLine, maxCaptionLines }: LogGridRequirements,
+  { rows, hasProgress, needsCountLine, maxCaptionLines, isFixed, lastIndex }: LogGridRequirements,
 ) {
   const fitsTwoLines = height >= TWO_LINE_HEADER_HEIGHT + rows * MIN_ROW_HEIGHT + COUNT_LINE_HEIGHT;
   const lowHeader = hasProgress && fitsTwoLines ? TWO_LINE_HEADER_HEIGHT : HEADER_HEIGHT;
-  const top = height >= rows * 30 + 100 ? TALL_HEADER_HEIGHT : lowHeader;
+  const top = !isFixed && height >= rows * 30 + 100 ? TALL_HEADER_HEIGHT : lowHeader;
   const hasCountLine = needsCountLine || height >= top + rows * ROOMY_ROW_HEIGHT + COUNT_LINE_HEIGHT;
   const footerHeight = hasCountLine ? COUNT_LINE_HEIGHT : 3;
 
   const space = height - top - footerHeight;
-  const notes = clamp(Math.floor((space - rows * ROOMY_ROW_HEIGHT) / CAPTION_LINE_HEIGHT), 0, maxCaptionLines);
+  const spareLines = Math.floor(
+    (space - rows * (isFixed ? FIXED_ROOMY_ROW_HEIGHT : ROOMY_ROW_HEIGHT)) / CAPTION_LINE_HEIGHT,
+  );
+  const notes = isFixed && lastIndex === 0 ? 0 : clamp(spareLines, 0, maxCaptionLines);
   const maxRowHeight = width < NARROW_TABLE_WIDTH ? MAX_ROW_HEIGHT - 10 : MAX_ROW_HEIGHT;
   const rowHeight = clamp((space - notes * CAPTION_LINE_HEIGHT) / rows, MIN_ROW_HEIGHT, maxRowHeight);
   const gap = Math.min(rowHeight * 0.18, Math.max(1, (rowHeight - 14) * 0.6));
@@ -188,13 +206,16 @@ interface CellWidths {
   readonly termOnly: number;
 }
 
-function getCellWidths(cellHeight: number, { digits, letters, minLetters }: LogGridRequirements): CellWidths {
+function getCellWidths(cellHeight: number, { digits, letters, minLetters, isFixed }: LogGridRequirements): CellWidths {
   const inOneLine = (count: number): number => (digits + count) * MONO_LETTER_WIDTH + ONE_LINE_CELL_PADDING;
   const getWidth = (count: number): number =>
     Math.max(COUNT_WIDTH, cellHeight >= MIN_TWO_LINE_CELL_HEIGHT ? count * MONO_LETTER_WIDTH + 9 : inOneLine(count));
   return {
     full: getWidth(letters),
-    compact: getWidth(minLetters),
+    compact:
+      isFixed && cellHeight < ROOMY_TWO_LINE_CELL_HEIGHT
+        ? Math.max(COUNT_WIDTH, inOneLine(letters) + WIDE_CELL_GAP)
+        : getWidth(minLetters),
     tight: (digits + minLetters) * MONO_LETTER_WIDTH + TIGHT_CELL_PADDING,
     termOnly: digits * MONO_LETTER_WIDTH + 11,
   };
@@ -209,11 +230,11 @@ function pickSideColumns(
   candidates: readonly MeasuredColumn[],
   getSpaceBeside: (columns: readonly MeasuredColumn[]) => number,
   { full, compact, tight, termOnly }: CellWidths,
-  { lastIndex, isWhole }: LogGridRequirements,
+  { lastIndex, isWhole, isFixed }: LogGridRequirements,
 ): readonly MeasuredColumn[] {
   const isAllShown = isWhole && lastIndex <= MAX_UNFOLDED_ENTRIES;
   const entries = Math.max(
-    MIN_VISIBLE_ENTRIES,
+    isFixed ? 0 : MIN_VISIBLE_ENTRIES,
     isAllShown ? lastIndex : Math.min(lastIndex, PREFERRED_VISIBLE_ENTRIES),
   );
 
@@ -224,11 +245,12 @@ function pickSideColumns(
   const bestSpace = getSpaceBeside(candidates.filter((column) => !optional.includes(column)));
 
   // If the commands do not fit in any case, the role and the term need not give way to them.
-  const cellWidth =
-    isAllShown && bestSpace < lastIndex * Math.min(tight, compact) ? termOnly + TERM_CELL_SLACK : compact;
+  const minCommandWidth = isFixed ? SHORT_COMMAND_WIDTH : Math.min(tight, compact);
+  const cellWidth = isAllShown && bestSpace < lastIndex * minCommandWidth ? termOnly + TERM_CELL_SLACK : compact;
   const foldedSpace = 2 * getFoldWidth(lastIndex) + 3 * termOnly;
   const getWantedSpace = ({ isRequested, isInCluster }: MeasuredColumn): number => {
-    if (!isRequested) return entries * (isInCluster ? cellWidth : full);
+    if (entries === 0) return 0;
+    if (!isRequested) return Math.max(MIN_LOG_WIDTH_BESIDE_REQUESTED, entries * (isInCluster ? cellWidth : full));
     const isUnfolded = isAllShown || lastIndex <= MIN_VISIBLE_ENTRIES;
     return Math.max(MIN_LOG_WIDTH_BESIDE_REQUESTED, isUnfolded ? lastIndex * termOnly : foldedSpace);
   };
@@ -242,9 +264,9 @@ function pickSideColumns(
 
 /** Chooses the column width and the indexes that get a column. `used` is their total width, with the folds. */
 function layOutIndexColumns(available: number, { full, compact, termOnly }: CellWidths, needs: LogGridRequirements) {
-  const { lastIndex, endIndex, anchor, conflictIndex, from, isWhole } = needs;
+  const { lastIndex, endIndex, anchor, conflictIndex, from, isWhole, isFixed } = needs;
   const foldWidth = getFoldWidth(lastIndex);
-  const maxWidth = Math.max(76, full + 24);
+  const maxWidth = Math.max(isFixed ? MAX_FIXED_COLUMN_WIDTH : 76, full + 24);
   const differing = conflictIndex === null ? 0 : lastIndex - conflictIndex + 2;
   const dropsCommands = available - foldWidth < MIN_ENTRIES_WITH_COMMANDS * compact;
   const mustAllShow = isWhole || dropsCommands || lastIndex <= MIN_VISIBLE_ENTRIES || differing >= lastIndex;
@@ -253,7 +275,7 @@ function layOutIndexColumns(available: number, { full, compact, termOnly }: Cell
   if (lastIndex * (mustAllShow ? termOnly : minWidth) <= available) {
     const fitting = Math.floor(available / full);
     const round = COLUMN_COUNT_STEPS.find((count) => count > lastIndex && count * maxWidth >= available * 0.8);
-    const last = Math.max(1, lastIndex, Math.min(round ?? fitting, fitting));
+    const last = isFixed ? lastIndex : Math.max(1, lastIndex, Math.min(round ?? fitting, fitting));
     const columnWidth = Math.min(maxWidth, available / last);
     return { first: 1, last, columnWidth, foldWidth, used: last * columnWidth };
   }

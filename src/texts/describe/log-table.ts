@@ -124,5 +124,6 @@ export function describeCommittedEntries(committedIndex: number, possibleIndex: 
 /** Returns "Yes, 5 of 7". */
 export function describeOutlook({ canWin, votes, voterCount }: LogTableRow, { texts }: Pick<Context, 'texts'>): string {
   const { logs } = texts.scriptTexts;
+  if (voterCount === 0) return logs.notMember;
   return fillTemplate(canWin ? logs.yes : logs.no, { votes: votes.length, voters: voterCount });
 }

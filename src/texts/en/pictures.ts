@@ -68,6 +68,7 @@ export const logs = {
   sendsTo: (leader: string, follower: string, flow: string) => `${leader} sends to ${follower}: ${flow}`,
   committedShort: (index: number) => `committed up to ${index}`,
   snapshot: (index: number, term: number) => `snapshot ≤ ${index}, term ${term}`,
+  snapshotMedium: (index: number, term: number) => `≤ ${index}, term ${term}`,
   snapshotShort: (index: number) => `≤ ${index}`,
   folded: (last: number) => (last === 1 ? '1' : `1–${last}`),
   toDifference: 'Go to where two logs first differ',
@@ -76,6 +77,8 @@ export const logs = {
   neverDiffer: 'So far, no two servers have had different entries at the same index.',
   firstInSight: 'First visible index',
   verdicts: {
+    term: 'term',
+    index: 'index',
     grant: 'so it votes yes',
     refuse: 'so it refuses',
     fits: 'so it accepts',

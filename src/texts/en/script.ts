@@ -234,6 +234,7 @@ export const scriptTexts = {
     canWinLater: 'Can win if all are back',
     votesFrom: 'Votes from',
     yes: 'Yes, {votes} of {voters}',
+    notMember: 'Not a member',
     no: 'No, {votes} of {voters}',
   },
   /** A script as the stops of a scene. */

@@ -52,6 +52,7 @@ export const logs: Messages['logs'] = {
   sendsTo: (leader, follower, flow) => `${leader} 向 ${follower} 发送：${flow}`,
   committedShort: (index) => `已提交到 ${index}`,
   snapshot: (index, term) => `快照 ≤ ${index}，任期 ${term}`,
+  snapshotMedium: (index, term) => `≤ ${index}，任期 ${term}`,
   snapshotShort: (index) => `≤ ${index}`,
   folded: (last) => (last === 1 ? '1' : `1–${last}`),
   toDifference: '转到两份日志首次出现分歧之处',
@@ -60,6 +61,8 @@ export const logs: Messages['logs'] = {
   neverDiffer: '到目前为止，没有两台服务器在同一索引处有不同的条目。',
   firstInSight: '显示的第一个索引',
   verdicts: {
+    term: '任期',
+    index: '索引',
     grant: '投票',
     refuse: '拒绝',
     fits: '吻合',

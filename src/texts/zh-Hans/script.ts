@@ -220,6 +220,7 @@ export const scriptTexts = {
     canWinLater: '全部恢复后能当选吗？',
     votesFrom: '选票来自',
     yes: '能，{voters} 票中得 {votes} 票',
+    notMember: '不是成员',
     no: '不能，{voters} 票中得 {votes} 票',
   },
   stops: {

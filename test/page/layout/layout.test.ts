@@ -5,6 +5,7 @@ import { createViewState, type ViewState } from '../../../src/page/store/view.ts
 import type { ScreenSize } from '../../../src/page/store/view-types.ts';
 
 const SCENE: SceneFacts = {
+  needs: null,
   isLesson: false,
   mainPane: 'cluster',
   hasDiagram: false,

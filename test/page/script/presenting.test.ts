@@ -161,10 +161,10 @@ it('keeps the text after an action, and returns to the question that was left', 
   expect(isEditorShown(getState())).toBe(true);
 });
 
-it('gives long logs the place of the cluster', () => {
-  present('A: 1 1 1 1\nB: 1\nC: 1\nA wins\nA appends x=1');
+it('gives long logs the place of the cluster, from the first slide on', () => {
+  present('A: 1 1 1 1\nB: 1\nC: 1\nA wins');
   expect(getLayout(getState(), 'room').main.active).toBe('cluster');
-  goToLine(5);
+  present('A: 1 1 1 1\nB: 1\nC: 1\nA wins\nA appends x=1');
   expect(getLayout(getState(), 'room')).toMatchObject({ main: { active: 'logs' }, beside: [] });
 });
 

@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
 import type { World } from '../../../src/engine/cluster/types.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { buildLogAnswerFigure } from '../../../src/picture/figure/log-answer.ts';
 import { drawLogs, flattenLogsDrawing } from '../../../src/picture/figure/logs.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { getPayloadAppearance } from '../../../src/picture/figure/message-appearance.ts';
 import { listDrawnMessages } from '../../../src/picture/figure/message-layout.ts';
 import { layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import { compileScript } from '../../../src/run/script/compile.ts';
+import { en } from '../../../src/texts/en/index.ts';
 import { createFigureInputAt } from './moments.ts';
 
 const SIZE = { width: 620, height: 480 };
@@ -91,4 +93,26 @@ it.each([
   const drawing = drawLogs(options, { width: 335, height: 220 });
   expect(JSON.stringify(flattenLogsDrawing(drawing))).toContain(`"text":"${command}"`);
   expect(drawing.grid.sideColumns.some(({ id }) => id === 'role')).toBe(hasRoles);
+});
+
+const CHANGE = 'servers: 3\nS1 wins\nS1 commits x=1\nS1 takes a snapshot\nS1 adds S4\nS1 appends y=2';
+
+function drawVerdicts(question: string): ReturnType<typeof buildLogAnswerFigure> {
+  const { context, world } = play(`${CHANGE}\n${question}`);
+  return buildLogAnswerFigure({ ...context, step: world.step });
+}
+
+it.each([
+  ['is y=2 committed?', false],
+  ['can S2 win?', false],
+  ['who can win?', true],
+  ['can y=2 be lost?', true],
+])('answers “%s” with the table of verdicts: %s', (question, hasVerdicts) => {
+  expect(drawVerdicts(question) !== null).toBe(hasVerdicts);
+});
+
+it('labels a configuration, a snapshot and a new server in the table of verdicts', () => {
+  const drawn = JSON.stringify(drawVerdicts('who can win?'));
+  for (const label of ['C 1234', 'y=2', en.logs.snapshotMedium(1, 1), en.scriptTexts.logs.notMember])
+    expect(drawn).toContain(`"text":"${label}"`);
 });

@@ -1,0 +1,131 @@
+import { createElement, Fragment, memo, type ReactNode } from 'react';
+import type { World } from '../../engine/cluster/types.ts';
+import { listMentions, splitMentions } from '../../picture/layout/mentions.ts';
+import type { RunStop } from '../../run/questions/answer.ts';
+import { getChoiceText } from '../../run/scenario/types.ts';
+import { narrator } from '../scene/narration.ts';
+import { REVEALED_WITHOUT_GUESS } from '../scene/quiz.ts';
+import { type SceneSurvey, withoutWhatIf } from '../scene/survey.ts';
+import { useAppState } from '../store/hooks.ts';
+import { appStore, currentBranch } from '../store/store.ts';
+import { type TextContext, useTextContext } from '../store/text.ts';
+import { useTools } from '../store/tool.ts';
+import type { AppState } from '../store/types.ts';
+import { buildHeadline, type HeadlineContent, listWrongGuessFeedback } from './headline-content.ts';
+import { splitMainText } from './main-text.ts';
+import { keepEquationsWhole } from './sentence.tsx';
+
+/**
+ * Invisible copies of all of a scene's headlines and answers. They lie on top of each other, so the browser reserves the
+ * height of the tallest, in any language and at any width. Their words are CSS content, which cannot be found or copied.
+ */
+
+interface Props {
+  readonly survey: SceneSurvey;
+}
+
+/** These lists are never reordered, so their items need no keys. */
+const join = (nodes: readonly ReactNode[]): ReactNode => createElement(Fragment, null, ...nodes);
+
+function renderWords(words: string, className?: string): ReactNode {
+  return <span className={className} data-words={keepEquationsWhole(words)} />;
+}
+
+function renderHeadline(content: HeadlineContent, world: World, { text, name }: TextContext): ReactNode {
+  const { kind, above = '', main, below = '' } = content;
+  const { large, small, isLong } = splitMainText(main);
+  const tag = kind === 'answer' ? text.quiz.wrong : content.tag;
+  const mentions = listMentions(world, name, false);
+  const renderSentence = (sentence: string): ReactNode =>
+    join(
+      splitMentions(sentence, mentions).map((part) =>
+        typeof part === 'string' ? renderWords(part) : renderWords(part.text, `spacer-${part.kind}`),
+      ),
+    );
+
+  return (
+    <div className="spacer-headline" data-for={kind}>
+      {(tag !== undefined || above !== '') && (
+        <div>
+          {tag !== undefined && renderWords(`${tag} `, 'spacer-tag')}
+          {renderSentence(above)}
+        </div>
+      )}
+      <div className={isLong ? 'spacer-main long' : 'spacer-main'}>{renderSentence(large)}</div>
+      {small + below !== '' && <div>{renderSentence(`${small} ${below}`)}</div>}
+    </div>
+  );
+}
+
+type Moment = Pick<AppState, 'cursor' | 'guesses'>;
+
+/** Lists the opening, each stop, each answer, and the stops between a question and its answer. */
+function listMoments({ stops, positions }: SceneSurvey): Moment[] {
+  const moments: Moment[] = [{ cursor: { step: 0, atUs: 0 }, guesses: {} }];
+  for (const [stopIndex, { asked, decided }] of positions.entries()) {
+    if (asked === undefined) continue;
+    moments.push({ cursor: asked, guesses: {} });
+    if (decided === undefined || stops[stopIndex]?.question === undefined) continue;
+
+    const later = positions.slice(stopIndex + 1).flatMap((position) => position.asked ?? []);
+    for (const cursor of [...later.filter(({ step }) => step < decided.step), decided])
+      moments.push({ cursor, guesses: { [stopIndex]: REVEALED_WITHOUT_GUESS } });
+  }
+  return moments;
+}
+
+export const HeadlineSpacer = memo(function HeadlineSpacer({ survey }: Props) {
+  const texts = useTextContext();
+  // Tools and the narrator add to the headlines once they have loaded.
+  useTools();
+  useAppState(narrator.peek);
+
+  const { run: timeline } = survey;
+  const scene = { ...appStore.getState(), ...withoutWhatIf(appStore.getState()) };
+  const paused = { ...scene, branches: [{ ...currentBranch(scene), timeline }], playing: false, dismissedStop: null };
+  const headlines = listMoments(survey).map((moment) => {
+    const { step } = moment.cursor;
+    const content = buildHeadline({ ...paused, ...moment }, texts, { timeline, step });
+    return renderHeadline(content, timeline.worldAt(step), texts);
+  });
+
+  return <div className="spacer head-spacer">{join(headlines)}</div>;
+});
+
+function renderForm(choices: readonly string[], lastRow: ReactNode): ReactNode {
+  return (
+    <div className="spacer-form" data-choices={choices.length}>
+      {join(choices.map((choice) => renderWords(choice, 'spacer-answer')))}
+      {lastRow}
+    </div>
+  );
+}
+
+/** Returns the form of an open question, and what is left of it after each wrong answer. */
+function renderForms(stop: RunStop, texts: TextContext): ReactNode[] {
+  const { quiz } = texts.text;
+  const skip = <div className="spacer-skip" />;
+  const renderReply = (sentences: readonly string[]): ReactNode =>
+    renderWords([...sentences, quiz.again].join(' '), 'spacer-reply');
+
+  if (stop.tap !== undefined) {
+    const replies = (stop.tap.replies ?? []).map(({ says }) => texts.localize(says));
+    const picker = renderForm([quiz.commit], join([renderWords(quiz.tapServers, 'spacer-hint'), skip]));
+    return [picker, ...['', ...replies].map((reply) => renderForm(['', ''], renderReply([reply])))];
+  }
+
+  const choices = stop.choices?.map((choice) => texts.localize(getChoiceText(choice)));
+  if (choices === undefined) return [renderForm([quiz.show], null)];
+
+  const longest = choices.toSorted((a, b) => b.length - a.length).slice(0, 2);
+  const answered = choices.map((_, guess) =>
+    renderForm(longest, renderReply(listWrongGuessFeedback(texts, stop, guess))),
+  );
+  return [renderForm(choices, skip), ...answered];
+}
+
+export const AnswersSpacer = memo(function AnswersSpacer({ survey }: Props) {
+  const texts = useTextContext();
+  const questions = survey.stops.filter(({ question }) => question !== undefined);
+  return <div className="spacer asks-spacer">{join(questions.flatMap((stop) => renderForms(stop, texts)))}</div>;
+});

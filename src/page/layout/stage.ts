@@ -1,0 +1,56 @@
+import type { SceneSubject } from '../scene/survey.ts';
+import type { PaneId } from '../store/pane-choice.ts';
+import type { ScreenSize } from '../store/view-types.ts';
+
+/** What a scene needs from its first stop to its last. Nothing in here depends on the cursor. */
+export interface StageNeeds {
+  readonly subject: SceneSubject;
+  /** The length of the longest log. */
+  readonly entries: number;
+  /** The number of narrow columns that the table needs besides its logs and its standard columns. */
+  readonly extraColumns: number;
+  readonly hasQuestions: boolean;
+}
+
+/** How a scene divides the screen. */
+export interface Stage {
+  readonly subject: SceneSubject;
+  readonly hasLongLogs: boolean;
+  /** The table's share of the width beside the cluster, in percent. */
+  readonly tableShare: number;
+  /** The width that the table needs, in px. With more, it is scaled up. */
+  readonly tableWidth: number;
+  /** Where space is reserved for the answers: below the whole picture, in the column beside the main pane, or nowhere. */
+  readonly answers: 'below' | 'beside' | null;
+}
+
+/** Logs with more entries than this take the full width of a 4:3 projector. */
+const LONG_LOG_ENTRIES = 8;
+
+const TABLE_SHARES: Readonly<Record<SceneSubject, number>> = { cluster: 42, both: 53, logs: 60 };
+const EXTRA_COLUMN_SHARE = 3;
+const MAX_TABLE_SHARE = 68;
+
+/** The width of the columns beside the logs. Where the logs are the subject, larger cells are worth a column. */
+const SIDE_WIDTHS: Readonly<Record<SceneSubject, number>> = { cluster: 280, both: 370, logs: 300 };
+const COLUMN_WIDTH = 62;
+
+/** `panes` has the active pane of each slot. */
+export function arrangeStage(needs: StageNeeds, panes: readonly PaneId[], screen: ScreenSize): Stage {
+  const { subject, entries, extraColumns, hasQuestions } = needs;
+
+  return {
+    subject,
+    hasLongLogs: entries > LONG_LOG_ENTRIES,
+    tableShare: Math.min(MAX_TABLE_SHARE, TABLE_SHARES[subject] + extraColumns * EXTRA_COLUMN_SHARE),
+    tableWidth: SIDE_WIDTHS[subject] + (entries + extraColumns) * COLUMN_WIDTH,
+    answers: hasQuestions ? placeAnswers(subject, panes, screen) : null,
+  };
+}
+
+function placeAnswers(subject: SceneSubject, panes: readonly PaneId[], screen: ScreenSize): Stage['answers'] {
+  if (screen === 'phone') return 'below';
+  // In these arrangements the answers take their space from a diagram, or have a column to themselves.
+  if (screen === 'sideways' || panes.some((pane) => pane !== 'logs' && pane !== 'cluster')) return null;
+  return subject === 'cluster' ? 'beside' : 'below';
+}

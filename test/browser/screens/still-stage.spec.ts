@@ -1,0 +1,118 @@
+import type { Page } from '@playwright/test';
+import { COURSE_CHAPTERS } from '../../../src/run/scenario/course.ts';
+import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { atLevel } from '../../level.ts';
+import { expect, test } from '../fixture.ts';
+import { waitUntilIdle } from '../idle.ts';
+import { getPageScenario, openPage } from '../raftlight.ts';
+import { SIZES } from './catalogue.ts';
+
+/** Goes through every stop, question and answer of the course and the lectures, and checks that nothing moves. */
+
+const TOLERANCE_PX = 2;
+const MAX_MOMENTS = 60;
+
+const LECTURES = [NAMED_PLAYLISTS.lecture, NAMED_PLAYLISTS['short-lecture'], NAMED_PLAYLISTS['short-lecture-2']];
+const ALL_SCENES = new Set([
+  ...COURSE_CHAPTERS.flatMap(({ scene, sequel = scene }) => [scene, sequel]),
+  ...LECTURES.flat().map(({ id }) => id),
+]);
+
+const STAGES = [
+  { size: 'laptop', query: '', sample: ['old-term-trap', 'shared-voter'] },
+  { size: 'wide', query: '?m=stage', sample: ['voting-from-a-snapshot', 'up-to-date-log'] },
+  { size: 'phone', query: '', sample: ['old-and-new', 'asked-twice'] },
+] as const;
+
+interface Moment {
+  readonly headline: string;
+  /** What may move things: the members, their order around a partition, and the view that a stop asks for. */
+  readonly causes: string;
+  readonly places: Readonly<Record<string, readonly number[]>>;
+  readonly isAsking: boolean;
+  readonly isLast: boolean;
+}
+
+/** Runs in the page. A new size reaches the picture one frame after the text that has caused it. */
+async function observe(): Promise<Moment> {
+  do await new Promise(requestAnimationFrame);
+  while (window.raftlight?.position().playing !== false);
+  for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+
+  const places: Record<string, readonly number[]> = {};
+  const servers = [...document.querySelectorAll<SVGGElement>('.server-node')];
+  for (const node of [...servers, ...document.querySelectorAll<SVGGElement>('.row-label')]) {
+    const { x, y, height } = (node.querySelector('.halo, .log-light') ?? node).getBoundingClientRect();
+    if (height > 0) places[`${node.classList[0]} ${node.dataset['server']}`] = [x, y, y + height];
+  }
+
+  const position = document.querySelector('.transport')?.textContent ?? '';
+  const [, stop = 0, count = -1] = /stop (\d+) of (\d+)/i.exec(position)?.map(Number) ?? [];
+  const scenario = window.raftlight?.scenario() as Scenario;
+  const { view, table } = scenario.beats?.[stop - 1]?.focus ?? {};
+  const isAsking = document.documentElement.hasAttribute('data-asking');
+  return {
+    headline: document.querySelector('.headline')?.textContent ?? '',
+    causes: [view, table, servers.map(({ dataset }) => dataset['server'])].join(),
+    places,
+    isAsking,
+    isLast: stop === count && !isAsking,
+  };
+}
+
+function describeMove(before: Moment, after: Moment): string | null {
+  if (before.causes !== after.causes) return null;
+  for (const [name, place] of Object.entries(before.places)) {
+    const distance = Math.max(...place.map((value, axis) => Math.abs(value - (after.places[name]?.[axis] ?? value))));
+    if (distance > TOLERANCE_PX) return `${name} moves by ${Math.round(distance)} px at "${after.headline}"`;
+  }
+  return null;
+}
+
+/** A reader takes the first choice, which is mostly wrong, and so gets feedback too. */
+async function goOn(page: Page, { isAsking }: Moment, isPresented: boolean): Promise<void> {
+  const guesses = isAsking && !isPresented && (await page.locator('button.answer').count()) > 0;
+  await page.keyboard.press(guesses ? '1' : 'PageDown');
+}
+
+/** Returns what moves at each transition of the open scene, or null where nothing does. */
+async function walkScene(page: Page, isPresented: boolean): Promise<(string | null)[]> {
+  const moves: (string | null)[] = [];
+  let before = await page.evaluate(observe);
+  while (!before.isLast) {
+    expect(moves.length, `presses up to "${before.headline}"`).toBeLessThan(MAX_MOMENTS);
+    await goOn(page, before, isPresented);
+    const after = await page.evaluate(observe);
+    moves.push(describeMove(before, after));
+    before = after;
+  }
+  return moves;
+}
+
+for (const { size, query, sample } of STAGES) {
+  test.describe(() => {
+    test.use(SIZES[size]);
+
+    test(`the stage stands still on ${size}`, async ({ page }) => {
+      test.slow(atLevel('release'));
+      await openPage(page, '#/run?servers=3');
+
+      let transitions = 0;
+      const faults: string[] = [];
+      for (const id of atLevel('release') ? ALL_SCENES : sample) {
+        const { title } = await getPageScenario(page);
+        await page.goto(`./#/scene/${id}${query}`);
+        await expect.poll(async () => (await getPageScenario(page)).title).not.toBe(title);
+        await waitUntilIdle(page);
+
+        const moves = await walkScene(page, query !== '');
+        transitions += moves.length;
+        faults.push(...moves.filter((move) => move !== null).map((move) => `${id}: ${move}`));
+      }
+
+      console.log(`${size}: something moves in ${faults.length} of ${transitions} transitions`);
+      expect(faults).toEqual([]);
+    });
+  });
+}

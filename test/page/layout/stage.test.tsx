@@ -1,0 +1,70 @@
+import { render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { arrangeStage } from '../../../src/page/layout/stage.ts';
+import { getLayout } from '../../../src/page/layout/use-layout.ts';
+import LivePicture from '../../../src/page/shell/live-picture.tsx';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, applyActions, goToNextStop, mountLazyComponents, openSceneAt, timeline } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(360, 190);
+
+const listTexts = (selector: string): string[] =>
+  [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
+
+async function showStop(id: string, stop: number): Promise<void> {
+  await openSceneAt(id);
+  goToNextStop(stop);
+  render(<LivePicture />);
+  await mountLazyComponents();
+}
+
+it.each([
+  ['shared-voter', 'cluster'],
+  ['when-it-is-done', 'both'],
+  ['old-term-trap', 'logs'],
+  ['asked-twice', 'logs'],
+])('%s is about: %s, from its opening through its stops and into a what-if', async (id, subject) => {
+  await openSceneAt(id);
+  const { steps } = timeline();
+  const { stage } = getLayout(app());
+  expect(stage?.subject).toBe(subject);
+  expect(timeline().steps, 'the steps that the panes can show').toBe(steps);
+
+  goToNextStop(3);
+  expect(getLayout(app()).stage).toEqual(stage);
+  applyActions({ do: 'crash', server: 2 });
+  expect(getLayout(app()).stage).toEqual(stage);
+});
+
+it('widens the table for each of four extra columns', () => {
+  const needs = { subject: 'both', entries: 2, hasQuestions: false } as const;
+  const stages = [0, 1, 2, 3, 4].map((extraColumns) => arrangeStage({ ...needs, extraColumns }, ['logs'], 'laptop'));
+  expect(stages.map(({ tableShare }) => tableShare)).toEqual([53, 56, 59, 62, 65]);
+});
+
+it('draws no cells and no client for an election, and the client once it acts', async () => {
+  await showStop('first-election', 3);
+  expect(listTexts('.row-label')).toHaveLength(5);
+  expect(listTexts('.log-cell, .client-node')).toEqual([]);
+
+  await userEvent.type(screen.getByRole('textbox', { name: en.actionBar.field }), '{Enter}');
+  expect(listTexts('.client-node')).toHaveLength(1);
+});
+
+it('shows in a small ring whose members differ from the leader’s, without saying what is committed', async () => {
+  await showStop('old-and-new', 3);
+  expect(listTexts('.membership-badge')).toEqual(['123|145', '123', '123']);
+  expect(document.querySelector('.configuration')).not.toHaveAttribute('stroke');
+});
+
+it('keeps only the guess and the right answer, and then writes the comparison at the cells', async () => {
+  await showStop('consistency-check', 3);
+  expect(listTexts('.answer')).toHaveLength(3);
+  expect(listTexts('.log-relation')).toEqual([]);
+
+  await userEvent.click(document.querySelector('.answer') as HTMLElement);
+  expect(listTexts('.answer b')).toEqual(['✗', '✓']);
+  expect(listTexts('.log-relation').join()).toContain('2 ≠ 1');
+});
