@@ -1,4 +1,5 @@
 import { createElement, Fragment, memo, type ReactNode } from 'react';
+import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { listMentions, splitMentions } from '../../picture/layout/mentions.ts';
 import type { RunStop } from '../../run/questions/answer.ts';
@@ -102,7 +103,7 @@ function renderForm(choices: readonly string[], lastRow: ReactNode): ReactNode {
 }
 
 /** Returns the form of an open question, and what is left of it after each wrong answer. */
-function renderForms(stop: RunStop, texts: TextContext): ReactNode[] {
+function renderForms(stop: RunStop, { entries, fullestWorld }: SceneSurvey, texts: TextContext): ReactNode[] {
   const { quiz } = texts.text;
   const skip = <div className="spacer-skip" />;
   const renderReply = (sentences: readonly string[]): ReactNode =>
@@ -110,7 +111,17 @@ function renderForms(stop: RunStop, texts: TextContext): ReactNode[] {
 
   if (stop.tap !== undefined) {
     const replies = (stop.tap.replies ?? []).map(({ says }) => texts.localize(says));
-    const picker = renderForm([quiz.commit], join([renderWords(quiz.tapServers, 'spacer-hint'), skip]));
+    const isIndex = 'index' in stop.tap;
+    const targets = isIndex
+      ? Array.from({ length: entries + 1 }, (_, index) => String(index))
+      : listRaftStates(fullestWorld).map(({ id }) => texts.name(id));
+    const buttons = (
+      <div className="ways">{join([...targets, quiz.commit].map((label) => renderWords(label, 'spacer-tap')))}</div>
+    );
+    const picker = renderForm(
+      [],
+      join([renderWords(isIndex ? quiz.tapIndex : quiz.tapServers, 'spacer-hint'), buttons, skip]),
+    );
     return [picker, ...['', ...replies].map((reply) => renderForm(['', ''], renderReply([reply])))];
   }
 
@@ -127,5 +138,7 @@ function renderForms(stop: RunStop, texts: TextContext): ReactNode[] {
 export const AnswersSpacer = memo(function AnswersSpacer({ survey }: Props) {
   const texts = useTextContext();
   const questions = survey.stops.filter(({ question }) => question !== undefined);
-  return <div className="spacer asks-spacer">{join(questions.flatMap((stop) => renderForms(stop, texts)))}</div>;
+  return (
+    <div className="spacer asks-spacer">{join(questions.flatMap((stop) => renderForms(stop, survey, texts)))}</div>
+  );
 });

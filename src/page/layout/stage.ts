@@ -50,7 +50,9 @@ export function arrangeStage(needs: StageNeeds, panes: readonly PaneId[], screen
 
 function placeAnswers(subject: SceneSubject, panes: readonly PaneId[], screen: ScreenSize): Stage['answers'] {
   if (screen === 'phone') return 'below';
+
+  const neighbours = panes.length > 1 ? panes.slice(1) : panes;
   // In these arrangements the answers take their space from a diagram, or have a column to themselves.
-  if (screen === 'sideways' || panes.some((pane) => pane !== 'logs' && pane !== 'cluster')) return null;
+  if (screen === 'sideways' || neighbours.some((pane) => pane !== 'logs' && pane !== 'cluster')) return null;
   return subject === 'cluster' ? 'beside' : 'below';
 }
