@@ -56,7 +56,7 @@ it('puts one question of each scene on a sheet, and omits everything after the l
 });
 
 it('hides what is committed in the logs of a question about it', async () => {
-  const logs = (await handoutOf('old-term-trap')).slice(0, 1).flatMap(({ pictures }) => pictures);
+  const logs = (await handoutOf('old-term-trap')).flatMap(({ pictures }) => pictures).slice(0, 1);
   expect(logs.length).toBeGreaterThan(0);
   for (const { svg } of logs) expect(svg).not.toMatch(anyOf(/committed|dasharray/, en.table.storedBy));
   expect((await stripOf('lagging-commit')).at(-1)?.svg).toContain(en.table.storedBy);
