@@ -188,6 +188,7 @@ test('a script goes into the playlist, is presented and polled, survives a live 
 
     const teach = await page.context().newPage();
     await teach.goto(`${server.page}#/teach`);
+    await button(teach, playlistCards.moreFor(playlistCards.own)).click();
     await button(teach, 'Export: Your playlist').click();
     await expect(teach.getByText(figures.course.noSecret)).toBeVisible();
     const saving = teach.waitForEvent('download');

@@ -163,7 +163,7 @@ function Logs({ width, height }: Size) {
   // In these cases the ring is too small to show the terms.
   const isSqueezed = screen === 'phone' && height < rowCount * PHONE_ROW_HEIGHT + PHONE_MARGINS;
   const isAboveAnswers =
-    stage?.answers === 'below' && layout.main.active === 'cluster' && (screen === 'phone' || screen === 'room');
+    stage?.answers === 'below' && layout.main.active === 'cluster' && (screen === 'phone' || isEnlarged);
   const columns = isSqueezed || isAboveAnswers ? { term: true, ...options.columns } : (options.columns ?? {});
   const picture = drawLogs({ ...options, columns, from, fullestWorld, omitsKey: isEnlarged }, size);
   const { grid, rows, lastIndex } = picture;

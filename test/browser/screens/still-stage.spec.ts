@@ -49,7 +49,7 @@ async function observe(): Promise<Moment> {
 
   const position = document.querySelector('.transport')?.textContent ?? '';
   const [, stop = 0, count = -1] = /stop (\d+) of (\d+)/i.exec(position)?.map(Number) ?? [];
-  const scenario = window.raftlight?.scenario() as Scenario;
+  const scenario = window.raftlight.scenario() as Scenario;
   const { view, table } = scenario.beats?.[stop - 1]?.focus ?? {};
   const isAsking = document.documentElement.hasAttribute('data-asking');
   return {
