@@ -459,9 +459,10 @@ function drawComparison(
   ];
 }
 
-/** Draws a solid cell in the colour of the last committed entry in view, or else of the first one that may follow. */
-function drawSolidCellSymbol(counts: readonly StoredCount[]): FigureMark {
-  const term = (counts.findLast(({ isLocked }) => isLocked) ?? counts[0])?.term ?? 0;
+/** Draws a solid cell in the colour of the last solid cell in view, or else of the first one that may follow. */
+function drawSolidCellSymbol({ counts, rows }: Table): FigureMark {
+  const commitIndex = Math.max(0, ...rows.filter(({ isUp }) => isUp).map(({ member }) => member.raft.commitIndex));
+  const term = (counts.findLast(({ index }) => index <= commitIndex) ?? counts[0])?.term ?? 0;
   return { kind: 'rect', x: -8, y: -6, width: 16, height: 12, radius: 3, fill: `term-${term}` };
 }
 
@@ -471,7 +472,7 @@ function drawKey(table: Table): FigureMark[] {
   if (counts.length === 0 || table.omitsKey) return [];
 
   const pair = [
-    { symbol: drawSolidCellSymbol(counts), label: text.table.key.solid },
+    { symbol: drawSolidCellSymbol(table), label: text.table.key.solid },
     { symbol: drawLock(0, 0), label: describeLock(table) },
   ];
 

@@ -109,7 +109,7 @@ export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
  * The symbol in front of a message: two bars while it is held, a cross if a cut will stop it, or an
  * arrowhead in a crowd, where messages have no arrows.
  */
-const POINTERS = { moves: 'l5 4.5l-5 4.5', held: 'v9m5 -9v9', stopped: 'm0 1l7 7m0 -7l-7 7' };
+const POINTERS = { moves: 'M-3.5 -4.5l5 4.5l-5 4.5', held: 'M-3.5 -4.5v9m5 -9v9', stopped: 'M-3.5 -3.5l7 7m0 -7l-7 7' };
 export type MessagePointerKind = keyof typeof POINTERS;
 
 export function drawMessagePointer(
@@ -117,10 +117,13 @@ export function drawMessagePointer(
   angle: number,
   pointer: MessagePointerKind,
 ): FigureMark {
-  const sign = strokedPathMark(`M${Math.round(getGlyphEdgeDistance(appearance, angle)) + 3} -4.5${POINTERS[pointer]}`, {
-    thickness: 2,
-  });
-  return groupAt(ORIGIN, [sign], { turn: (angle * 180) / Math.PI, className: 'message-pointer' });
+  const centre = { x: Math.round(getGlyphEdgeDistance(appearance, angle)) + 6.5, y: 0 };
+  const turn = (angle * 180) / Math.PI;
+  const path = strokedPathMark(POINTERS[pointer], { thickness: 2 });
+
+  // The cross stays upright, because a rotated one looks like a plus sign.
+  const sign = groupAt(centre, [path], { turn: pointer === 'stopped' ? -turn : 0 });
+  return groupAt(ORIGIN, [sign], { turn, className: 'message-pointer' });
 }
 
 /** Draws a reply around its answer, or a PreVote request with a dotted outline. */

@@ -341,6 +341,20 @@ it('counts an entry that only the older of two leaders has, in a colour that the
   );
 });
 
+it('gives the key the colour of a solid cell while no server knows that a newer entry is committed', () => {
+  const actions = [
+    { at: 300, do: 'submit', client: 'C1', command: 'set x 1' },
+    { at: 400, do: 'crash', server: 'S1' },
+    { at: 800, do: 'submit', client: 'C1', command: 'set y 2', server: 'leader' },
+  ] as const;
+  const timeline = runTimeline({ ...defaultScenario, actions }, { atUs: 1_000_000 });
+  const drawings = Array.from({ length: timeline.steps }, (_, step) => drawAt(timeline, step));
+  const justCommitted = drawings.find((drawing) => readCounts(drawing)[1]?.hasLock);
+
+  const key = flatten(justCommitted?.marks ?? []).find(({ className }) => className === 'table-key');
+  expect(key).toHaveProperty('marks.0.fill', 'term-1');
+});
+
 it('shows a snapshot and a commit bar that lie among the collapsed entries', () => {
   const writes = Array.from(
     { length: 30 },
