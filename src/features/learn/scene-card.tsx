@@ -28,7 +28,8 @@ export function SceneCard({ scene, similar, isForLecturer, isUnfolded }: Props) 
         <LazySceneThumbnail scene={id} />
         {localize(title)}
       </Button>
-      <p>{learn.goal(localize(goal), minutes, isForLecturer && slide !== undefined ? localize(slide) : null)}</p>
+      <p>{localize(goal)}</p>
+      <small>{learn.sceneDetails(minutes, isForLecturer && slide !== undefined ? localize(slide) : null)}</small>
       {relatedCount > 0 && (
         <details open={isUnfolded}>
           <summary>{learn.related(relatedCount)}</summary>

@@ -26,8 +26,7 @@ export const learn = {
   },
   myths: 'True or false?',
   aboutMyths: 'These are common claims. Each one opens a scene that puts it to the test.',
-  goal: (goal: string, minutes: number, slide: string | null) =>
-    `${goal} ${minutes} min${slide === null ? '' : ` · ${slide}`}`,
+  sceneDetails: (minutes: number, slide: string | null) => `${minutes} min${slide === null ? '' : ` · ${slide}`}`,
   recap: 'The rules of Raft',
   aboutRecap: {
     course: 'These rules follow Figure 2 of the Raft paper. Each one links to a moment that shows why it is needed.',

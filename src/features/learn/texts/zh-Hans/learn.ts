@@ -26,7 +26,7 @@ export const learn: typeof english = {
   },
   myths: '对还是错？',
   aboutMyths: '人们常这样说。每句话都会打开检验它的场景。',
-  goal: (goal, minutes, slide) => `${goal} ${minutes} 分钟${slide === null ? '' : ` · ${slide}`}`,
+  sceneDetails: (minutes, slide) => `${minutes} 分钟${slide === null ? '' : ` · ${slide}`}`,
   recap: 'Raft 的规则',
   aboutRecap: {
     course: '这些规则依照 Raft 论文的图 2。每条规则都会打开需要它的那个时刻。',
