@@ -16,7 +16,9 @@ export function getScriptStops(scenario: Scenario, spec: ClusterSpec, language: 
   const { script: attached, beats } = scenario;
   if (attached === undefined) return getStops(scenario);
 
-  return getCachedStops(attached, [language, beats, beats && spec], () => {
+  // The places of stored stops depend on the run, and one render can ask about several runs of the same script.
+  const key = beats === undefined ? attached : spec;
+  return getCachedStops(key, [attached, language, beats], () => {
     const derived = deriveStops(attached, language);
     return beats === undefined ? derived : mergeWithStoredStops(spec, beats, derived);
   });

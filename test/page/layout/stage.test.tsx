@@ -3,7 +3,9 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { arrangeStage } from '../../../src/page/layout/stage.ts';
 import { getLayout } from '../../../src/page/layout/use-layout.ts';
+import { loadScriptStops } from '../../../src/page/script/open.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
+import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, applyActions, goToNextStop, mountLazyComponents, openSceneAt, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
@@ -36,6 +38,21 @@ it.each([
   expect(getLayout(app()).stage).toEqual(stage);
   applyActions({ do: 'crash', server: 2 });
   expect(getLayout(app()).stage).toEqual(stage);
+});
+
+it('shows a script that also has stored stops', async () => {
+  const beats = [{ afterStep: 1, text: { en: 'A stored stop.' } }];
+  const scenario = { ...getDraft('servers: 3\nS1 wins\nS1 commits x=1').scenario, beats };
+  await loadScriptStops(scenario);
+  app().openScenario(scenario, { kind: 'link' });
+
+  render(<LivePicture />);
+  await mountLazyComponents();
+  goToNextStop(1);
+  expect(document.body).toHaveTextContent('A stored stop.');
+
+  applyActions({ do: 'crash', server: 2 });
+  expect(listTexts('.row-label')).toHaveLength(3);
 });
 
 it('widens the table for each of four extra columns', () => {
