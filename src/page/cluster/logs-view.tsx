@@ -190,11 +190,13 @@ function Logs({ width, height }: Size) {
         {rows.map((rowData, row) => (
           <RowHeader key={rowData.address} rowData={rowData} grid={grid} row={row} />
         ))}
-        <g {...ariaRoleProps('grid', text.grid, { 'aria-colcount': Math.max(lastIndex, grid.last) })}>
-          {rows.map((rowData, row) => (
-            <Row key={rowData.address} rowData={rowData} row={row} focus={focus} options={options} />
-          ))}
-        </g>
+        {rows.some(({ cells }) => cells.length > 0) && (
+          <g {...ariaRoleProps('grid', text.grid, { 'aria-colcount': Math.max(lastIndex, grid.last) })}>
+            {rows.map((rowData, row) => (
+              <Row key={rowData.address} rowData={rowData} row={row} focus={focus} options={options} />
+            ))}
+          </g>
+        )}
         <g pointerEvents="none">
           <SvgMarks marks={rows.flatMap(({ head }) => head.filter(({ x }) => x >= grid.left))} />
           <SvgMarks marks={picture.marks} />

@@ -65,6 +65,7 @@ it('draws no cells and no client for an election, and the client once it acts', 
   await showStop('first-election', 3);
   expect(listTexts('.row-label')).toHaveLength(5);
   expect(listTexts('.log-cell, .client-node')).toEqual([]);
+  expect(screen.queryByRole('grid')).toBeNull();
 
   await userEvent.type(screen.getByRole('textbox', { name: en.actionBar.field }), '{Enter}');
   expect(listTexts('.client-node')).toHaveLength(1);
