@@ -7,8 +7,9 @@ const QUESTIONS_ABOUT_STATE: readonly PlayedLine['question'][] = ['canWin', 'isC
 export function isAnsweredByVerdicts(script: CompiledScript, line: number): boolean {
   if (!isAnsweredByLogs(script, line)) return false;
 
-  const played = script.lines.findLast((each) => each.line <= line);
+  const played = script.lines.filter((each) => each.line <= line);
+  const hasOnlyQuestions = played.every(({ status }) => status === 'answered');
   // Typed logs have no history, and an exercise needs the table that can hide its answers.
-  if (played === undefined || played.lastStep === 0 || script.hidesAnswers) return true;
-  return !QUESTIONS_ABOUT_STATE.includes(played.question);
+  if (hasOnlyQuestions || script.hidesAnswers) return true;
+  return !QUESTIONS_ABOUT_STATE.includes(played.at(-1)?.question ?? null);
 }

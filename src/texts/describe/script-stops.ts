@@ -5,6 +5,7 @@ import type { Remark } from '../../run/driver/remarks.ts';
 import type { LineParts, RunStop } from '../../run/questions/answer.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { type NarrationLine, splitLines } from '../../run/script/source-lines.ts';
+import { isAnsweredByVerdicts } from '../../run/script/verdict-questions.ts';
 import { formatCheckAsQuestion } from '../../run/script/writing/format-question.ts';
 import { getNamerAt } from '../host-namer.ts';
 import { fillTemplate } from '../text.ts';
@@ -24,9 +25,14 @@ export function listScriptStops(script: DescribedScript, texts: TextTemplates): 
 
   for (const played of script.lines) {
     const before = narration.filter(({ line }) => line > previous.line && line < played.line);
-    stops.push(
-      ...narrate(before, previous.lastStep, (said) => createLineStop(played, splitLine(played, said, names), texts)),
-    );
+    // What is committed does not tell who wins, but the table of verdicts does.
+    const hidesNothing = played.question === 'canWin' && !isAnsweredByVerdicts(script.compiled, played.line);
+    const createStop = (said: string | null): RunStop => ({
+      ...createLineStop(played, splitLine(played, said, names), texts),
+      ...(hidesNothing && { focus: { hides: 'nothing' } }),
+    });
+
+    stops.push(...narrate(before, previous.lastStep, createStop));
     previous = played;
   }
 
@@ -148,7 +154,7 @@ function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Text
 
   // Only the line says what exactly is asked, so it stays above the author's words.
   const unsaidAction = action === question ? '' : action;
-  const stop: RunStop = {
+  return {
     afterStep: played.lastStep,
     line: played.line,
     text: toText(said === '' ? unsaidAction : question),
@@ -157,10 +163,6 @@ function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Text
     parts: { ...parts, question: withInstruction(question) },
     ...form,
   };
-
-  // What is committed does not tell who wins. Typed logs come in the table of verdicts, which has to stay hidden.
-  const isAboutElection = played.question === 'canWin' && played.lastStep > 0;
-  return isAboutElection ? { ...stop, focus: { hides: 'nothing' } } : stop;
 }
 
 /** Logs alone are a question. */

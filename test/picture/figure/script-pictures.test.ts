@@ -111,6 +111,14 @@ it.each([
   expect(drawVerdicts(question) !== null).toBe(hasVerdicts);
 });
 
+it.each(['is entry 2 committed?', 'can S3 win?'])(
+  'answers “%s” about typed logs with the table of verdicts',
+  (question) => {
+    const { context, world } = play(`S1: 1 1\nS2: 1 1\nS3: 1\n${question}`);
+    expect(buildLogAnswerFigure({ ...context, step: world.step })).not.toBeNull();
+  },
+);
+
 it('labels a configuration, a snapshot and a new server in the table of verdicts', () => {
   const drawn = JSON.stringify(drawVerdicts('who can win?'));
   for (const label of ['C 1234', 'y=2', en.logs.snapshotMedium(1, 1), en.scriptTexts.logs.notMember])
