@@ -23,7 +23,7 @@ export function TabList<Id extends string>({ label, tabs, active, controls, onSe
     event.currentTarget.querySelectorAll('button')[next]?.focus();
   };
   return (
-    <div className="tab-list" role="tablist" aria-label={label} onKeyDown={onKeyDown}>
+    <div className="tab-list" role="tablist" aria-label={label} data-tabs={tabs.length} onKeyDown={onKeyDown}>
       {tabs.map(({ id, title }) => (
         <Button
           key={id}
