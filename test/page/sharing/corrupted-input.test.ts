@@ -55,7 +55,7 @@ async function expectUsable(): Promise<void> {
   expect(timeline.worldAt(cursor.step).queue.length).toBeLessThan(20_000);
   seekStep(cursor.step + 50);
   timeline.eventsOf(appStore.getState().cursor.step);
-  expect(await buildLinkHash()).toMatch(/^#\/(run|scene|list)\//);
+  expect(await buildLinkHash()).toMatch(/^#\/((run|scene|list)\/|run\?script=)/);
 }
 
 async function check(nth: number): Promise<OpenLinkResult['kind']> {
