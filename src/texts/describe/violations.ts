@@ -71,7 +71,9 @@ function getFindingKey({
     case 'termsAndVotes':
       return 'votedTwice';
     case 'exactlyOnce':
-      return typeof values['client'] === 'number' ? 'exactlyOnce' : 'machineDiffers';
+      if (typeof values['client'] === 'number') return 'exactlyOnce';
+      // The state machine consists of data and sessions, so if the data is right, the sessions differ.
+      return values['contents'] === values['contentsByLog'] ? 'sessionsDiffer' : 'machineDiffers';
     case 'linearizability': {
       if (values['otherClient'] === undefined) return 'answerOfNoOrder';
       const isRead = (operation: unknown): boolean => String(operation).startsWith('get ');

@@ -78,6 +78,8 @@ export const findings = {
     '{first} applies {client}’s request {request} at index {index}, but had already applied that request at index {firstAppliedAt}.',
   machineDiffers:
     'At index {index}, {first}’s state machine does not match the committed commands: one has run twice, not at all, or in place of another.',
+  sessionsDiffer:
+    'At index {index}, {first}’s sessions do not match the committed entries. Its data is still right, but it could skip a command or run one twice.',
   staleRead:
     '{otherClient}’s “{otherOperation}” was acknowledged [[at {otherAnsweredAtUs}||in line {otherLine}]], but {first} answers {client}’s “{operation}” with {answer} [[at {answeredAtUs}||in line {line}]].',
   readGoesBack:

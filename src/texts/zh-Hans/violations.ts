@@ -69,6 +69,8 @@ export const findings = {
   exactlyOnce: '{first} 在索引 {index} 处应用 {client} 的请求 {request}，但此前已在索引 {firstAppliedAt} 处应用过。',
   machineDiffers:
     '{first} 的状态机在索引 {index} 处与已提交的命令不符：有命令执行了两次、根本没有执行，或顶替了另一条命令。',
+  sessionsDiffer:
+    '{first} 的会话在索引 {index} 处与已提交的条目不符。它的数据目前仍然正确，但它可能跳过某条命令，或把某条命令执行两次。',
   staleRead:
     '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以 {answer} 应答 {client} 的“{operation}”，而 {otherClient} 的“{otherOperation}”早在[[ {otherAnsweredAtUs} ||第 {otherLine} 行]]已得到确认。',
   sameTime: '{otherClient} 在事件 {otherAnsweredStep} 得到应答，而 {client} 在事件 {askedStep} 才发问。',

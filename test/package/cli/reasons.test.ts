@@ -22,6 +22,16 @@ test('a timed run tells of an earlier leader in a sentence', async () => {
   expect(await print('run bug:countUnwrittenVote')).toMatch(patternOf(en.findings.formerLeader, { second: 'S1' }));
 });
 
+test('a violation blames no command while only the sessions differ', async () => {
+  const output = await print('run bug:expireByLocalClock');
+  expect(output).toMatch(patternOf(en.findings.sessionsDiffer, { first: 'S1', index: 1 }));
+  expect(output).not.toMatch(patternOf(en.findings.machineDiffers));
+});
+
+test('a violation blames a command once the data differs', async () => {
+  expect(await print('run bug:filterWhenProposed')).toMatch(patternOf(en.findings.machineDiffers));
+});
+
 test.each([
   ['forgetOwnOldVote', remarks.ignoresMajority],
   ['dropStaleAppends', remarks.dropsRequest],

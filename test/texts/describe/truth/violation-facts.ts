@@ -357,7 +357,7 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
     }),
   ],
   exactlyOnce: [
-    fact(findings.machineDiffers, (at, { index, first: id }) =>
+    fact([findings.machineDiffers, findings.sessionsDiffer], (at, { index, first: id }) =>
       does(at, id, (step) => step.is.lastApplied === index && differsFromCommitted(at, step)),
     ),
   ],
