@@ -43,11 +43,25 @@ export function describeUserAction(
   const phrases: Record<string, string> = {};
   if ('message' in action) phrases['message'] = describeMessageRef(action.message, name, texts, wire);
   if ('timer' in action) phrases['timer'] = getTimerLabel(action.timer, { self: action.server, name, texts });
-  if ('groups' in action) phrases['sides'] = formatPartitionGroups(action.groups, { name, texts });
+  if ('groups' in action) phrases['sides'] = describeSides(action.groups, name, texts);
   if (action.do === 'setClock') phrases['rate'] = describeClockRate(action.ratePpm ?? NOMINAL_CLOCK_RATE_PPM, texts);
 
   const values = { ...toTemplateValues(action, name), ...phrases };
   return fillTemplateUnchecked(texts.actions[action.do].sentence, values);
+}
+
+/** The leader joins the side that has the placeholder, even if another side lists it by name. */
+function describeSides(groups: readonly (readonly Address[])[], name: HostNamer, texts: TextTemplates): string {
+  const hasPlaceholder = (group: readonly Address[]): boolean => group.includes(LEADER_PLACEHOLDER);
+  const movesLeader = groups.some(hasPlaceholder);
+
+  const sides = groups.map((group) => {
+    const servers = formatPartitionGroups([group], { name, texts });
+    return movesLeader && !hasPlaceholder(group)
+      ? fillTemplate(texts.actionTargets.exceptLeader, { servers })
+      : servers;
+  });
+  return sides.join(' | ');
 }
 
 /** Returns a label of a word or two, such as `crash S1` or `x=7`. */

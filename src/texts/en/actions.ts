@@ -92,6 +92,7 @@ export const actions = {
 /** What an action is aimed at, unless that is a named server. */
 export const actionTargets = {
   leader: 'the leader',
+  exceptLeader: '{servers} (except the leader)',
   message: 'message {ordinal} from {from} to {to}',
   duplicateMessage: 'duplicate {copy} of message {ordinal} from {from} to {to}',
 } as const;

@@ -72,6 +72,7 @@ export const actions = {
 /** 操作的对象。 */
 export const actionTargets = {
   leader: '当时的领导者',
+  exceptLeader: '{servers}（领导者除外）',
   message: '{from} 到 {to} 的消息 {ordinal}',
   duplicateMessage: '{from} 到 {to} 的消息 {ordinal} 的副本 {copy}',
 } as const;
