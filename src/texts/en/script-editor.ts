@@ -1,7 +1,7 @@
 /** The editor for scripts. */
 export const scriptEditor = {
   examples: 'Examples',
-  help: 'What can I write?',
+  help: 'Help',
   present: 'Present',
   placeholder: 'Write what happens, such as “S1 becomes leader”, or a log, such as “S1: 1 1 2”.',
   aboutLines:
