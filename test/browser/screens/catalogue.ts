@@ -320,6 +320,14 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.task-main',
     sizes: ['smallPhone', 'laptop'],
   },
+  'task-with-hint': {
+    open: inRun('#/task/outlive-the-majority', async (page) => {
+      await click(page, practiseTexts.tasks.hint);
+      await click(page, en.actionBar.sendShort('x=1'));
+    }),
+    shows: '.task-card [role="status"]:not(:empty)',
+    sizes: ['smallPhone', 'phone'],
+  },
   'solved-task': {
     open: visit('#/task/two-leaders?do=cut-off-S1@e0&event=200'),
     shows: '.headline[data-verdict="right"]',
