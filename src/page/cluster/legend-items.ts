@@ -66,7 +66,7 @@ export function listLegendSections(view: LegendView): LegendSection[] {
   const sections: LegendSection[] = [];
   if (hasCluster) sections.push(hosts, messages);
   if (hasTable && !isLesson) sections.push(logs);
-  if (view.hasTallies) sections.push({ id: 'tallies', items: listTallyItems(term) });
+  if (view.hasTallies) sections.push({ id: 'tallies', items: listTallyItems(term, view.hasMark('.seat-hidden')) });
 
   const passing = listPassingMarks(term);
   for (const id of ['time', 'memory', 'trail'] as const) {
@@ -212,13 +212,14 @@ function listTableItems(view: LegendView, term: number): LegendItem[] {
   ];
 }
 
-function listTallyItems(term: number): LegendItem[] {
+function listTallyItems(term: number, hasHiddenSeats: boolean): LegendItem[] {
   const draw = (state: SeatState, x = 0): FigureMark => groupAt({ x, y: 0 }, drawSeat(state, term, 8));
   return [
     ['seatCounted', [draw('counted')]],
     ['seatUncounted', [draw('uncounted')]],
     ['seatOpen', [draw('open')]],
     ['seatRefused', [draw('refused')]],
+    ...includeIf(hasHiddenSeats, ['seatHidden', [draw('hidden')]]),
     ['tie', [horizontalLine(-8, 8, 0, { thickness: 2.2 }), draw('counted', -16), draw('refused', 16)]],
   ];
 }

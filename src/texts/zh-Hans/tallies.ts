@@ -1,7 +1,7 @@
 export const tallies = {
   subjects: {
     election: '{server} 任期 {term}',
-    read: '{server} 的读',
+    read: '{server} 处的读',
     entry: '条目 {index}',
   },
   kinds: {
@@ -17,7 +17,7 @@ export const tallies = {
     preVotes: '{subject} 预投票',
     copies: '有 {subject}',
     pastCopies: '曾有 {subject}',
-    confirmations: '{subject} 的读',
+    confirmations: '{subject} 处的读',
     possible: '若 {subject} 参选',
   },
   succeeded: { votes: '已当选', preVotes: '已足够', copies: '已提交', confirmations: '已确认' },

@@ -74,6 +74,13 @@ it('explains the neutral cells and the highlighted index of a stop', async () =>
   expect(screen.queryByText(items.uncommitted)).toBeNull();
 });
 
+it('explains the question marks of a tally whose count a question hides', async () => {
+  await openSceneAt('removed-but-running', null, 25);
+  render(<LogsView />);
+  render(<Legend />);
+  expect(screen.getByText(items.seatHidden)).toBeInTheDocument();
+});
+
 it('explains the line of a waiting client, and the numbers of its commands', async () => {
   await openSceneAt('asked-twice', null, 250);
   render(<ClusterView />);
