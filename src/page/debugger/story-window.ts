@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { findEventfulStep } from '../../run/story/navigation.ts';
-import { BLOCK_STEPS } from '../../run/story/rows.ts';
+import { BLOCK_STEPS, listStoryRows } from '../../run/story/rows.ts';
 import { getRunAhead } from '../../run/timeline/look-ahead.ts';
 import { findLastScriptedStep } from '../../run/timeline/source-map.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -34,6 +34,15 @@ export function getRangeAround(step: number, end: number): Pick<StoryWindow, 'fi
   return { firstStep: Math.max(0, block - 1) * BLOCK_STEPS + 1, lastStep: Math.min(end, (block + 2) * BLOCK_STEPS) };
 }
 
+/**
+ * Returns the last step that a row tells of from `firstStep` on, or 0 if there is none. A story that went further would
+ * end in a pause that has not happened yet.
+ */
+function findLastToldStep(run: Timeline, firstStep: number): number {
+  const told = listStoryRows(run, firstStep, run.steps).flatMap(({ steps, losses }) => [...steps, ...losses]);
+  return told.reduce((last, { step }) => Math.max(last, step), 0);
+}
+
 /** Follows the cursor, unless the user has paged away since it last moved. */
 export function useStoryWindow({ timeline, step }: TimelineStep): StoryWindow {
   const showsFuture = useAppState(canTellFuture);
@@ -41,9 +50,9 @@ export function useStoryWindow({ timeline, step }: TimelineStep): StoryWindow {
   // The story of a script ends with its last line.
   const isScript = useAppState((state) => getScriptLine(state) !== null);
   const run = showsFuture && !isScript ? getRunAhead(timeline) : timeline;
-  const lastEventful = run === timeline ? 0 : (findEventfulStep(run, run.steps + 1, -1) ?? 0);
+  const lastAhead = run === timeline ? 0 : findLastToldStep(run, timeline.steps + 1);
   const lastKnown = Math.min(timeline.steps, isScript ? findLastScriptedStep(timeline.spec) : Infinity);
-  const end = showsFuture ? Math.max(lastKnown, lastEventful) : step;
+  const end = showsFuture ? Math.max(lastKnown, lastAhead) : step;
   const { firstStep, lastStep } = getRangeAround(page?.cursorStep === step ? Math.min(end, page.step) : step, end);
   const turn = (from: number, direction: 1 | -1, limit: number) => (): void =>
     setPage({ cursorStep: step, step: findEventfulStep(run, from, direction) ?? limit });

@@ -56,6 +56,15 @@ function show() {
   );
 }
 
+it('ends with its last row, not with the heartbeats that a crashed server is going to miss', () => {
+  openDefaultRun({ actions: [{ at: 500, do: 'crash', server: 'S1' }] });
+  seekToMs(900);
+  const { container } = show();
+  const pauses = [...container.textContent.matchAll(/(\d+) ms, \d+ heartbeats/g)];
+  expect(rows().at(-1)).toBe(fillTemplate(en.story.elections.wins, { candidate: 'S4', term: 2 }));
+  expect(pauses.map(([, ms]) => ms)).toEqual(['316']);
+});
+
 describe('the story of a short run', () => {
   beforeEach(() => {
     openDefaultRun(RUN);
