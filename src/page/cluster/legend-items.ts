@@ -23,6 +23,7 @@ import { horizontalLine } from '../../picture/figure/subject.ts';
 import { boxAround, ORIGIN } from '../../picture/layout/point.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
+import { FORK_PATH } from '../timeline/scrubber.tsx';
 import { listPassingMarks } from './legend-history.ts';
 
 type LegendTexts = Messages['legend'];
@@ -43,6 +44,9 @@ export interface LegendView {
   readonly hasCluster: boolean;
   readonly hasTable: boolean;
   readonly hasTallies: boolean;
+  /** Whether the timeline marks a violation, and the start of a what-if. */
+  readonly hasViolationMark: boolean;
+  readonly hasForkMark: boolean;
   /** Whether the picture has an element that matches a CSS selector. */
   readonly hasMark: (selector: string) => boolean;
   readonly hidesCommitment: boolean;
@@ -73,6 +77,9 @@ export function listLegendSections(view: LegendView): LegendSection[] {
     const items = passing[id].flatMap(([item, marks, selector]) => includeIf(view.hasMark(selector), [item, marks]));
     if (items.length > 0) sections.push({ id, items });
   }
+
+  const timelineItems = listTimelineItems(view);
+  if (timelineItems.length > 0) sections.push({ id: 'timeline', items: timelineItems });
   return sections;
 }
 
@@ -222,4 +229,10 @@ function listTallyItems(term: number, hasHiddenSeats: boolean): LegendItem[] {
     ...includeIf(hasHiddenSeats, ['seatHidden', [draw('hidden')]]),
     ['tie', [horizontalLine(-8, 8, 0, { thickness: 2.2 }), draw('counted', -16), draw('refused', 16)]],
   ];
+}
+
+function listTimelineItems({ hasViolationMark, hasForkMark }: LegendView): LegendItem[] {
+  const violation: FigureMark = { kind: 'path', d: 'M0 -12v24', stroke: 'violation', thickness: 3 };
+  const fork: FigureMark = { kind: 'path', d: `M-6 -6${FORK_PATH}`, stroke: 'accent', thickness: 2 };
+  return [...includeIf(hasViolationMark, ['violation', [violation]]), ...includeIf(hasForkMark, ['fork', [fork]])];
 }

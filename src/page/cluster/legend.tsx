@@ -26,6 +26,8 @@ export default function Legend() {
     hasCluster: hasCluster || !isDrawn('.log-table, .st-bars > rect'),
     hasTable: isDrawn('.log-table'),
     hasTallies: isDrawn('.tally-column'),
+    hasViolationMark: isDrawn('.scrub-violation:not([d=""])'),
+    hasForkMark: isDrawn('.scrub-fork'),
     hasMark: (selector) => isDrawn(`:is(.cluster-drawing, .log-table, .st-view) ${selector}`),
     hidesCommitment: useAppState((state) => isCommitmentHidden(state) || areCellsNeutral(state)),
     isCommitFinal: isCommitGuaranteed(timeline, listNotRaftReasons(scenario, timeline, step, text)),

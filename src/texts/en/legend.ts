@@ -19,6 +19,7 @@ export const legend = {
     time: 'Time',
     memory: 'Memory',
     trail: 'What just happened',
+    timeline: 'Timeline',
   },
   items: {
     leader: 'Leader. Each term has its own colour.',
@@ -94,6 +95,9 @@ export const legend = {
     arrived: 'A message that has arrived, with what it carried.',
     compared: 'A server has just compared the framed entries. A label such as “2 ≠ 3” gives their terms or indexes.',
     received: 'The last message to arrive took this path.',
+
+    violation: 'A safety rule is violated here.',
+    fork: 'A what-if begins here: a copy of the run that can go differently. The original is kept.',
   },
   hint: '2× marks two messages in one place. Hover over or tap a message to see its fields. Drag a server away to cut it off.',
 };

@@ -21,6 +21,7 @@ export const legend: Messages['legend'] = {
     time: '时间',
     memory: '记忆',
     trail: '刚刚发生的事',
+    timeline: '时间轴',
   },
   items: {
     leader: '领导者。每个任期有自己的颜色。',
@@ -95,6 +96,9 @@ export const legend: Messages['legend'] = {
     arrived: '已到达的消息及其携带的内容。',
     compared: '服务器刚刚比较了框出的条目。“2 ≠ 3”这样的标签给出它们的任期或索引。',
     received: '最近到达的消息走的是这条路径。',
+
+    violation: '安全规则在这里被违反。',
+    fork: '一个假设从这里开始：它是这次运行的副本，可以有不同的走向。原来的运行仍然保留。',
   },
   hint: '2× 表示同一位置有两条消息。指向或轻点一条消息，可查看它的字段。把服务器拖开，可将它隔离。',
 };

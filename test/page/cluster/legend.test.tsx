@@ -4,9 +4,10 @@ import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import Legend from '../../../src/page/cluster/legend.tsx';
 import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
 import SpaceTimeView from '../../../src/page/diagrams/space-time-view.tsx';
+import { TimelineScrubber } from '../../../src/page/timeline/scrubber.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { openDefaultRun, openSceneAt, seekToFirstEvent, seekToMs } from '../page.tsx';
+import { applyActions, openDefaultRun, openSceneAt, seekToFirstEvent, seekToMs } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
@@ -103,4 +104,25 @@ it('does not promise that a committed entry stays if a rule is broken', () => {
 it.each([true, false])('promises that a committed entry stays only with the 2015 fix: %s', (commitBeforeChange) => {
   const shown = readLegend({ raft: { membership: 'single', commitBeforeChange } });
   expect(shown).toContain(commitBeforeChange ? items.lock : items.lockNotRaft);
+});
+
+it('explains the marks on the timeline once it has them', async () => {
+  const explained = () => {
+    const { unmount } = render(<Legend />);
+    const found = [items.fork, items.violation].filter((item) => screen.queryByText(item) !== null);
+    unmount();
+    return found;
+  };
+
+  openDefaultRun();
+  seekToMs(400);
+  render(<TimelineScrubber plan={null} />);
+  expect(explained()).toEqual([]);
+
+  seekToMs(300);
+  applyActions({ do: 'crash', server: 1 });
+  expect(explained()).toEqual([items.fork]);
+
+  await openSceneAt('old-term-trap', 'off', 5000);
+  expect(explained()).toEqual([items.violation]);
 });
