@@ -3,8 +3,9 @@ import { assert } from '../../../src/base/assert.ts';
 import { runToCompletion } from '../../../src/base/work.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
 import { compileScript } from '../../../src/run/script/compile.ts';
-import { playCounterexample } from '../../../src/run/transcription/played-counterexample.ts';
+import { compareScriptWithRaft, playCounterexample } from '../../../src/run/transcription/played-counterexample.ts';
 import { findRaftDifference } from '../../../src/run/transcription/raft-difference.ts';
+import { compareScriptRuns } from '../../../src/texts/describe/story/compared-runs.ts';
 import {
   explainCounterexample,
   formatScriptedCounterexample,
@@ -63,4 +64,14 @@ test('the printed lines can be run as they are', () => {
   const printed = formatScriptedCounterexample(play(FORGOTTEN_VOTE, 'electionSafety', 5), texts);
   const script = compileScript(printed.slice(0, -2).join('\n'));
   expect(script.ok && script.value.lines.map(({ status }) => status)).toEqual(['done', 'done', 'done']);
+});
+
+test('a line that appends unnamed commands says which names their cells show', () => {
+  const lines = [
+    'servers: A B C / break: voteTwice / A becomes leader',
+    'A appends 2 entries / A appends x=1 / A appends 5 entries / A appends e1 / A replicates to B',
+  ].join(' / ');
+  const compared = runToCompletion(compareScriptWithRaft(toText(lines)));
+  const runs = compareScriptRuns(compared, explainCounterexample(compared, texts).lines, texts);
+  expect(runs.lines.map(({ detail }) => detail)).toEqual(['', '(e1, e2)', '', '(e4, …, e8)', '', '']);
 });

@@ -1,11 +1,19 @@
 import { groupBy } from '../../../base/arrays.ts';
 import { US_PER_MS } from '../../../base/time.ts';
+import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import type { CounterexampleStories } from '../../../run/story/counterexample-stories.ts';
 import { listRowFacts } from '../../../run/story/facts/row-facts.ts';
 import { isSignificant } from '../../../run/story/significance.ts';
 import { listRowsOf, type Story, type StoryItem } from '../../../run/story/story.ts';
-import { findFact, getReceived, type StoryStep, winsElection } from '../../../run/story/story-step.ts';
+import {
+  findFact,
+  getLogChange,
+  getReceived,
+  getServerStates,
+  type StoryStep,
+  winsElection,
+} from '../../../run/story/story-step.ts';
 import {
   type ComparedScript,
   findLastRaftLine,
@@ -35,7 +43,7 @@ interface ComparedLine {
   readonly text: string;
   /** The text for Raft's side when it is shown alone. A row tells what happens, which may differ there. */
   readonly raftText: string;
-  /** The answer to a script's question, or the time of a row. */
+  /** The answer to a script's question, the names that a line's new commands got, or the time of a row. */
   readonly detail: string;
   /** What goes wrong first. Empty in all other lines. */
   readonly mistake: string;
@@ -94,7 +102,8 @@ export function compareScriptRuns(
     setup: explained.filter(({ line }) => settings.some((each) => each.line === line)).map(({ text }) => text),
     lines: shown.map((line) => {
       const mistake = getMark(line, 'cause');
-      return { text: line.text, raftText: line.text, detail: mistake === '' ? line.answer : '', mistake };
+      const detail = line.answer || formatGeneratedNames(listRowsOfLine(own, line.line), line.text);
+      return { text: line.text, raftText: line.text, detail: mistake === '' ? detail : '', mistake };
     }),
     own: toSide(own, Infinity),
     raft: comparison && {
@@ -108,6 +117,31 @@ export function compareScriptRuns(
   const deviations = listSteps(own.rows).filter(({ isDeviation }) => isDeviation);
   const inCauseLine = deviations.filter(({ scriptLine }) => scriptLine === causeLine);
   return addLabels(runs, inCauseLine.length > 0 ? inCauseLine : deviations, texts);
+}
+
+const MAX_LISTED_NAMES = 3;
+
+/** A line such as "S1 appends 2 entries" does not name its commands, but their cells read `e1` and `e2`. */
+function formatGeneratedNames(items: readonly StoryItem[], lineText: string): string {
+  const written = lineText.split(/[\s,]+/);
+  const names = listSteps(items)
+    .flatMap(listAppendedCommandNames)
+    .filter((name) => /^e\d+$/.test(name) && !written.includes(name));
+  if (names.length === 0) return '';
+
+  const listed = names.length > MAX_LISTED_NAMES ? [names[0], '…', names.at(-1)] : names;
+  return `(${listed.join(', ')})`;
+}
+
+/** Lists the labels of the commands that a leader appends in a step. */
+function listAppendedCommandNames(step: StoryStep): string[] {
+  const { added } = getLogChange(step);
+  if (added === null || getServerStates(step)?.is.role !== 'leader') return [];
+
+  const entries = Array.from({ length: added.last - added.first + 1 }, (_, nth) =>
+    added.log.entryAt(added.first + nth),
+  );
+  return entries.flatMap((entry) => (entry === undefined ? [] : formatCommandLabel(entry.command)));
 }
 
 /** An author's two sentences take the place of the story's notes. */
