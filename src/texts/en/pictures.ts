@@ -44,7 +44,7 @@ export const pictures = {
     split: (runs: number) =>
       runs === 0
         ? 'In all of them, the first election produced a leader.'
-        : `A term passed without a leader in ${runs} of all the runs.`,
+        : `In ${runs} ${runs === 1 ? 'run' : 'runs'}, the first election produced no leader.`,
   },
 };
 

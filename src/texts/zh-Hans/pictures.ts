@@ -36,7 +36,7 @@ export const pictures: Messages['pictures'] = {
     noneLed: (runs, ms) => `${runs} 次运行中，${ms} ms 之内都没有领导者。`,
     half: (runs, ms) => `${runs} 次运行中，有一半在 ${ms} ms 之后已有领导者。`,
     fewerThanHalf: (found, runs, ms) => `${runs} 次运行中，${found} 次在 ${ms} ms 之内有了领导者。`,
-    split: (runs) => (runs === 0 ? '每一次，首次选举就产生了领导者。' : `其中 ${runs} 次有任期过去而没有领导者。`),
+    split: (runs) => (runs === 0 ? '每一次，首次选举就产生了领导者。' : `有 ${runs} 次运行的首次选举没有产生领导者。`),
   },
 };
 
