@@ -1,18 +1,23 @@
 // Builds the package's modules and command line into lib/. All code is bundled, so the package has no dependencies.
 // scripts/prepare.mjs runs this for `npm pack` and for an installation from git.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { resolve } from 'node:path';
 import { API, SymbolFlags, TypeFormatFlags } from 'typescript/sync';
 import { build } from 'vite';
 import { scenes } from './scenes.mjs';
 
+const ONE_FILE = 'dist/raftlight.html';
+if (!existsSync(ONE_FILE)) {
+  console.error(`The package contains ${ONE_FILE}, which is missing. Run \`npm run build\` first.`);
+  process.exit(1);
+}
+
 /** A plugin that provides the single-file page as a module. */
 const oneFile = {
   name: 'one-file',
   resolveId: (id) => (id === 'virtual:one-file' ? '\0page' : null),
-  load: (id) =>
-    id === '\0page' ? `export default ${JSON.stringify(readFileSync('dist/raftlight.html', 'utf8'))};` : null,
+  load: (id) => (id === '\0page' ? `export default ${JSON.stringify(readFileSync(ONE_FILE, 'utf8'))};` : null),
 };
 
 function buildInto(lib, usedAs = 'module') {
