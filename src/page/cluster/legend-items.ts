@@ -23,7 +23,6 @@ import { horizontalLine } from '../../picture/figure/subject.ts';
 import { boxAround, ORIGIN } from '../../picture/layout/point.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
-import { FORK_PATH } from '../timeline/scrubber.tsx';
 import { listPassingMarks } from './legend-history.ts';
 
 type LegendTexts = Messages['legend'];
@@ -233,6 +232,6 @@ function listTallyItems(term: number, hasHiddenSeats: boolean): LegendItem[] {
 
 function listTimelineItems({ hasViolationMark, hasForkMark }: LegendView): LegendItem[] {
   const violation: FigureMark = { kind: 'path', d: 'M0 -12v24', stroke: 'violation', thickness: 3 };
-  const fork: FigureMark = { kind: 'path', d: `M-6 -6${FORK_PATH}`, stroke: 'accent', thickness: 2 };
+  const fork: FigureMark = { kind: 'path', d: 'M-6 -6v7q0 5 5 5h8', stroke: 'accent', thickness: 2 };
   return [...includeIf(hasViolationMark, ['violation', [violation]]), ...includeIf(hasForkMark, ['fork', [fork]])];
 }

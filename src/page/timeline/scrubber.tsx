@@ -325,9 +325,6 @@ function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
   );
 }
 
-/** The hook that marks a fork, relative to its starting point. */
-export const FORK_PATH = 'v7q0 5 5 5h8';
-
 /** Marks where child branches fork from the current run, and where it forks from its parent. */
 function Forks({ xOf }: Pick<Scale, 'xOf'>) {
   const { transport } = useText();
@@ -339,7 +336,7 @@ function Forks({ xOf }: Pick<Scale, 'xOf'>) {
       <path
         key={id}
         className="scrub-fork"
-        d={`M${xOf(timeline.index.atUs(Math.min(forkStep, timeline.steps)))} ${TERMS_Y}${FORK_PATH}`}
+        d={`M${xOf(timeline.index.atUs(Math.min(forkStep, timeline.steps)))} ${TERMS_Y}v7q0 5 5 5h8`}
       >
         <title>{transport.branchHere(name)}</title>
       </path>
