@@ -3,7 +3,7 @@ import { assert } from '../../../src/base/assert.ts';
 import { runToCompletion } from '../../../src/base/work.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
 import { compileScript } from '../../../src/run/script/compile.ts';
-import { compareScriptWithRaft, playCounterexample } from '../../../src/run/transcription/played-counterexample.ts';
+import { playCounterexample } from '../../../src/run/transcription/played-counterexample.ts';
 import { findRaftDifference } from '../../../src/run/transcription/raft-difference.ts';
 import { compareScriptRuns } from '../../../src/texts/describe/story/compared-runs.ts';
 import {
@@ -68,10 +68,10 @@ test('the printed lines can be run as they are', () => {
 
 test('a line that appends unnamed commands says which names their cells show', () => {
   const lines = [
-    'servers: A B C / break: voteTwice / A becomes leader',
-    'A appends 2 entries / A appends x=1 / A appends 5 entries / A appends e1 / A replicates to B',
+    'servers: A B C / break: voteTwice / A wins with C',
+    'A appends 2 entries / A appends x=1 / A appends 5 entries / A appends e1 / B wins with C',
   ].join(' / ');
-  const compared = runToCompletion(compareScriptWithRaft(toText(lines)));
+  const compared = play(lines, 'electionSafety', 8);
   const runs = compareScriptRuns(compared, explainCounterexample(compared, texts).lines, texts);
   expect(runs.lines.map(({ detail }) => detail)).toEqual(['', '(e1, e2)', '', '(e4, …, e8)', '', '']);
 });
