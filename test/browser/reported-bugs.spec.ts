@@ -80,10 +80,10 @@ class User {
     return this.page.locator('.story-lines li', { hasText: title }).locator('.story-grip');
   }
 
-  /** Drags the nth such event down by a screen, and by what is scrolled meanwhile. */
-  async delay(title: string, nth = 0, scroll = 0): Promise<void> {
+  /** Drags the first such event down by a screen, and by what is scrolled meanwhile. */
+  async delay(title: string, scroll: number): Promise<void> {
     this.inputs++;
-    const grip = this.grip(title).nth(nth);
+    const grip = this.grip(title).first();
     await grip.evaluate((element) => element.scrollIntoView({ block: 'start' }));
     await this.page.locator('.story-scroll').evaluate((element) => element.scrollBy(0, -70));
     const { y = 0, height = 0 } = (await this.page.locator('.story-scroll').boundingBox()) ?? {};
@@ -119,7 +119,7 @@ test('a late heartbeat makes a follower delete a committed entry', async ({ page
   await user.onLane('S3', menus.crash);
   await user.onLane('S1', SEND);
   await user.listEveryEvent();
-  await user.delay(fillTemplate(en.eventTitles.logsMatch, { who: 'S2', leader: 'S1' }), 4, 200);
+  await user.delay(fillTemplate(en.eventTitles.logsMatch, { who: 'S2', leader: 'S1' }), 200);
   await user.onMark('A late heartbeat', 'S2', brokenRules.alwaysTruncate);
   await expectBug(user, patternOf(en.story.logs.committedErased, { who: 'S2', entries: 'x=1' }), 12);
 });
