@@ -43,8 +43,9 @@ export interface LegendView {
   readonly hasCluster: boolean;
   readonly hasTable: boolean;
   readonly hasTallies: boolean;
-  /** Whether the timeline marks a violation, and the start of a what-if. */
+  /** Whether the timeline shows a safety violation. */
   readonly hasViolationMark: boolean;
+  /** Whether the timeline shows where a what-if begins. */
   readonly hasForkMark: boolean;
   /** Whether the picture has an element that matches a CSS selector. */
   readonly hasMark: (selector: string) => boolean;

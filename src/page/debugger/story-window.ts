@@ -35,8 +35,8 @@ export function getRangeAround(step: number, end: number): Pick<StoryWindow, 'fi
 }
 
 /**
- * Returns the last step that a row tells of from `firstStep` on, or 0 if there is none. A story that went further would
- * end in a pause that has not happened yet.
+ * Returns the last step at or after `firstStep` that belongs to a row, or 0 if there is none. Going beyond it would
+ * end the story in a pause that has not happened yet.
  */
 function findLastToldStep(run: Timeline, firstStep: number): number {
   const told = listStoryRows(run, firstStep, run.steps).flatMap(({ steps, losses }) => [...steps, ...losses]);
