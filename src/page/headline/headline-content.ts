@@ -110,8 +110,9 @@ function withViolation(
   if (content.kind === 'stop' && !isNow) return { ...content, above: content.above ?? rule };
   if (!isNow && hasSceneMovedOn(state, broken)) return content;
   const main = narrator.peek()?.describeViolationDetails(broken, texts.name, texts.text) ?? title;
-  if (content.kind === 'stop') return { kind: 'broken', main, below: rule + betweenSentences + content.main };
-  return { kind: 'broken', ...(!isNow && { above: content.main }), main, below: rule };
+  if (isNow && content.kind !== 'stop') return { kind: 'broken', main, below: rule };
+  // A stop's text and a later event are read after the violation, in the order in which they happened.
+  return { kind: 'broken', main, below: rule + betweenSentences + content.main };
 }
 
 /** Returns whether the cursor has reached a stop that comes after the violation. */

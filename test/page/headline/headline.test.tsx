@@ -107,6 +107,16 @@ it('shows an alert for a violated safety rule, and links to it', async () => {
   expect(screen.queryByRole('alert')).not.toBeInTheDocument();
 });
 
+it('tells a later event after the violation, not before it', () => {
+  app().openScenario(twoLeaders, { kind: 'custom' });
+  render(<LivePicture />);
+  act(() => app().jump(['violation'], 1));
+  const rule = en.narration.brokenAt(en.invariants.electionSafety.title, app().cursor.step);
+  act(() => app().applyActions({ do: 'crash', server: 2 }));
+  expect(document.querySelector('.headline-above')).toBeNull();
+  expect(document.querySelector('.headline-below')).toHaveTextContent(`${rule} S2 crashes.`);
+});
+
 it('does not say that all is well after a stale read that the settings allow', async () => {
   await openSceneAt('fast-clocks', 'off', 300);
   render(<InvariantStatus />);
