@@ -97,7 +97,7 @@ export const legend = {
     received: 'The last message to arrive took this path.',
 
     violation: 'A safety rule is violated here.',
-    fork: 'A what-if begins here: a copy of the run that can go differently. The original is kept.',
+    fork: 'A what-if begins here. Changing the past starts one, and the original run is kept.',
   },
   hint: '2× marks two messages in one place. Hover over or tap a message to see its fields. Drag a server away to cut it off.',
 };
