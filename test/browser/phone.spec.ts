@@ -1,3 +1,4 @@
+import { messages as ruleTexts } from '../../src/features/rules/texts/en/index.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { openPage } from './raftlight.ts';
@@ -53,4 +54,15 @@ test('a press outside a popover closes it, also where the browser does not do so
   await expect(legend).toBeVisible();
   await page.locator('.headline').dispatchEvent('pointerdown');
   await expect(legend).toBeHidden();
+});
+
+test('the legend explains a counterexample, and not the run that it covers', async ({ page }) => {
+  await page.goto('./#/practise');
+  await page.getByRole('button', { name: ruleTexts.rules.questions.win }).tap();
+  await page.getByRole('button', { name: ruleTexts.rules.tryIt }).tap();
+  await page.locator('.counterexample').waitFor();
+  await page.getByRole('button', { name: en.marks.legend }).tap();
+  const legend = page.getByRole('region', { name: en.marks.legend });
+  await expect(legend).toContainText(en.legend.items.election);
+  await expect(legend).not.toContainText(en.legend.items.heartbeat);
 });

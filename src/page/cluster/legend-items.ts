@@ -24,6 +24,7 @@ import { boxAround, ORIGIN } from '../../picture/layout/point.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import { listPassingMarks } from './legend-history.ts';
+import { listStoryMarks } from './legend-story.ts';
 
 type LegendTexts = Messages['legend'];
 
@@ -41,6 +42,7 @@ export interface LegendView {
   readonly spec: Timeline['spec'];
   readonly text: Messages;
   readonly hasCluster: boolean;
+  readonly hasStory: boolean;
   readonly hasTable: boolean;
   readonly hasTallies: boolean;
   /** Whether the timeline shows a safety violation. */
@@ -58,7 +60,7 @@ const DISC_SCALE = 0.34;
 
 /** Lists the marks of a view, drawn by the code that draws the view, in the colour of the newest term. */
 export function listLegendSections(view: LegendView): LegendSection[] {
-  const { world, spec, hasCluster, hasTable } = view;
+  const { world, spec, text, hasCluster, hasStory, hasTable } = view;
   const term = Math.max(1, ...listRaftStates(world).map((raft) => raft.currentTerm));
   const isLesson = spec.lesson !== undefined;
   const hosts: LegendSection = isLesson
@@ -69,7 +71,9 @@ export function listLegendSections(view: LegendView): LegendSection[] {
 
   const sections: LegendSection[] = [];
   if (hasCluster) sections.push(hosts, messages);
-  if (hasTable && !isLesson) sections.push(logs);
+  if (hasStory) sections.push({ id: 'story', items: listStoryMarks(term, text, !isLesson) });
+  // A story draws its logs with the marks of the table.
+  if ((hasTable || hasStory) && !isLesson) sections.push(logs);
   if (view.hasTallies) sections.push({ id: 'tallies', items: listTallyItems(term, view.hasMark('.seat-hidden')) });
 
   const passing = listPassingMarks(term);

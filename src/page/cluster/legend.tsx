@@ -6,9 +6,12 @@ import { useAppState } from '../store/hooks.ts';
 import { useText } from '../store/text.ts';
 import { listLegendSections } from './legend-items.ts';
 
-/** Layout, tabs, folding and free space all decide what is drawn, so the drawing itself is asked. */
+/**
+ * Layout, tabs, folding and free space all decide what is drawn, so the drawing itself is asked. A run that a tool
+ * covers stays in the document, hidden.
+ */
 function isDrawn(selector: string): boolean {
-  return document.querySelector(selector) !== null;
+  return [...document.querySelectorAll(selector)].some((element) => getComputedStyle(element).visibility !== 'hidden');
 }
 
 /** Explains the marks of the current view. */
@@ -17,13 +20,15 @@ export default function Legend() {
   const { world, timeline, step } = useDisplayedStep();
   const scenario = useAppState((state) => state.scenario);
   const hasCluster = isDrawn('.cluster-drawing');
+  const hasStory = isDrawn('.story-canvas, .counterexample');
 
   const sections = listLegendSections({
     world,
     spec: timeline.spec,
     text,
     // With nothing to explain on the screen, as on another tab of a phone, it explains the cluster.
-    hasCluster: hasCluster || !isDrawn('.log-table, .st-bars > rect'),
+    hasCluster: hasCluster || !(hasStory || isDrawn('.log-table, .st-bars > rect')),
+    hasStory,
     hasTable: isDrawn('.log-table'),
     hasTallies: isDrawn('.tally-column'),
     hasViolationMark: isDrawn('.scrub-violation:not([d=""])'),

@@ -12,6 +12,26 @@ const THICKNESS = { follower: 2.5, 'pre-candidate': 4, candidate: 6, leader: 9 }
 /** Colour means term, so the groups of a partition get neutral tints. */
 const GROUP_TINTS: readonly ColourToken[] = ['lit', 'line', 'region'];
 
+export type LaneLook = Pick<LaneChange, 'state' | 'role' | 'term'>;
+
+/** Draws a part of a lane in which the server's state does not change. */
+export function drawLane({ state, role, term }: LaneLook, x: number, top: number, bottom: number): FigureMark[] {
+  if (state === 'down')
+    return [verticalLine(x, top, bottom, { stroke: 'line-strong', thickness: 9, dash: [1.2, 3.8] })];
+
+  const dash = role === 'candidate' || role === 'pre-candidate' ? { dash: [7, 3] } : {};
+  const thickness = state === 'paused' ? Math.max(7, THICKNESS[role]) : THICKNESS[role];
+  const line = verticalLine(x, top, bottom, { stroke: `term-${term}`, thickness, ...dash });
+  if (state !== 'paused') return [line];
+
+  // A frozen lane is hollow.
+  return [line, verticalLine(x, top, bottom, { stroke: 'paper', thickness: thickness - 3 })];
+}
+
+export function drawWall(x: number, top: number, bottom: number): FigureMark {
+  return verticalLine(x, top, bottom, { thickness: 1.4, dash: [5, 4] });
+}
+
 /** Draws the lanes and the partitions between them, from the top down. */
 export class LanePainter {
   private readonly layout: StoryLayout;
@@ -57,18 +77,7 @@ export class LanePainter {
   private endLane(address: Address, y: number): void {
     const lane = this.lanes.get(address);
     if (lane === undefined || y <= lane.since) return;
-    const { state, role, term } = lane.state;
-    const x = getLaneX(this.layout, address);
-    if (state === 'down') {
-      this.lines.push(verticalLine(x, lane.since, y, { stroke: 'line-strong', thickness: 9, dash: [1.2, 3.8] }));
-      return;
-    }
-    const thickness = THICKNESS[role];
-    const dash = role === 'candidate' || role === 'pre-candidate' ? { dash: [7, 3] } : {};
-    // A frozen lane is hollow.
-    const outer = state === 'paused' ? Math.max(7, thickness) : thickness;
-    this.lines.push(verticalLine(x, lane.since, y, { stroke: `term-${term}`, thickness: outer, ...dash }));
-    if (state === 'paused') this.lines.push(verticalLine(x, lane.since, y, { stroke: 'paper', thickness: outer - 3 }));
+    this.lines.push(...drawLane(lane.state, getLaneX(this.layout, address), lane.since, y));
   }
 
   /** Groups of neighbours have walls between them. */
@@ -83,7 +92,7 @@ export class LanePainter {
     const { groups, since } = this.partition;
     if (groups === null || groups.length < 2 || y <= since) return;
     const walls = this.listWalls();
-    this.lines.push(...walls.map((x) => verticalLine(x, since, y, { thickness: 1.4, dash: [5, 4] })));
+    this.lines.push(...walls.map((x) => drawWall(x, since, y)));
     if (walls.length > 0) return;
     const width = this.layout.laneWidth - 2;
     for (const [nth, group] of groups.filter(({ length }) => length > 1).entries()) {

@@ -119,13 +119,15 @@ export function drawTags(tags: readonly Tag[], y: number, networkX: number, layo
     height: TAG_HEIGHT,
   });
   return {
-    marks: merged.flatMap((tag): FigureMark[] => [
-      { kind: 'rect', ...toBox(tag), radius: TAG_RADIUS, fill: 'paper', stroke: 'accent', thickness: 1.3 },
-      labelAt({ x: (tag.left + tag.right) / 2, y }, tag.label, FontSize.caption, {
-        ink: 'accent-text',
-        isStrong: false,
-      }),
-    ]),
+    marks: merged.flatMap((tag) => drawTag(tag.label, toBox(tag))),
     handles: merged.map((tag) => ({ kind: 'tag', step: tag.step, ...toBox(tag) })),
   };
+}
+
+export function drawTag(label: string, box: Box): FigureMark[] {
+  const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  return [
+    { kind: 'rect', ...box, radius: TAG_RADIUS, fill: 'paper', stroke: 'accent', thickness: 1.3 },
+    labelAt(middle, label, FontSize.caption, { ink: 'accent-text', isStrong: false }),
+  ];
 }

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import Legend from '../../../src/page/cluster/legend.tsx';
 import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
+import StoryPane from '../../../src/page/debugger/story-pane.tsx';
 import SpaceTimeView from '../../../src/page/diagrams/space-time-view.tsx';
 import { TimelineScrubber } from '../../../src/page/timeline/scrubber.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
@@ -27,13 +28,26 @@ function readLegend(change: Partial<Scenario>, hasTable = true): (string | null)
 it('explains servers, messages and logs, and no extension that is off', () => {
   const shown = readLegend({});
   expect(shown).toEqual(expect.arrayContaining([items.leader, items.append, items.committed, items.lock]));
-  for (const item of [items.preVote, items.lease, items.partition]) expect(shown).not.toContain(item);
+  for (const item of [items.preVote, items.lease, items.partition, items.lane]) expect(shown).not.toContain(item);
 });
 
 it('explains the marks of extensions that are on, and no table that is not shown', () => {
   const shown = readLegend({ raft: { preVote: true } }, false);
   expect(shown).toEqual(expect.arrayContaining([items.preVote, items.preCandidate]));
   expect(shown).not.toContain(items.committed);
+});
+
+it('explains a story and its cells', async () => {
+  openDefaultRun();
+  seekToMs(400);
+  render(<StoryPane />);
+  await screen.findByText(/term 1/, { selector: '.story-canvas *' });
+  render(<Legend />);
+  for (const item of [items.lane, items.election, items.sent, items.committed]) {
+    expect(screen.getByText(item)).toBeInTheDocument();
+  }
+  // On the ring, a diamond is a RequestVote.
+  expect(screen.queryByText(items.vote)).toBeNull();
 });
 
 it('explains the bars that are on the screen', () => {
