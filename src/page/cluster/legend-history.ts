@@ -1,3 +1,4 @@
+import { VIOLATION_OCTAGON } from '../../picture/figure/annotations.ts';
 import { type BarKind, getBarStyle } from '../../picture/figure/bar-style.ts';
 import { drawCellSign } from '../../picture/figure/cell-sign.ts';
 import { drawEntryCell } from '../../picture/figure/entry-cell.ts';
@@ -51,6 +52,7 @@ export function listPassingMarks(term: number): Record<'time' | 'memory' | 'trai
       ['skipped', [drawCellSign('skipped', ORIGIN)], '.sign-skipped'],
     ],
     trail: [
+      ['octagon', VIOLATION_OCTAGON.marks, '.octagon, .broken-cell'],
       ['erased', [groupAt(CELL, drawEntryCell({ ...cell, look: 'removed' }))], '.entry-strike'],
       ['rejected', [drawCellSign('rejected', ORIGIN)], '.sign-rejected'],
       ['matched', [drawCellSign('matched', ORIGIN)], '.sign-matched'],

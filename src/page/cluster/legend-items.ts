@@ -45,6 +45,8 @@ export interface LegendView {
   readonly hasStory: boolean;
   readonly hasTable: boolean;
   readonly hasTallies: boolean;
+  /** Whether the timeline shows a term. */
+  readonly hasTermBands: boolean;
   /** Whether the timeline shows a safety violation. */
   readonly hasViolationMark: boolean;
   /** Whether the timeline shows where a what-if begins. */
@@ -82,7 +84,7 @@ export function listLegendSections(view: LegendView): LegendSection[] {
     if (items.length > 0) sections.push({ id, items });
   }
 
-  const timelineItems = listTimelineItems(view);
+  const timelineItems = listTimelineItems(view, term);
   if (timelineItems.length > 0) sections.push({ id: 'timeline', items: timelineItems });
   return sections;
 }
@@ -235,8 +237,17 @@ function listTallyItems(term: number, hasHiddenSeats: boolean): LegendItem[] {
   ];
 }
 
-function listTimelineItems({ hasViolationMark, hasForkMark }: LegendView): LegendItem[] {
+function listTimelineItems({ hasTermBands, hasViolationMark, hasForkMark }: LegendView, term: number): LegendItem[] {
+  const band = { kind: 'rect', y: -7, width: 22, height: 14 } as const;
+  const terms: FigureMark[] = [
+    { ...band, x: -22, fill: `term-${term}` },
+    { ...band, x: 0, fill: `tint-${term}` },
+  ];
   const violation: FigureMark = { kind: 'path', d: 'M0 -12v24', stroke: 'violation', thickness: 3 };
   const fork: FigureMark = { kind: 'path', d: 'M-6 -6v7q0 5 5 5h8', stroke: 'accent', thickness: 2 };
-  return [...includeIf(hasViolationMark, ['violation', [violation]]), ...includeIf(hasForkMark, ['fork', [fork]])];
+  return [
+    ...includeIf(hasTermBands, ['terms', terms]),
+    ...includeIf(hasViolationMark, ['violation', [violation]]),
+    ...includeIf(hasForkMark, ['fork', [fork]]),
+  ];
 }

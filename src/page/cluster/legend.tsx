@@ -31,9 +31,11 @@ export default function Legend() {
     hasStory,
     hasTable: isDrawn('.log-table'),
     hasTallies: isDrawn('.tally-column'),
+    hasTermBands: isDrawn('.scrub-term'),
     hasViolationMark: isDrawn('.scrub-violation:not([d=""])'),
     hasForkMark: isDrawn('.scrub-fork'),
-    hasMark: (selector) => isDrawn(`:is(.cluster-drawing, .log-table, .st-view) ${selector}`),
+    hasMark: (selector) =>
+      isDrawn(`:is(.cluster-drawing, .log-table, .st-view, .counterexample-picture) :is(${selector})`),
     hidesCommitment: useAppState((state) => isCommitmentHidden(state) || areCellsNeutral(state)),
     isCommitFinal: isCommitGuaranteed(timeline, listNotRaftReasons(scenario, timeline, step, text)),
   });

@@ -36,7 +36,7 @@ export const legend = {
     process: 'A process.',
     coordinator: 'The coordinator.',
     stoppedProcess: 'A crashed process.',
-    partition: 'Partition. Messages cannot cross this line.',
+    partition: 'Partition. It stops all messages except those to and from clients.',
     cut: 'This connection is cut.',
 
     append: 'AppendEntries carrying an entry. A small square means the same.',
@@ -76,7 +76,7 @@ export const legend = {
     focusedIndex: 'The index that the text or the count is about.',
     commitBar: 'This server’s commitIndex.',
     count: 'Members that store the entry. The line above has its term’s colour. A majority alone does not commit it.',
-    lock: 'The entry is committed. An entry that can never be lost is safe, and it can be safe before it is committed.',
+    lock: 'The entry is committed, even if no server knows it yet. An entry that can never be lost is safe, and it can be safe before it is committed.',
     lockNotRaft: 'The entry is committed. With a changed rule, it may still be lost.',
     seatCounted:
       'This voter’s vote, copy or reply is counted. If only one count is shown, a ring marks the deciding vote. “At commit” shows who had the entry back then.',
@@ -99,14 +99,17 @@ export const legend = {
     session: 'A session: its client, the last command’s number, and the stored answer.',
     expired: 'The server has forgotten this session.',
     skipped: 'The server did not run this entry’s command.',
+    octagon: 'This server or entry is involved in the violation of a safety rule.',
     erased: 'This entry has just been removed.',
-    rejected: 'The follower rejected a request, because it did not have the leader’s entry here.',
+    rejected:
+      'The follower rejected a request, because it did not have the leader’s entry here. An arrow leads to the leader’s next try.',
     matched: 'The follower accepted the request that named this entry.',
     timerReset: 'Where the election timer stood when a vote or a new leader restarted it.',
     arrived: 'A message that has arrived, with what it carried.',
     compared: 'A server has just compared the framed entries. A label such as “2 ≠ 3” gives their terms or indexes.',
     received: 'The last message to arrive took this path.',
 
+    terms: 'The terms over time. The pale part is still to come.',
     violation: 'A safety rule is violated here.',
     fork: 'A what-if begins here. Changing the past starts one, and the original run is kept.',
   },

@@ -8,7 +8,7 @@ import SpaceTimeView from '../../../src/page/diagrams/space-time-view.tsx';
 import { TimelineScrubber } from '../../../src/page/timeline/scrubber.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { applyActions, openDefaultRun, openSceneAt, seekToFirstEvent, seekToMs } from '../page.tsx';
+import { applyActions, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent, seekToMs, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
@@ -28,7 +28,8 @@ function readLegend(change: Partial<Scenario>, hasTable = true): (string | null)
 it('explains servers, messages and logs, and no extension that is off', () => {
   const shown = readLegend({});
   expect(shown).toEqual(expect.arrayContaining([items.leader, items.append, items.committed, items.lock]));
-  for (const item of [items.preVote, items.lease, items.partition, items.lane]) expect(shown).not.toContain(item);
+  for (const item of [items.preVote, items.lease, items.partition, items.lane, items.octagon])
+    expect(shown).not.toContain(item);
 });
 
 it('explains the marks of extensions that are on, and no table that is not shown', () => {
@@ -68,6 +69,14 @@ it('explains the path of an arriving request, and the entries that the voter com
   render(<Legend />);
   expect(screen.getByText(items.received)).toBeInTheDocument();
   expect(screen.getByText(items.compared)).toBeInTheDocument();
+});
+
+it.each([ClusterView, LogsView])('explains the octagon of a violation, view %#', async (View) => {
+  await openSceneAt('old-term-trap', 'off', 5000);
+  seekStep(timeline().violations.find(({ invariant }) => invariant === 'stateMachineSafety')?.step ?? 0);
+  render(<View />);
+  render(<Legend />);
+  expect(screen.getByText(items.octagon)).toBeInTheDocument();
 });
 
 it('explains snapshots and configurations where a run has them', () => {
@@ -123,7 +132,7 @@ it.each([true, false])('promises that a committed entry stays only with the 2015
 it('explains the marks on the timeline once it has them', async () => {
   const explained = () => {
     const { unmount } = render(<Legend />);
-    const found = [items.fork, items.violation].filter((item) => screen.queryByText(item) !== null);
+    const found = [items.terms, items.fork, items.violation].filter((item) => screen.queryByText(item) !== null);
     unmount();
     return found;
   };
@@ -131,12 +140,12 @@ it('explains the marks on the timeline once it has them', async () => {
   openDefaultRun();
   seekToMs(400);
   render(<TimelineScrubber plan={null} />);
-  expect(explained()).toEqual([]);
+  expect(explained()).toEqual([items.terms]);
 
   seekToMs(300);
   applyActions({ do: 'crash', server: 1 });
-  expect(explained()).toEqual([items.fork]);
+  expect(explained()).toEqual([items.terms, items.fork]);
 
   await openSceneAt('old-term-trap', 'off', 5000);
-  expect(explained()).toEqual([items.violation]);
+  expect(explained()).toEqual([items.terms, items.violation]);
 });
