@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test';
 import { messages as ruleTexts } from '../../src/features/rules/texts/en/index.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
@@ -56,11 +57,26 @@ test('a press outside a popover closes it, also where the browser does not do so
   await expect(legend).toBeHidden();
 });
 
-test('the legend explains a counterexample, and not the run that it covers', async ({ page }) => {
+async function breakNaiveRule(page: Page): Promise<void> {
   await page.goto('./#/practise');
   await page.getByRole('button', { name: ruleTexts.rules.questions.win }).tap();
   await page.getByRole('button', { name: ruleTexts.rules.tryIt }).tap();
   await page.locator('.counterexample').waitFor();
+}
+
+test('a counterexample plays in view, below its editor', async ({ page }) => {
+  await breakNaiveRule(page);
+  await page.getByRole('button', { name: ruleTexts.rules.play, exact: true }).tap();
+  await expect(page.locator('.cluster-drawing')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.headline')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.rule-pane')).toBeInViewport();
+
+  await page.getByRole('button', { name: en.marks.legend }).first().tap();
+  await expect(page.getByText(en.legend.items.scriptLine)).toBeAttached();
+});
+
+test('the legend explains a counterexample, and not the run that it covers', async ({ page }) => {
+  await breakNaiveRule(page);
   await page.getByRole('button', { name: en.marks.legend }).tap();
   const legend = page.getByRole('region', { name: en.marks.legend });
   await expect(legend).toContainText(en.legend.items.election);

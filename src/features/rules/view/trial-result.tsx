@@ -1,4 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react';
+import { flushSync } from 'react-dom';
 import type { RuleInputs } from '../../../engine/custom-rules/definitions.ts';
 import { useFollowUp } from '../../../page/api/scene.ts';
 import { isPresentationMode, openDialog, useAppState, useToolTexts } from '../../../page/api/state.ts';
@@ -159,6 +160,12 @@ function StopButton() {
 
 type Step = readonly [label: string, onClick: () => void];
 
+/** On a narrow screen the editor stands above the picture, which would play out of sight. */
+function playInView(): void {
+  flushSync(playCounterexample);
+  document.querySelector('.rule-pane.side-pane ~ .live')?.scrollIntoView();
+}
+
 /** Only a rule that is the same as Raft's is a solution. */
 function NextSteps({ editor, verdict }: Pick<Props, 'editor'> & { readonly verdict: RuleVerdict }) {
   const { rules, story } = useToolTexts(getRuleTexts);
@@ -169,7 +176,7 @@ function NextSteps({ editor, verdict }: Pick<Props, 'editor'> & { readonly verdi
   const steps: Step[] = [];
   if ('step' in verdict) {
     if (editor.layout === 'side') steps.push([rules.showStory, showFullEditor]);
-    steps.push([rules.play, playCounterexample]);
+    steps.push([rules.play, playInView]);
     if (!isLecture && editor.trial?.script) steps.push([story.counterexample.openScript, editCounterexample]);
     if (!isLecture) steps.push([rules.debug, debugCounterexample]);
   } else {

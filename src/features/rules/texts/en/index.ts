@@ -34,10 +34,11 @@ const rules = {
   hint: 'Hint',
   raft: 'Show Raft’s rule',
   noHint: 'You get a hint when “Try to break it” finds a run in which the rule fails.',
-  hintAt: (values: string) => `In the highlighted row, Raft would have based its decision on these values: ${values}.`,
+  hintAt: (values: string) =>
+    `In the story’s highlighted row, Raft would have based its decision on these values: ${values}.`,
   canUse: 'What the server can use',
   valuesAt: (step: number | null, answer: string) =>
-    `and the values ${step === null ? 'in the highlighted row' : `at event ${step}`}, where your rule gives ${answer}`,
+    `and the values ${step === null ? 'in the story’s highlighted row' : `at event ${step}`}, where your rule gives ${answer}`,
   inputs: {
     term: 'the term in the message',
     isRequest: 'whether it is a request, not a reply',

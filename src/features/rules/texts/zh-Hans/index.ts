@@ -29,10 +29,10 @@ const rules: (typeof english)['rules'] = {
   hint: '提示',
   raft: '显示 Raft 的规则',
   noHint: '“试着攻破它”找到规则失效的运行之后，才会有提示。',
-  hintAt: (values) => `在突出显示的那一行，Raft 会根据这些值来决定：${values}。`,
+  hintAt: (values) => `在故事中突出显示的那一行，Raft 会根据这些值来决定：${values}。`,
   canUse: '服务器可以使用的值',
   valuesAt: (step, answer) =>
-    `以及它们在${step === null ? '突出显示的那一行' : `事件 ${step} `}的取值，此时您的规则得出 ${answer}`,
+    `以及它们在${step === null ? '故事中突出显示的那一行' : `事件 ${step} `}的取值，此时您的规则得出 ${answer}`,
   inputs: {
     term: '消息中的任期',
     isRequest: '它是请求还是应答',
