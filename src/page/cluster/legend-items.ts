@@ -15,7 +15,7 @@ import {
 } from '../../picture/figure/hosts.ts';
 import { drawLock } from '../../picture/figure/log-counts.ts';
 import { drawCommitBarSymbol, drawSnapshotSymbol } from '../../picture/figure/log-row.ts';
-import { type FigureMark, groupAt, labelAt, type ShapeStyle } from '../../picture/figure/mark.ts';
+import { circleMark, type FigureMark, groupAt, labelAt, type ShapeStyle } from '../../picture/figure/mark.ts';
 import { DEFAULT_MESSAGE_APPEARANCE, type MessageAppearance } from '../../picture/figure/message-appearance.ts';
 import { drawMessageGlyph, drawMessagePointer, type MessagePointerKind } from '../../picture/figure/message-glyph.ts';
 import { drawSeat, type SeatState } from '../../picture/figure/seat.ts';
@@ -47,6 +47,8 @@ export interface LegendView {
   readonly hasTallies: boolean;
   /** Whether the timeline shows a term. */
   readonly hasTermBands: boolean;
+  /** The line of the script that the timeline names, or null. */
+  readonly scriptLine: number | null;
   /** Whether the timeline shows a safety violation. */
   readonly hasViolationMark: boolean;
   /** Whether the timeline shows where a what-if begins. */
@@ -114,6 +116,8 @@ function listServerItems(view: LegendView, term: number): LegendItem[] {
     return { ...gauge.mark, dash: getGaugeDashArray(gauge, world, 0) };
   };
 
+  const halo = circleMark(16, { fill: 'lit', stroke: 'accent', thickness: 2 });
+
   return [
     ['leader', drawDisc('leader', term)],
     ['follower', [...drawDisc('follower', term), drawArc(getTimerArcStyle(DISC_SCALE))]],
@@ -127,6 +131,7 @@ function listServerItems(view: LegendView, term: number): LegendItem[] {
       drawConfigurationBadge('12|34', 'committed').marks,
     ]),
     ['crashed', drawDisc('down', term)],
+    ...includeIf(view.hasMark('[data-server].selected'), ['selected', [halo, ...drawDisc('follower', term)]]),
     ...listNetworkItems(view),
   ];
 }
@@ -175,6 +180,7 @@ function listMessageItems(view: LegendView, term: number): LegendItem[] {
     ];
   }
 
+  const hasUnknown = inFlight.some(({ message }) => message.type === 'ClientResponse' && message.status === 'unknown');
   return [
     ['append', draw({ kind: 'append', label: 'x=7' })],
     ...includeIf(spec.raft.membership !== 'off', ['appendMembers', draw({ kind: 'append', label: 'C 123' })]),
@@ -190,6 +196,7 @@ function listMessageItems(view: LegendView, term: number): LegendItem[] {
       ['request', draw({ term: 0, label: 'x=7' })],
       ['redirect', draw({ term: 0, reply: true, answer: 'elsewhere' })],
     ),
+    ...includeIf(hasUnknown, ['unknown', draw({ term: 0, reply: true, answer: 'unknown' })]),
     ...includeIf(view.hasMark('.awaited-server'), [
       'awaited',
       [horizontalLine(-20, 20, 0, { ...AWAITED_SERVER_STYLE, isRound: true })],
@@ -237,7 +244,8 @@ function listTallyItems(term: number, hasHiddenSeats: boolean): LegendItem[] {
   ];
 }
 
-function listTimelineItems({ hasTermBands, hasViolationMark, hasForkMark }: LegendView, term: number): LegendItem[] {
+function listTimelineItems(view: LegendView, term: number): LegendItem[] {
+  const { text, hasTermBands, scriptLine, hasViolationMark, hasForkMark } = view;
   const band = { kind: 'rect', y: -7, width: 22, height: 14 } as const;
   const terms: FigureMark[] = [
     { ...band, x: -22, fill: `term-${term}` },
@@ -247,6 +255,7 @@ function listTimelineItems({ hasTermBands, hasViolationMark, hasForkMark }: Lege
   const fork: FigureMark = { kind: 'path', d: 'M-6 -6v7q0 5 5 5h8', stroke: 'accent', thickness: 2 };
   return [
     ...includeIf(hasTermBands, ['terms', terms]),
+    ...includeIf(scriptLine !== null, ['scriptLine', [labelAt(ORIGIN, text.transport.line(scriptLine ?? 0), 12)]]),
     ...includeIf(hasViolationMark, ['violation', [violation]]),
     ...includeIf(hasForkMark, ['fork', [fork]]),
   ];

@@ -1,5 +1,6 @@
 import { isCommitGuaranteed, listNotRaftReasons } from '../../picture/figure/not-raft.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { findScriptLine } from '../../run/timeline/source-map.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { areCellsNeutral, isCommitmentHidden } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -32,6 +33,7 @@ export default function Legend() {
     hasTable: isDrawn('.log-table'),
     hasTallies: isDrawn('.tally-column'),
     hasTermBands: isDrawn('.scrub-term'),
+    scriptLine: isDrawn('.scrubber') ? findScriptLine(timeline.spec, step) : null,
     hasViolationMark: isDrawn('.scrub-violation:not([d=""])'),
     hasForkMark: isDrawn('.scrub-fork'),
     hasMark: (selector) =>

@@ -33,6 +33,7 @@ export const legend = {
       'The server’s configuration: here S1, S2 and S3. It is dashed until the server knows that it is committed, and grey while a question hides that.',
     jointMembers: 'A joint configuration: the old members, then the new ones.',
     crashed: 'Crashed. It keeps what is on its disk.',
+    selected: 'The selected server. Its row in the table is shaded.',
     process: 'A process.',
     coordinator: 'The coordinator.',
     stoppedProcess: 'A crashed process.',
@@ -50,6 +51,7 @@ export const legend = {
     no: 'A negative reply.',
     request: 'A client’s request. A small ring means the same.',
     redirect: 'A server redirects the client to the leader.',
+    unknown: 'The server cannot tell the client whether its command took effect.',
     awaited: 'The client is waiting for this server’s reply.',
     named: 'A message, with its name.',
     quiet: 'A routine message, such as a heartbeat.',
@@ -110,6 +112,7 @@ export const legend = {
     received: 'The last message to arrive took this path.',
 
     terms: 'The terms over time. The pale part is still to come.',
+    scriptLine: 'This run follows a script of numbered lines, and has reached this one.',
     violation: 'A safety rule is violated here.',
     fork: 'A what-if begins here. Changing the past starts one, and the original run is kept.',
   },

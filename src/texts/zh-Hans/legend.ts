@@ -34,6 +34,7 @@ export const legend: Messages['legend'] = {
     members: '这台服务器的配置，此处是 S1、S2 和 S3。在它得知该配置已提交之前为虚线，问题隐藏这一点时为灰色。',
     jointMembers: '联合配置：先是旧成员，后是新成员。',
     crashed: '已崩溃。磁盘上的内容仍在。',
+    selected: '选中的服务器。它在表格中的那一行带有底色。',
     process: '一个进程。',
     coordinator: '协调者。',
     stoppedProcess: '已崩溃的进程。',
@@ -51,6 +52,7 @@ export const legend: Messages['legend'] = {
     no: '表示拒绝的应答。',
     request: '客户端的请求。它也可能缩成一个小圆圈。',
     redirect: '服务器让客户端去找领导者。',
+    unknown: '服务器无法告诉客户端它的命令是否生效。',
     awaited: '客户端正在等待这台服务器的应答。',
     named: '一条消息及其名称。',
     quiet: '例行消息，例如存活信号。',
@@ -110,6 +112,7 @@ export const legend: Messages['legend'] = {
     received: '最近到达的消息走的是这条路径。',
 
     terms: '各个任期随时间的变化。浅色的部分还没有发生。',
+    scriptLine: '这次运行按照脚本逐行进行，现在到了这一行。',
     violation: '安全规则在这里被违反。',
     fork: '一个假设从这里开始。改变过去就会开出一个假设，原来的运行仍然保留。',
   },

@@ -1,5 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import Legend from '../../../src/page/cluster/legend.tsx';
 import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
@@ -8,7 +9,16 @@ import SpaceTimeView from '../../../src/page/diagrams/space-time-view.tsx';
 import { TimelineScrubber } from '../../../src/page/timeline/scrubber.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { applyActions, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent, seekToMs, timeline } from '../page.tsx';
+import {
+  app,
+  applyActions,
+  openDefaultRun,
+  openSceneAt,
+  seekStep,
+  seekToFirstEvent,
+  seekToMs,
+  timeline,
+} from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
@@ -77,6 +87,35 @@ it.each([ClusterView, LogsView])('explains the octagon of a violation, view %#',
   render(<View />);
   render(<Legend />);
   expect(screen.getByText(items.octagon)).toBeInTheDocument();
+});
+
+it('explains the halo of a selected server', () => {
+  openDefaultRun();
+  app().select({ kind: 'server', id: 2 });
+  render(<ClusterView />);
+  render(<Legend />);
+  expect(screen.getByText(items.selected)).toBeInTheDocument();
+});
+
+it('explains the reply of a deposed leader that cannot tell the outcome', () => {
+  openDefaultRun({
+    clients: 2,
+    actions: [
+      { at: 200, do: 'partition', groups: [['S1'], ['S2', 'S3', 'S4', 'S5']] },
+      { at: 200, do: 'submit', client: 'C1', server: 'S1', command: 'set x 1' },
+      { at: 600, do: 'submit', client: 'C2', command: 'set x 2' },
+      { at: 700, do: 'healAll' },
+    ],
+  });
+  seekToMs(1000);
+  const isUnknown = (step: number) =>
+    messagesInFlight(timeline().worldAt(step)).some(
+      ({ message }) => 'status' in message && message.status === 'unknown',
+    );
+  seekStep([...Array(timeline().steps).keys()].findIndex(isUnknown));
+  render(<ClusterView />);
+  render(<Legend />);
+  expect(screen.getByText(items.unknown)).toBeInTheDocument();
 });
 
 it('explains snapshots and configurations where a run has them', () => {
