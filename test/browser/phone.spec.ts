@@ -44,6 +44,15 @@ test('a hint fits above the action bar and moves no button', async ({ page }) =>
   expect(await page.locator('.task-main').boundingBox()).toEqual(before);
 });
 
+test('a long hint gives way to the moves of the solution', async ({ page }) => {
+  await openPage(page, '#/task/replace-a-majority');
+  const hintThenSolution = page.locator('.task-card .quiet').first();
+  await hintThenSolution.click();
+  await hintThenSolution.click();
+  await expect(page.locator('.task-move').first()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.task-card [role=status]').first()).toBeEmpty();
+});
+
 test('a press outside a popover closes it, also where the browser does not do so', async ({ page }) => {
   await openPage(page, '');
   const button = page.locator('.topbar .legend-button');

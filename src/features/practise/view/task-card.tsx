@@ -101,7 +101,7 @@ function AttemptControls({ task, acts, state, given }: TaskAttempt) {
   return (
     <>
       <p role="status" ref={hint}>
-        {isHinted && localize(task.hint)}
+        {isHinted && given === 0 && localize(task.hint)}
       </p>
       <div className="ways">
         <Button
