@@ -45,6 +45,8 @@ test('an exercise breaks the naive rule, and keeps the solution, whose link show
   );
   await getButton(page, rules.showStory).click();
   await expect(getStories(page)).toBeVisible();
+  await expect(pane.locator('mark')).toHaveCount(1);
+  await expect(pane.getByText(rules.marked)).toBeVisible();
 
   await field.fill('vots > servers / 2');
   await expect(pane.locator('mark')).toHaveText('vots');

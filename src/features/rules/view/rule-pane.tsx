@@ -256,16 +256,19 @@ interface InputTableProps {
   readonly asked: AskedRule | null;
 }
 
-function InputTable({ editor: { name, source }, asked }: InputTableProps) {
+function InputTable({ editor, asked }: InputTableProps) {
   const { rules } = useToolTexts(getRuleTexts);
+  const { name, source } = editor;
   const parsed = parseRule(name, source);
   const answer = parsed.ok && asked !== null ? parsed.value.evaluate(asked.inputs) : null;
+  const hasMark = parsed.ok && asked !== null && findClauseToMark(editor, parsed.value, asked) !== null;
   const meanings: Readonly<Record<string, string>> = rules.inputs;
 
   return (
     <table className="rule-inputs">
       <caption>
         <b>{rules.canUse}</b> {asked !== null && rules.valuesAt(asked.step, formatInput(answer))}
+        {hasMark && <div>{rules.marked}</div>}
       </caption>
       <tbody>
         {Object.keys(CUSTOM_RULES[name].inputs).map((input) => (

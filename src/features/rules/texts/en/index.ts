@@ -39,6 +39,7 @@ const rules = {
   canUse: 'What the server can use',
   valuesAt: (step: number | null, answer: string) =>
     `and the values ${step === null ? 'in the story’s highlighted row' : `at event ${step}`}, where your rule gives ${answer}`,
+  marked: 'The underlined part of the rule decides.',
   inputs: {
     term: 'the term in the message',
     isRequest: 'whether it is a request, not a reply',

@@ -33,6 +33,7 @@ const rules: (typeof english)['rules'] = {
   canUse: '服务器可以使用的值',
   valuesAt: (step, answer) =>
     `以及它们在${step === null ? '故事中突出显示的那一行' : `事件 ${step} `}的取值，此时您的规则得出 ${answer}`,
+  marked: '规则中带下划线的部分起决定作用。',
   inputs: {
     term: '消息中的任期',
     isRequest: '它是请求还是应答',
