@@ -78,7 +78,7 @@ export function listLegendSections(view: LegendView): LegendSection[] {
   if (hasStory) sections.push({ id: 'story', items: listStoryMarks(term, text, !isLesson) });
   // A story draws its logs with the marks of the table.
   if ((hasTable || hasStory) && !isLesson) sections.push(logs);
-  if (view.hasTallies) sections.push({ id: 'tallies', items: listTallyItems(term, view.hasMark('.seat-hidden')) });
+  if (view.hasTallies) sections.push({ id: 'tallies', items: listTallyItems(view, term) });
 
   const passing = listPassingMarks(term);
   for (const id of ['time', 'memory', 'trail'] as const) {
@@ -132,6 +132,10 @@ function listServerItems(view: LegendView, term: number): LegendItem[] {
     ]),
     ['crashed', drawDisc('down', term)],
     ...includeIf(view.hasMark('[data-server].selected'), ['selected', [halo, ...drawDisc('follower', term)]]),
+    ...includeIf(view.hasMark('.dimmed'), [
+      'faded',
+      [{ ...groupAt(ORIGIN, drawDisc('follower', term)), attributes: { opacity: 0.4 } }],
+    ]),
     ...listNetworkItems(view),
   ];
 }
@@ -232,14 +236,15 @@ function listTableItems(view: LegendView, term: number): LegendItem[] {
   ];
 }
 
-function listTallyItems(term: number, hasHiddenSeats: boolean): LegendItem[] {
+function listTallyItems({ hasMark }: LegendView, term: number): LegendItem[] {
   const draw = (state: SeatState, x = 0): FigureMark => groupAt({ x, y: 0 }, drawSeat(state, term, 8));
   return [
     ['seatCounted', [draw('counted')]],
     ['seatUncounted', [draw('uncounted')]],
     ['seatOpen', [draw('open')]],
     ['seatRefused', [draw('refused')]],
-    ...includeIf(hasHiddenSeats, ['seatHidden', [draw('hidden')]]),
+    ...includeIf(hasMark('.seat-hidden'), ['seatHidden', [draw('hidden')]]),
+    ...includeIf(hasMark('.tally-possible'), ['seatPossible', drawSeat('counted', term + 1, 8)]),
     ['tie', [horizontalLine(-8, 8, 0, { thickness: 2.2 }), draw('counted', -16), draw('refused', 16)]],
   ];
 }

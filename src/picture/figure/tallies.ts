@@ -224,7 +224,8 @@ function drawTally(columns: readonly Column[], position: number, context: Contex
 
   const seats = columns.flatMap((column) => drawSeats(column, position, context));
   const marks = [...drawHeading(tally, middle, context), ...seats, ...counts, ...results];
-  return groupAt(ORIGIN, marks, { className: 'tally-column', attributes });
+  const className = tally.status === 'possible' ? 'tally-column tally-possible' : 'tally-column';
+  return groupAt(ORIGIN, marks, { className, attributes });
 }
 
 /** The line stands below the pair if there is a caption line for it, and otherwise to the left of its counts. */

@@ -34,10 +34,12 @@ export const legend = {
     jointMembers: 'A joint configuration: the old members, then the new ones.',
     crashed: 'Crashed. It keeps what is on its disk.',
     selected: 'The selected server. Its row in the table is shaded.',
+    faded: 'Faded parts are not the subject of this stop.',
     process: 'A process.',
     coordinator: 'The coordinator.',
     stoppedProcess: 'A crashed process.',
-    partition: 'Partition. It stops all messages except those to and from clients.',
+    partition:
+      'Partition. It stops all messages except those to and from clients. Shading may group the servers of one side.',
     cut: 'This connection is cut.',
 
     append: 'AppendEntries carrying an entry. A small square means the same.',
@@ -86,6 +88,7 @@ export const legend = {
     seatOpen: 'It has not answered, or lacks the entry. A server without a circle is not a voter.',
     seatRefused: 'It has refused its vote.',
     seatHidden: 'It is a voter. The count is hidden until you have answered the question.',
+    seatPossible: 'Under “would get”: it would vote for that server in a new term. The colour is that term’s.',
     tie: 'A server that both counts depend on. Red means that it has broken a rule or lost data.',
 
     lease: 'A lease. The leader may answer reads on its own only inside this bar.',

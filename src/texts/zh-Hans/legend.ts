@@ -35,10 +35,11 @@ export const legend: Messages['legend'] = {
     jointMembers: '联合配置：先是旧成员，后是新成员。',
     crashed: '已崩溃。磁盘上的内容仍在。',
     selected: '选中的服务器。它在表格中的那一行带有底色。',
+    faded: '变淡的部分不是这一站要讲的内容。',
     process: '一个进程。',
     coordinator: '协调者。',
     stoppedProcess: '已崩溃的进程。',
-    partition: '网络分区。除了客户端收发的消息，其他消息都无法越过这条线。',
+    partition: '网络分区。除了客户端收发的消息，其他消息都无法越过这条线。同一侧的服务器可能带有同一块底色。',
     cut: '这条链路已切断。',
 
     append: 'AppendEntries，以及它携带的条目。它也可能缩成一个小方块。',
@@ -87,6 +88,7 @@ export const legend: Messages['legend'] = {
     seatOpen: '它尚未应答，或没有该条目。没有圆圈的服务器不是投票者。',
     seatRefused: '它拒绝投票。',
     seatHidden: '它是投票者。回答问题之后才会显示计数。',
+    seatPossible: '在“可得选票”一列中，它会在新的任期投票给那台服务器；颜色就是那个新任期的颜色。',
     tie: '两次计数都依赖这台服务器。红色表示它违反了规则或丢失了数据。',
 
     lease: '租约。领导者只有在这段时间内才可以独自应答读。',

@@ -38,7 +38,15 @@ function readLegend(change: Partial<Scenario>, hasTable = true): (string | null)
 it('explains servers, messages and logs, and no extension that is off', () => {
   const shown = readLegend({});
   expect(shown).toEqual(expect.arrayContaining([items.leader, items.append, items.committed, items.lock]));
-  for (const item of [items.preVote, items.lease, items.partition, items.lane, items.octagon])
+  for (const item of [
+    items.preVote,
+    items.lease,
+    items.partition,
+    items.lane,
+    items.octagon,
+    items.faded,
+    items.seatPossible,
+  ])
     expect(shown).not.toContain(item);
 });
 
@@ -116,6 +124,23 @@ it('explains the reply of a deposed leader that cannot tell the outcome', () => 
   render(<ClusterView />);
   render(<Legend />);
   expect(screen.getByText(items.unknown)).toBeInTheDocument();
+});
+
+it('explains what a stop fades', async () => {
+  await openSceneAt('up-to-date-log', null, 0);
+  seekStep(1);
+  render(<ClusterView />);
+  render(<LogsView />);
+  render(<Legend />);
+  expect(screen.getByText(items.faded)).toBeInTheDocument();
+});
+
+it('explains the votes that a server would get', async () => {
+  await openSceneAt('last-trap', null, 0);
+  seekStep(23);
+  render(<LogsView />);
+  render(<Legend />);
+  expect(screen.getByText(items.seatPossible)).toBeInTheDocument();
 });
 
 it('explains snapshots and configurations where a run has them', () => {
