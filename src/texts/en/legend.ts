@@ -63,7 +63,8 @@ export const legend = {
     lane: 'Each server has a lane in the colour of its term, and time runs downwards. Thick is a leader, dashed a candidate, and thin a follower.',
     election: 'An election starts, in the term shown. A pale diamond is a pre-vote.',
     outcome: 'The receiver accepts or rejects a request.',
-    deviation: 'Red marks a step that goes against Raft or violates a safety rule.',
+    deviation:
+      'Red marks a step that goes against Raft or violates a safety rule. A counterexample shades the row that goes wrong first.',
     sent: 'A message goes from the dot to the circle. An empty circle means neither yes nor no. Ordinary replies are not drawn.',
     lost: 'A lost message.',
     late: 'A message that arrives late, or after its sender has stopped or stepped down. The curve starts where it was sent.',
