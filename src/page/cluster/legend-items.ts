@@ -24,7 +24,7 @@ import { boxAround, ORIGIN } from '../../picture/layout/point.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import { listPassingMarks } from './legend-history.ts';
-import { listStoryMarks } from './legend-story.ts';
+import { listStoryLegendItems } from './legend-story.ts';
 
 type LegendTexts = Messages['legend'];
 
@@ -75,7 +75,7 @@ export function listLegendSections(view: LegendView): LegendSection[] {
 
   const sections: LegendSection[] = [];
   if (hasCluster) sections.push(hosts, messages);
-  if (hasStory) sections.push({ id: 'story', items: listStoryMarks(term, text, !isLesson) });
+  if (hasStory) sections.push({ id: 'story', items: listStoryLegendItems(term, text, !isLesson) });
   // A story draws its logs with the marks of the table.
   if ((hasTable || hasStory) && !isLesson) sections.push(logs);
   if (view.hasTallies) sections.push({ id: 'tallies', items: listTallyItems(view, term) });

@@ -111,7 +111,7 @@ function withViolation(
   if (!isNow && hasSceneMovedOn(state, broken)) return content;
   const main = narrator.peek()?.describeViolationDetails(broken, texts.name, texts.text) ?? title;
   if (isNow && content.kind !== 'stop') return { kind: 'broken', main, below: rule };
-  // A stop's text and a later event are read after the violation, in the order in which they happened.
+  // The stop's text or the current event goes below the violation, to keep the chronological order.
   return { kind: 'broken', main, below: rule + betweenSentences + content.main };
 }
 

@@ -101,7 +101,7 @@ export function drawArrow(arrow: Arrow, y: number, layout: StoryLayout): FigureM
   const bend = Math.min(24, Math.abs(end.x - from) / 3);
   const curve = formatPoints({ x: from + sign * bend, y: top }, { x: end.x - sign * 1.5 * bend, y: top }, end);
   const d = `M${formatPoints({ x: from, y })}C${curve}`;
-  return isLost ? drawLostPath(d, end) : drawRequestPath(d, end, sign > 0 ? 22 : 158);
+  return isLost ? drawLostMessagePath(d, end) : drawRequestPath(d, end, sign > 0 ? 22 : 158);
 }
 
 const ARROW_LINE = { kind: 'path', stroke: 'text-2', thickness: 1.2 } as const;
@@ -111,7 +111,7 @@ export function drawRequestPath(d: string, end: Point, turn: number): FigureMark
   return [{ ...ARROW_LINE, d }, drawHead(end, turn, 'text-2')];
 }
 
-export function drawLostPath(d: string, end: Point): FigureMark[] {
+export function drawLostMessagePath(d: string, end: Point): FigureMark[] {
   return [
     { ...ARROW_LINE, d, dash: [3, 3] },
     groupAt(end, [strokedPathMark('M-4 -4L4 4M4 -4L-4 4', { thickness: 2 })]),
@@ -129,10 +129,10 @@ export function drawLateArrow(arrow: Arrow, sentY: number, y: number, layout: St
   const d = `M${formatPoints(start)}C${formatPoints({ x: between + reach, y: sentY }, { x: between - reach, y }, end)}`;
   // A late message that is rightly refused changes nothing, so it must not draw the eye.
   const ink = arrow.outcome === 'refused' && !arrow.isWrong ? 'line-strong' : 'accent';
-  return drawLatePath(d, start, end, ink);
+  return drawLateMessagePath(d, start, end, ink);
 }
 
-export function drawLatePath(d: string, start: Point, end: Point, ink: 'accent' | 'line-strong'): FigureMark[] {
+export function drawLateMessagePath(d: string, start: Point, end: Point, ink: 'accent' | 'line-strong'): FigureMark[] {
   return [
     { kind: 'path', d, stroke: ink, thickness: ink === 'accent' ? 1.8 : 1 },
     { kind: 'circle', ...start, radius: 4, fill: ink },
@@ -187,8 +187,9 @@ function chooseSign(
   const start = own.find((step) => startsElection(step) || startsPreVote(step));
   if (start !== undefined) return { marks: drawElectionStart(start, isWrong), step: (wrong ?? start).step };
   const arrival = arrows.findLast(({ to, outcome }) => to === server && outcome !== 'lost');
-  if (arrival !== undefined) return { marks: drawOutcome(arrival.outcome, isWrong), step: (wrong ?? arrival).step };
-  if (isWrong) return { marks: drawOutcome('unanswered', true), step: wrong.step };
+  if (arrival !== undefined)
+    return { marks: drawRequestOutcome(arrival.outcome, isWrong), step: (wrong ?? arrival).step };
+  if (isWrong) return { marks: drawRequestOutcome('unanswered', true), step: wrong.step };
 
   const sends = arrows.some(
     ({ from, outcome, lateSince }) => from === server && (lateSince === null || outcome === 'lost'),
@@ -206,11 +207,14 @@ export function drawSenderDot(): FigureMark {
 function drawElectionStart(start: StoryStep, isWrong: boolean): FigureMark[] {
   const isReal = startsElection(start);
   const term = (getRaftState(start.after)?.currentTerm ?? 0) + (isReal ? 0 : 1);
-  return drawDiamond(term, { isReal, isWrong });
+  return drawElectionDiamond(term, { isReal, isWrong });
 }
 
 /** The diamond of a pre-vote is pale, because nobody is in that term yet. */
-export function drawDiamond(term: number, look: { readonly isReal: boolean; readonly isWrong: boolean }): FigureMark[] {
+export function drawElectionDiamond(
+  term: number,
+  look: { readonly isReal: boolean; readonly isWrong: boolean },
+): FigureMark[] {
   const { isReal, isWrong } = look;
   const half = DIAMOND_RADIUS + 3 * (String(term).length - 1);
   const d = `M0 ${-DIAMOND_RADIUS}L${half} 0L0 ${DIAMOND_RADIUS}L${-half} 0Z`;
@@ -221,7 +225,7 @@ export function drawDiamond(term: number, look: { readonly isReal: boolean; read
   ];
 }
 
-export function drawOutcome(outcome: Arrow['outcome'], isWrong: boolean): FigureMark[] {
+export function drawRequestOutcome(outcome: Arrow['outcome'], isWrong: boolean): FigureMark[] {
   const sign = outcome === 'accepted' || outcome === 'refused' ? SIGNS[outcome] : isWrong ? EXCLAMATION : null;
   const disc = isWrong
     ? ({ fill: 'violation-surface' } as const)

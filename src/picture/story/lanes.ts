@@ -24,11 +24,11 @@ export function drawLane({ state, role, term }: LaneLook, x: number, top: number
   const line = verticalLine(x, top, bottom, { stroke: `term-${term}`, thickness, ...dash });
   if (state !== 'paused') return [line];
 
-  // A frozen lane is hollow.
+  // A thinner line in the background colour makes a frozen server's lane look hollow.
   return [line, verticalLine(x, top, bottom, { stroke: 'paper', thickness: thickness - 3 })];
 }
 
-export function drawWall(x: number, top: number, bottom: number): FigureMark {
+export function drawPartitionWall(x: number, top: number, bottom: number): FigureMark {
   return verticalLine(x, top, bottom, { thickness: 1.4, dash: [5, 4] });
 }
 
@@ -92,7 +92,7 @@ export class LanePainter {
     const { groups, since } = this.partition;
     if (groups === null || groups.length < 2 || y <= since) return;
     const walls = this.listWalls();
-    this.lines.push(...walls.map((x) => drawWall(x, since, y)));
+    this.lines.push(...walls.map((x) => drawPartitionWall(x, since, y)));
     if (walls.length > 0) return;
     const width = this.layout.laneWidth - 2;
     for (const [nth, group] of groups.filter(({ length }) => length > 1).entries()) {

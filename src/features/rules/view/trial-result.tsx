@@ -160,7 +160,7 @@ function StopButton() {
 
 type Step = readonly [label: string, onClick: () => void];
 
-/** On a narrow screen the editor stands above the picture, which would play out of sight. */
+/** Plays the counterexample and scrolls to the picture, which on a narrow screen is below the editor. */
 function playInView(): void {
   flushSync(playCounterexample);
   document.querySelector('.rule-pane.side-pane ~ .live')?.scrollIntoView();
