@@ -250,4 +250,10 @@ export const GOLDEN_LINK_SOURCES: readonly GoldenLinkSource[] = [
 { name: 'a script with narration, a note and a question', step: 20, scenario: NARRATED_SCRIPT },
 { name: 'a script with a broken rule, a snapshot and a new member', step: 40, scenario: compileToScenario('break: voteTwice', 'S1 wins', 'S1 commits x=1', 'S1 takes a snapshot', 'S1 adds S4') },
 { name: 'a playlist with a script', step: 20, scenario: NARRATED_SCRIPT, playlist: [{ id: 'too-far-behind', variant: null }, { id: 'own-1', variant: null, own: { minutes: 2, scenario: NARRATED_SCRIPT } }] },
+  { name: 'a script with narration, in version 3', step: 20, scenario: NARRATED_SCRIPT },
+  {
+    name: 'a script with a connection that is cut in one direction',
+    step: 20,
+    scenario: compileToScenario('servers: A B C', 'A wins', 'B cannot reach A', 'A commits x=1'),
+  },
 ];
