@@ -1,10 +1,7 @@
 import { animate } from 'framer-motion/dom/mini';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { ServerDiscStyle } from '../../picture/figure/hosts.ts';
-import { appStore } from '../store/store.ts';
-
-/** Above this playback speed, roles change faster than an animation lasts. */
-const MAX_ANIMATED_SPEED = 0.1;
+import { DURATIONS, shouldEase } from '../controls/motion.ts';
 
 /** The transforms through which a new disc settles. It never shrinks below its text, which stays still and readable. */
 const KEYFRAMES: { readonly [disc in ServerDiscStyle]?: readonly string[] } = {
@@ -22,11 +19,14 @@ export function useRoleChangeMotion(disc: ServerDiscStyle | null): RefObject<SVG
     const hasChanged = previous.current !== disc;
     previous.current = disc;
     if (!hasChanged || disc === null) return;
-    const { playing, speed } = appStore.getState();
     const shape = node.current?.querySelector('.server-disc');
-    if (!shape || appStore.playhead.reducedMotion() || (playing && (speed ?? 0) > MAX_ANIMATED_SPEED)) return;
+    if (!shape || !shouldEase()) return;
     // Each role has a disc element of its own, so an unfinished animation ends with its element.
-    animate(shape, { transform: [...(KEYFRAMES[disc] ?? DEFAULT_KEYFRAMES)] }, { duration: 0.4, ease: 'easeOut' });
+    animate(
+      shape,
+      { transform: [...(KEYFRAMES[disc] ?? DEFAULT_KEYFRAMES)] },
+      { duration: DURATIONS.change, ease: 'easeOut' },
+    );
   }, [disc]);
   return node;
 }

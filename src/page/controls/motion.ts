@@ -3,7 +3,24 @@ import { type RefObject, useEffect, useRef } from 'react';
 import { forgetClickedCard } from '../store/page-actions.ts';
 import { appStore } from '../store/store.ts';
 
-const PANEL_SECONDS = 0.22;
+/** How long a change is eased, in seconds. What depends on virtual time is drawn by the frame loop instead. */
+export const DURATIONS = {
+  /** Something appears or disappears. */
+  fade: 0.2,
+  /** A role, a cell or a tally's seat changes in its place. */
+  change: 0.35,
+  /** Servers or parts of the table move to new places. */
+  move: 0.5,
+} as const;
+
+/** Above this playback speed, in virtual seconds per real second, changes follow each other too fast to be eased. */
+const MAX_EASED_SPEED = 0.1;
+
+/** Returns whether a change in the picture is eased. If not, it is a cut. */
+export function shouldEase(): boolean {
+  const { playing, speed } = appStore.getState();
+  return !appStore.playhead.reducedMotion() && !(playing && (speed ?? 0) > MAX_EASED_SPEED);
+}
 
 /** Returns the CSS transform at which an element's enter animation starts. */
 type Origin = (element: HTMLElement) => string;
@@ -14,7 +31,7 @@ export function useEnterAnimation<E extends HTMLElement>(contentKey: unknown, fr
   useEffect(() => {
     const element = ref.current;
     if (contentKey === null || element === null || appStore.playhead.reducedMotion()) return;
-    animate(element, { transform: [from(element), 'none'] }, { duration: PANEL_SECONDS, ease: [0.2, 0.7, 0.2, 1] });
+    animate(element, { transform: [from(element), 'none'] }, { duration: DURATIONS.fade, ease: [0.2, 0.7, 0.2, 1] });
   }, [contentKey, from]);
   return ref;
 }
