@@ -136,7 +136,7 @@ function findCutTableTexts(): string[] {
   }
 
   const texts = [...document.querySelectorAll('.log-table text, .columns-button')]
-    .filter((text) => text.closest('.cell-motion') === null)
+    .filter((text) => text.closest('.leaving-entry') === null)
     .map((text) => ({ said: text.textContent, box: text.getBoundingClientRect(), isButton: text.matches('button') }));
   for (const [nth, { said, box }] of texts.entries()) {
     for (const other of texts.slice(nth + 1)) {

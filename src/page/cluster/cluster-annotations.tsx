@@ -77,7 +77,9 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
               focus={focus}
             />
           ))}
-          <SvgMarks marks={notes.marks} />
+          <g data-at-seats>
+            <SvgMarks marks={notes.marks} />
+          </g>
         </>,
         above,
       )}

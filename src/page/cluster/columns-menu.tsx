@@ -23,7 +23,7 @@ const BUTTON_WIDTH = 56;
 const MIN_LEFT_WIDTH = 130;
 
 /** Returns the button's middle: below commitIndex, or below the names if tallies follow the logs. Null if neither is free. */
-function findButtonX({ sideColumns, left, right, width }: LogGrid): number | null {
+export function findColumnsButtonX({ sideColumns, left, right, width }: LogGrid): number | null {
   const commitWidth = sideColumns.find(({ id }) => id === 'commitIndex')?.width;
   const talliesX = sideColumns.find(({ id }) => id === 'tallies')?.x;
   if (talliesX === undefined || talliesX - right >= BUTTON_WIDTH)
@@ -38,7 +38,7 @@ export const ColumnsMenu = memo(function ColumnsMenu({ grid, zoom, columns }: Pr
   const hasSessions = useAppState((state) => currentTimeline(state).spec.raft.sessions === 'sessions');
   const { canFold } = useLayout().table;
 
-  const middle = findButtonX(grid);
+  const middle = findColumnsButtonX(grid);
   if (middle === null) return null;
 
   // The button is wider than a narrow column, and must not reach past the table's edge.

@@ -43,14 +43,16 @@ export const HostNode = memo(function HostNode({ host, setting, draw, parts, foc
   const { x, y } = getHostPosition(setting.scene, address);
 
   return (
-    <g ref={node} {...selectableProps} {...{ [`data-${kind}`]: address }} transform={`translate(${x} ${y})`}>
-      {disc === null ? (
-        <rect className="halo" {...expandBox(clientBox(ORIGIN, ring), 5)} rx={10} />
-      ) : (
-        <circle className="halo" r={((isServerHost(host) ? OUTER_RADIUS : SERVER_RADIUS) + 4) * ring.scale} />
-      )}
-      {timer && <GaugeNode gauge={timer} parts={parts} />}
-      <SvgMarks marks={marks} />
+    <g data-host={address}>
+      <g ref={node} {...selectableProps} {...{ [`data-${kind}`]: address }} transform={`translate(${x} ${y})`}>
+        {disc === null ? (
+          <rect className="halo" {...expandBox(clientBox(ORIGIN, ring), 5)} rx={10} />
+        ) : (
+          <circle className="halo" r={((isServerHost(host) ? OUTER_RADIUS : SERVER_RADIUS) + 4) * ring.scale} />
+        )}
+        {timer && <GaugeNode gauge={timer} parts={parts} />}
+        <SvgMarks marks={marks} />
+      </g>
     </g>
   );
 });

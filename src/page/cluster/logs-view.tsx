@@ -52,7 +52,7 @@ import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { ColumnsMenu } from './columns-menu.tsx';
 import { getShownTallies } from './shown-tallies.ts';
-import { TableMotion } from './table-motion.tsx';
+import { useTableMotion } from './table-motion.ts';
 
 /** Height of the toolbar below the logs, in px. */
 const TOOLBAR_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 24;
@@ -164,7 +164,8 @@ function Logs({ width, height }: Size) {
   const hasTools = hasPaneControls && (table.isDetailed || isLong);
   const rowCount = listLogRows(options.world).length;
   const zoom = getZoom({ width, height }, rowCount, layout);
-  const size = { width: width / zoom, height: (height - (hasTools ? TOOLBAR_HEIGHT : 0)) / zoom };
+  const toolbarHeight = hasTools ? TOOLBAR_HEIGHT : 0;
+  const size = { width: width / zoom, height: (height - toolbarHeight) / zoom };
   // In these cases the ring is too small to show the terms.
   const isSqueezed = screen === 'phone' && height < rowCount * PHONE_ROW_HEIGHT + PHONE_MARGINS;
   const isAboveAnswers =
@@ -174,11 +175,17 @@ function Logs({ width, height }: Size) {
   const { grid, rows, lastIndex } = picture;
   const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
 
+  // The table is centred without its toolbar, so that it stays in place when that appears.
+  const spareHeight = height - grid.height * zoom;
+  const marginTop = Math.max(0, Math.min(spareHeight / 2, spareHeight - toolbarHeight));
+  const { step, isAsking = false } = options;
+  const frame = useTableMotion({ picture, step, isAsking, zoom, marginTop: marginTop / zoom, box: { width, height } });
+
   const text = options.text.logs;
   const lastFrom = lastIndex - (grid.last - grid.first);
   const slide = (by: number): void => setFrom(clamp((from ?? grid.first) + by, 1, lastFrom));
   return (
-    <div className="log-frame">
+    <div className="log-frame" ref={frame} style={{ marginTop }}>
       <SvgCanvas
         ref={svg}
         className="log-table"
@@ -191,21 +198,37 @@ function Logs({ width, height }: Size) {
         onKeyDown={onKeyDown}
         onWheel={({ deltaX, deltaY }) => lastFrom > 1 && slide(Math.sign(deltaX || deltaY))}
       >
-        <SvgMarks marks={picture.backdrop} />
-        {rows.map((rowData, row) => (
-          <RowHeader key={rowData.address} rowData={rowData} grid={grid} row={row} />
-        ))}
-        {rows.some(({ cells }) => cells.length > 0) && (
-          <g {...ariaRoleProps('grid', text.grid, { 'aria-colcount': Math.max(lastIndex, grid.last) })}>
-            {rows.map((rowData, row) => (
-              <Row key={rowData.address} rowData={rowData} row={row} focus={focus} options={options} />
+        <g>
+          <SvgMarks marks={picture.backdrop} />
+          {rows.map((rowData, row) => (
+            <RowHeader key={rowData.address} rowData={rowData} grid={grid} row={row} />
+          ))}
+          {rows.some(({ cells }) => cells.length > 0) && (
+            <g
+              data-part="entries"
+              {...ariaRoleProps('grid', text.grid, { 'aria-colcount': Math.max(lastIndex, grid.last) })}
+            >
+              {rows.map((rowData, row) => (
+                <Row key={rowData.address} rowData={rowData} row={row} focus={focus} options={options} />
+              ))}
+            </g>
+          )}
+          <g pointerEvents="none">
+            {rows.map(({ address, head }) => (
+              <SvgMarks key={address} marks={head.filter(({ x }) => x >= grid.left)} />
             ))}
+            {picture.marks.map((layer) => (
+              <SvgMarks key={layer.key} marks={[layer]} />
+            ))}
+            <g data-part="entries">
+              <g data-leaving />
+              {picture.pointers.map((pointer) => (
+                <g key={pointer.key} data-pointer={pointer.key}>
+                  <SvgMarks marks={[pointer]} />
+                </g>
+              ))}
+            </g>
           </g>
-        )}
-        <g pointerEvents="none">
-          <SvgMarks marks={rows.flatMap(({ head }) => head.filter(({ x }) => x >= grid.left))} />
-          <SvgMarks marks={picture.marks} />
-          <TableMotion picture={picture} timeline={options.timeline} step={options.step} />
         </g>
       </SvgCanvas>
       {hasPaneControls && grid.hasCountLine && picture.tallies?.pairLine !== 'counts' && (
@@ -245,7 +268,7 @@ function Row({
   return (
     <g {...ariaRoleProps('row', labelParts.join(common.signs.part))}>
       {cells.map(({ x, y, ...cell }, nth) => (
-        <g key={cell.index} transform={`translate(${x} ${y})`}>
+        <g key={cell.index} data-index={cell.index} transform={`translate(${x} ${y})`}>
           <Cell {...cell} row={row} isTabStop={cells[nth] === focus} />
         </g>
       ))}
@@ -317,7 +340,9 @@ const Cell = memo(function Cell(
       data-cell={`${cell.row} ${index}`}
       tabIndex={cell.isTabStop ? 0 : -1}
     >
-      <SvgMarks marks={drawLogCell(cell)} />
+      <g>
+        <SvgMarks marks={drawLogCell(cell)} />
+      </g>
       <rect className="log-light" {...expandBox({ x: 0, y: 0, width, height }, 1.5)} rx={5} />
     </g>
   );

@@ -19,6 +19,7 @@ import { useHostNamer, useText } from '../store/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import ClusterAnnotations from './cluster-annotations.tsx';
 import { HostNode } from './host-node.tsx';
+import { useRegroupingMotion } from './ring-motion.ts';
 
 const LessonAnnotations = lazyComponent(() => import('./lesson-annotations.tsx'));
 
@@ -59,6 +60,7 @@ export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = n
     [scene, spec, name, text, hidesCommitment],
   );
 
+  const ring = useRegroupingMotion(scene, isDragging);
   const [above, setAbove] = useState<SVGGElement | null>(null);
   useLayoutEffect(() => parts.setLayout(setting), [parts, setting]);
   useLayoutEffect(() => parts.setFocus(focus), [parts, focus]);
@@ -70,8 +72,8 @@ export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = n
   const Annotations = setting.spec.lesson === undefined ? ClusterAnnotations : LessonAnnotations;
 
   return (
-    <g>
-      {above && <Annotations {...{ drawn, setting, parts, above, isDragging, focus }} />}
+    <g ref={ring}>
+      <g data-at-seats>{above && <Annotations {...{ drawn, setting, parts, above, isDragging, focus }} />}</g>
       <g ref={parts.roads} />
       {hosts
         .filter(({ state }) => state.kind !== 'process')

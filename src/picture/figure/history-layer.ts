@@ -7,6 +7,7 @@ import { estimateTextWidth } from '../layout/text-metrics.ts';
 import type { HistoryLayer } from './history-types.ts';
 import { captionAt, type FigureInput } from './subject.ts';
 import type { TableNote } from './table-note.ts';
+import { alignWith } from './table-part.ts';
 import {
   drawEviction,
   drawSessionColumn,
@@ -58,18 +59,28 @@ export function createHistoryLayer(
       const searches = hasTwoTallies ? [] : trail.searches.filter(({ follower }) => follower !== catchUp?.envelope.to);
       const mayUseFoot = footY !== undefined && !hasCounts && searches.length === 1;
 
-      // The last note that wants a line below the logs gets it.
-      const notes: TableNote[] = [
-        drawSessionColumn(grid, rows, view),
-        drawEviction(grid, rows, view),
+      const atSessions: TableNote[] = [drawSessionColumn(grid, rows, view), drawEviction(grid, rows, view)];
+      const atEntries: TableNote[] = [
         drawSkippedEntries(grid, rows, view),
         ...searches.map((search) => drawSearch(search, grid, rows, subject, mayUseFoot)),
       ];
-      if (catchUp !== undefined) notes.push(drawCatchUp(catchUp, grid, rows, subject));
+      if (catchUp !== undefined) atEntries.push(drawCatchUp(catchUp, grid, rows, subject));
 
+      // The last note that wants a line below the logs gets it.
+      const notes = [...atSessions, ...atEntries];
       const drawFoot = notes.findLast((note) => note.drawFoot !== undefined)?.drawFoot;
       const foot = footY === undefined ? [] : (drawFoot?.(footY) ?? []);
-      const marks = [...notes.flatMap((note) => note.marks), ...foot];
+      const marks = [
+        alignWith(
+          'sessions',
+          atSessions.flatMap((note) => note.marks),
+        ),
+        alignWith(
+          'entries',
+          atEntries.flatMap((note) => note.marks),
+        ),
+        ...foot,
+      ];
 
       const fits = (line: string, size: number): boolean => estimateTextWidth(line, size) + CAPTION_INSET <= grid.width;
       const caption = notes.flatMap((note) => note.caption ?? []).findLast((line) => fits(line, FontSize.caption));

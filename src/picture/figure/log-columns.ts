@@ -63,6 +63,7 @@ interface ColumnDefinition extends ColumnPlacement {
   } | null;
   /** Widths are rounded up generously, so that the logs rarely shift. */
   readonly measure: (context: MeasureContext) => number;
+  readonly growsWithValues?: true;
   readonly draw: ((cell: SideCell, context: ColumnContext) => TextMark) | null;
 }
 
@@ -106,6 +107,7 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     isShownByDefault: true,
     heading: null,
     measure: measureRoles,
+    growsWithValues: true,
     draw: drawRole,
   },
   term: {
@@ -158,6 +160,7 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     isShownByDefault: true,
     heading: { anchor: 'start', getText: ({ text }) => text.table.columns.state },
     measure: measureStates,
+    growsWithValues: true,
     draw: drawState,
   },
   // table-sessions.ts measures and draws it.
@@ -247,10 +250,11 @@ export function measureSideColumns(
 ): MeasuredColumn[] {
   const ids = (Object.keys(COLUMNS) as SideColumn[]).filter((id) => chosen[id] ?? COLUMNS[id].isShownByDefault);
   return ids.map((id) => {
-    const { side, priority, isInCluster, heading, measure } = COLUMNS[id];
+    const { side, priority, isInCluster, heading, measure, growsWithValues } = COLUMNS[id];
     const headingWidth = estimateTextWidth(heading?.getText(context) ?? '', FontSize.caption) + PADDING.heading;
     const width = measure({ ...context, rows, fontSize, headingWidth });
-    return { id, side, priority, isInCluster, width, isRequested: chosen[id] === true };
+    const baseWidth = growsWithValues ? measure({ ...context, rows: [], fontSize, headingWidth }) : width;
+    return { id, side, priority, isInCluster, width, baseWidth, isRequested: chosen[id] === true };
   });
 }
 
@@ -306,7 +310,7 @@ export function drawSideCells(
     const { draw } = COLUMNS[id];
     if (draw === null) continue;
 
-    const style = { ink, size: grid.fontSize, className: `column-${id}` } as const;
+    const style = { ink, size: grid.fontSize, key: id, className: `column-${id}` } as const;
     marks.push(draw({ row: rowData, x, y, width, style }, context));
   }
   return marks;
@@ -348,7 +352,7 @@ export function drawSideHeadings(grid: LogGrid, y: number, context: ColumnContex
 
     const { anchor, getText } = heading;
     const offset = anchor === 'start' ? TEXT_INSET : width / 2;
-    marks.push(captionAt(x + offset, y, getText(context), { anchor, className: `heading-${id}` }));
+    marks.push(captionAt(x + offset, y, getText(context), { anchor, key: id, className: `heading-${id}` }));
   }
 
   const matchColumn = grid.sideColumns.find(({ id }) => id === 'matchIndex');

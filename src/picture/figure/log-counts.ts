@@ -12,6 +12,7 @@ import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type CommittedPrefix, findCommittedTerm, findNewestLeaderRow, listLogRows } from './log-facts.ts';
 import { type ColourToken, type FigureMark, groupAt } from './mark.ts';
 import { captionAt } from './subject.ts';
+import { alignWith } from './table-part.ts';
 
 const LABEL_GAP = 2;
 const LOCK_HALF_WIDTH = 5;
@@ -173,12 +174,17 @@ export function drawStoredCounts(
       if (second !== '') inside.push(captionAt(centre, y + CAPTION_LINE_HEIGHT - 3, second, { anchor: 'middle' }));
     } else if (isLocked && reserve(middle - LOCK_HALF_WIDTH, 2 * LOCK_HALF_WIDTH)) inside.push(drawLock(middle, y));
 
-    const attributes = { role: 'img', 'aria-label': text.table.stored(index, term, whole, isLocked) };
+    const attributes = {
+      role: 'img',
+      'aria-label': text.table.stored(index, term, whole, isLocked),
+      'data-index': index,
+    };
     return groupAt({ x: 0, y: 0 }, inside, { key: `count ${index}`, className: 'stored-count', attributes });
   });
 
   const headWidth = estimateTextWidth(text.table.storedBy, FontSize.caption) + 8;
   const showsCount = marks.some((mark) => mark.kind === 'group' && mark.marks.some(({ kind }) => kind === 'text'));
   const hasHead = showsCount && grid.left >= headWidth && reserve(grid.left - headWidth, headWidth - 6);
-  return hasHead ? [captionAt(grid.left - 6, y, text.table.storedBy, { anchor: 'end' }), ...marks] : marks;
+  const head = hasHead ? [captionAt(grid.left - 6, y, text.table.storedBy, { anchor: 'end' })] : [];
+  return [alignWith('logStart', head), alignWith('entries', marks)];
 }

@@ -55,6 +55,7 @@ import { drawCommitBar, drawHiddenLog, drawLogSummaryCards } from './log-row.ts'
 import { type Figure, type FigureMark, type GroupMark, groupAt, type ShapeStyle, type TextMark } from './mark.ts';
 import { isCommitGuaranteed } from './not-raft.ts';
 import { captionAt, type FigureInput } from './subject.ts';
+import { alignWith } from './table-part.ts';
 import { formatFigureTitle } from './title.ts';
 
 const COMPACT_COMMAND_LETTERS = 5;
@@ -167,18 +168,20 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
 
   const history = drawHistory(table);
   const footer = drawFooter(table, drawn, history);
+  const cards = rows.flatMap(({ address, member }, row) =>
+    isLogHidden(options, address)
+      ? drawHiddenLog(grid, row)
+      : drawLogSummaryCards(options.history?.getCardGrid(grid, address) ?? grid, row, member.raft, text),
+  );
   const layers = [
-    drawHeadings(table, indexes, context),
-    footer.counts,
-    tallies?.marks ?? [],
-    ...rows.map(({ address, member }, row) =>
-      isLogHidden(options, address)
-        ? drawHiddenLog(grid, row)
-        : drawLogSummaryCards(options.history?.getCardGrid(grid, address) ?? grid, row, member.raft, text),
-    ),
-    drawFlowStates(table),
-    footer.explanation,
-    [...history.marks, ...drawViolations(table)],
+    groupAt(ORIGIN, drawHeadings(table, indexes, context), { key: 'headings' }),
+    groupAt(ORIGIN, footer.counts, { key: 'counts' }),
+    alignWith('tallies', tallies?.marks ?? []),
+    alignWith('logStart', cards),
+    alignWith('flow', drawFlowStates(table)),
+    groupAt(ORIGIN, footer.explanation, { key: 'explanation' }),
+    groupAt(ORIGIN, history.marks, { key: 'history' }),
+    alignWith('entries', drawViolations(table)),
   ];
   const hasCommitBars = !isCommitmentHidden && options.columns?.commitIndex !== false && indexes.length > 0;
   return {
@@ -186,9 +189,9 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     lastIndex: needs.lastIndex,
     counts,
     tallies,
-    backdrop: [...drawSelectionBand(table), ...drawFocusBands(table)],
+    backdrop: [...drawSelectionBand(table), alignWith('entries', drawFocusBands(table))],
     rows: drawn,
-    marks: layers.map((layer) => groupAt(ORIGIN, layer)),
+    marks: layers,
     pointers: hasCommitBars ? rows.flatMap(({ member }, row) => drawCommitBar(grid, row, member.raft)) : [],
   };
 }
@@ -436,8 +439,8 @@ function computeGridRequirements(
     hasTallies: tallies.reserved > 0,
     needsCountLine: tallies.shown + tallies.reserved > 0 || (isFixed ? lastIndex > 0 : !context.isCommitmentHidden),
     maxCaptionLines: options.omitsKey ? 2 : 3,
-    measureColumns: (fontSize) => {
-      const measured = measureSideColumns([...allRows, ...reservedRows], chosen, fontSize, context);
+    measureColumns: (fontSize) => measureSideColumns([...allRows, ...reservedRows], chosen, fontSize, context),
+    addTallies: (measured) => {
       const unfolded = options.isWhole === true && lastIndex <= MAX_UNFOLDED_ENTRIES ? lastIndex : MIN_VISIBLE_ENTRIES;
       const entries = isFixed ? unfolded : Math.max(unfolded, MIN_VISIBLE_ENTRIES);
       return addTallyArea(measured, tallies, { entries, letters: commands.minLetters }, context.width);
@@ -474,13 +477,18 @@ function drawHeadings(
   const y = top - 10;
   const focused = focus?.entries.map(({ index }) => index) ?? [];
   const numbers = pickLabelledIndexes(indexes, columnWidth, focused[0] ?? 0).map((index) => {
-    const style = { anchor: 'middle', className: 'column-head' } as const;
+    const style = {
+      anchor: 'middle',
+      className: 'column-head',
+      key: String(index),
+      attributes: { 'data-index': index },
+    } as const;
     const strong = focused.includes(index) && ({ isStrong: true, ink: 'accent-text' } as const);
     return captionAt(getColumnEndX(grid, index) - columnWidth / 2, y, String(index), { ...style, ...strong });
   });
   const title =
     top > 30 && indexes.length > 0 && fullestWorld === undefined ? [captionAt(left + 3, 9, text.table.log)] : [];
-  return [...title, ...numbers, ...drawSideHeadings(grid, y, context)];
+  return [alignWith('logStart', title), alignWith('entries', numbers), ...drawSideHeadings(grid, y, context)];
 }
 
 function drawSelectionBand({ grid, rows, selected }: Table): FigureMark[] {
@@ -556,7 +564,7 @@ function drawComparison(
     .slice(0, hasCaption ? 0 : 1)
     .map((y) => captionAt(5, y, caption, { ink: 'accent-text', isStrong: true }));
   return [
-    groupAt(ORIGIN, [...frames, ...(relation?.marks ?? []), ...captions], {
+    groupAt(ORIGIN, [alignWith('entries', [...frames, ...(relation?.marks ?? [])]), ...captions], {
       attributes: { role: 'img', 'aria-label': caption },
     }),
   ];

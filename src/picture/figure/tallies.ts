@@ -168,7 +168,10 @@ function drawSeats(column: Column, position: number, context: Context): FigureMa
       marks.push(circleMark(radius + RING_GAP, { stroke: 'violation', thickness: 2.2, className: 'seat-at-fault' }));
     else if (pair === null && id === tally.deciding)
       marks.push(circleMark(radius + RING_GAP, { stroke: 'text', thickness: 1.5, className: 'seat-deciding' }));
-    return groupAt({ x, y: getSeatY(grid, id) }, marks, { className: `seat seat-${state}` });
+    return groupAt({ x, y: getSeatY(grid, id) }, marks, {
+      key: `${column.side} ${id} ${state}`,
+      className: `seat seat-${state}`,
+    });
   });
 }
 
@@ -225,7 +228,7 @@ function drawTally(columns: readonly Column[], position: number, context: Contex
   const seats = columns.flatMap((column) => drawSeats(column, position, context));
   const marks = [...drawHeading(tally, middle, context), ...seats, ...counts, ...results];
   const className = tally.status === 'possible' ? 'tally-column tally-possible' : 'tally-column';
-  return groupAt(ORIGIN, marks, { className, attributes });
+  return groupAt(ORIGIN, marks, { key: `${position} ${subject} ${kind}`, className, attributes });
 }
 
 /** The line stands below the pair if there is a caption line for it, and otherwise to the left of its counts. */

@@ -27,7 +27,10 @@ const MIN_LOG_WIDTH = 45;
 const MIN_LOG_WIDTH_BESIDE_REQUESTED = 90;
 export const MAX_UNFOLDED_ENTRIES = 16;
 const PREFERRED_VISIBLE_ENTRIES = 6;
+/** The length of `x=1`. */
+const SHORT_COMMAND_LETTERS = 3;
 const TIGHT_CELL_PADDING = 12;
+const TWO_LINE_CELL_PADDING = 9;
 const TERM_CELL_SLACK = 6;
 const WIDE_COLUMN_WIDTH = 50;
 const WIDE_CELL_GAP = 6;
@@ -46,6 +49,7 @@ export const ONE_LINE_CELL_PADDING = 18;
 /** A column of at least this width fits a lock and a count such as "3 of 5". */
 const COUNT_WIDTH = 56;
 const MAX_ROW_HEIGHT = 50;
+export const TALLY_COLUMN_WIDTH = 68;
 
 /** The column count grows in these steps, so that cells do not move with every new entry. */
 const COLUMN_COUNT_STEPS = [3, 4, 6, 8, 12, 16];
@@ -80,6 +84,8 @@ export interface ColumnPlacement {
 export interface MeasuredColumn extends ColumnPlacement {
   readonly id: SideColumn;
   readonly width: number;
+  /** The width before any value has grown, if that differs. */
+  readonly baseWidth?: number;
   /** Whether a scene or the viewer has asked for the column. It then stays as long as any entries fit beside it. */
   readonly isRequested: boolean;
 }
@@ -119,6 +125,7 @@ export interface LogGridRequirements {
   readonly maxCaptionLines: number;
   /** Returns the candidate columns from left to right, with their widths at a font size. */
   readonly measureColumns: (fontSize: number) => readonly MeasuredColumn[];
+  readonly addTallies: (columns: readonly MeasuredColumn[]) => readonly MeasuredColumn[];
 }
 
 /**
@@ -152,7 +159,10 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
 
   const getSpaceBeside = (some: readonly MeasuredColumn[]): number =>
     some.reduce((space, column) => space - column.width, width - 2);
-  let shown = pickSideColumns(needs.measureColumns(vertical.fontSize), getSpaceBeside, cells, needs);
+  const candidates = needs.measureColumns(vertical.fontSize);
+  let shown = isOpenEnded(needs)
+    ? pickSteadyColumns(candidates, getSpaceBeside, cells, needs)
+    : pickSideColumns(needs.addTallies(candidates), getSpaceBeside, cells, needs);
   if (needs.isFixed && needs.lastIndex === 0) {
     const spread = clamp(getSpaceBeside(shown) / shown.length, 0, MAX_COLUMN_SPREAD);
     shown = shown.map((column) => (column.id === 'name' ? column : { ...column, width: column.width + spread }));
@@ -167,6 +177,11 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
     width: column.width,
   }));
   return { ...vertical, ...columns, left, right: left + used, width: sumWidths(shown) + used, sideColumns };
+}
+
+/** Whether the table follows a run whose logs and values may grow in any way, as in free play. */
+function isOpenEnded({ isFixed, isWhole }: LogGridRequirements): boolean {
+  return !isFixed && !isWhole;
 }
 
 function layOutRows(
@@ -212,12 +227,15 @@ interface CellWidths {
   /** Like `compact`, but without padding or space for a count. */
   readonly tight: number;
   readonly termOnly: number;
+  /** Returns the least width that shows a command of this length. */
+  readonly fitCommand: (letters: number) => number;
 }
 
 function getCellWidths(cellHeight: number, { digits, letters, minLetters, isFixed }: LogGridRequirements): CellWidths {
   const inOneLine = (count: number): number => (digits + count) * MONO_LETTER_WIDTH + ONE_LINE_CELL_PADDING;
+  const hasTwoLines = cellHeight >= MIN_TWO_LINE_CELL_HEIGHT;
   const getWidth = (count: number): number =>
-    Math.max(COUNT_WIDTH, cellHeight >= MIN_TWO_LINE_CELL_HEIGHT ? count * MONO_LETTER_WIDTH + 9 : inOneLine(count));
+    Math.max(COUNT_WIDTH, hasTwoLines ? count * MONO_LETTER_WIDTH + TWO_LINE_CELL_PADDING : inOneLine(count));
   return {
     full: getWidth(letters),
     compact:
@@ -226,6 +244,11 @@ function getCellWidths(cellHeight: number, { digits, letters, minLetters, isFixe
         : getWidth(minLetters),
     tight: (digits + minLetters) * MONO_LETTER_WIDTH + TIGHT_CELL_PADDING,
     termOnly: digits * MONO_LETTER_WIDTH + 11,
+    fitCommand: (count) => {
+      const textWidth = (hasTwoLines ? count : digits + count) * MONO_LETTER_WIDTH;
+      const width = textWidth + (hasTwoLines ? TIGHT_CELL_PADDING / 2 : TIGHT_CELL_PADDING);
+      return width < WIDE_COLUMN_WIDTH ? width : width + WIDE_CELL_GAP - CELL_GAP;
+    },
   };
 }
 
@@ -275,8 +298,61 @@ function pickSideColumns(
   return shown;
 }
 
+/**
+ * Picks columns that give way only to entries. A longer state or a further tally makes the cells narrower instead, as
+ * long as they keep their commands. Beyond that, the state is cut short.
+ */
+function pickSteadyColumns(
+  candidates: readonly MeasuredColumn[],
+  getSpaceBeside: (columns: readonly MeasuredColumn[]) => number,
+  cells: CellWidths,
+  needs: LogGridRequirements,
+): readonly MeasuredColumn[] {
+  // Empty slots need no space for a long command.
+  const usedShare = Math.min(1, needs.lastIndex / MIN_VISIBLE_ENTRIES);
+  const perSlot = (width: number): number => Math.max(COUNT_WIDTH, usedShare * width);
+  const roomy = { ...cells, full: perSlot(cells.full), compact: perSlot(cells.compact) };
+  const atBase = candidates.map((column) => ({ ...column, width: getBaseWidth(column) }));
+  const picked = pickSideColumns(atBase, getSpaceBeside, roomy, needs);
+
+  const entries = clamp(needs.lastIndex, MIN_VISIBLE_ENTRIES, MAX_UNFOLDED_ENTRIES);
+  const cellWidth = Math.max(cells.tight, cells.fitCommand(needs.letters));
+  const slack = Math.max(0, Math.floor(getSpaceBeside(picked) - entries * cellWidth));
+  const grown = candidates.flatMap((column) => {
+    const base = picked.find(({ id }) => id === column.id);
+    if (base === undefined) return [];
+    return column.id === 'state' ? { ...column, width: clamp(column.width, base.width, base.width + slack) } : column;
+  });
+
+  const narrow = {
+    ...cells,
+    full: usedShare * cells.fitCommand(needs.letters),
+    compact: usedShare * cells.fitCommand(needs.minLetters),
+  };
+  return pickSideColumns(needs.addTallies(grown), getSpaceBeside, narrow, needs);
+}
+
+/** A tally takes the place of the state, which is therefore at least as wide. */
+function getBaseWidth({ id, width, baseWidth = width, isRequested }: MeasuredColumn): number {
+  if (isRequested) return width;
+  return id === 'state' ? Math.max(baseWidth, TALLY_COLUMN_WIDTH) : baseWidth;
+}
+
+/** Returns the number of columns for a log that outgrows cells of full width. Spare ones never cost a command. */
+function countNarrowColumns(
+  available: number,
+  { fitCommand, termOnly }: CellWidths,
+  { lastIndex, letters }: LogGridRequirements,
+): number {
+  const hasCommands = lastIndex * fitCommand(SHORT_COMMAND_LETTERS) <= available;
+  const capacity = Math.floor(available / (hasCommands ? fitCommand(letters) + CELL_GAP : termOnly));
+  const round = COLUMN_COUNT_STEPS.find((count) => count >= lastIndex) ?? capacity;
+  return Math.max(lastIndex, Math.min(round, capacity));
+}
+
 /** Chooses the column width and the indexes that get a column. `used` is their total width, with the folds. */
-function layOutIndexColumns(available: number, { full, compact, termOnly }: CellWidths, needs: LogGridRequirements) {
+function layOutIndexColumns(available: number, cells: CellWidths, needs: LogGridRequirements) {
+  const { full, compact, termOnly } = cells;
   const { lastIndex, endIndex, anchor, conflictIndex, from, isWhole, isFixed } = needs;
   const foldWidth = getFoldWidth(lastIndex);
   const maxWidth = Math.max(isFixed ? MAX_FIXED_COLUMN_WIDTH : 76, full + 24);
@@ -287,8 +363,11 @@ function layOutIndexColumns(available: number, { full, compact, termOnly }: Cell
 
   if (lastIndex * (mustAllShow ? termOnly : minWidth) <= available) {
     const fitting = Math.floor(available / full);
-    const round = COLUMN_COUNT_STEPS.find((count) => count > lastIndex && count * maxWidth >= available * 0.8);
-    const last = isFixed ? lastIndex : Math.max(1, lastIndex, Math.min(round ?? fitting, fitting));
+    // A spare column would come and go with the width of the state.
+    const minCount = isOpenEnded(needs) ? lastIndex : lastIndex + 1;
+    const round = COLUMN_COUNT_STEPS.find((count) => count >= minCount && count * maxWidth >= available * 0.8);
+    const needed = isOpenEnded(needs) && lastIndex > fitting ? countNarrowColumns(available, cells, needs) : lastIndex;
+    const last = isFixed ? lastIndex : Math.max(1, needed, Math.min(round ?? fitting, fitting));
     const columnWidth = Math.min(maxWidth, available / last);
     return { first: 1, last, columnWidth, foldWidth, used: last * columnWidth };
   }

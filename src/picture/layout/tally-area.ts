@@ -4,11 +4,11 @@ import {
   MONO_LETTER_WIDTH,
   ONE_LINE_CELL_PADDING,
   type SideColumn,
+  TALLY_COLUMN_WIDTH,
 } from './log-grid.ts';
 
 /** Finds the width for the tallies at the right edge of the server table. */
 
-const TALLY_COLUMN_WIDTH = 68;
 export const MIN_TALLY_COLUMN_WIDTH = 62;
 
 /** The logs keep at least this much for each entry that must be shown. */

@@ -15,7 +15,6 @@ import {
   openSceneAt,
   seekStep,
   seekToFirstEvent,
-  timeline,
 } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
@@ -112,7 +111,7 @@ it('navigates the grid by arrow keys and selects the same entry in every row', a
     en.logs.entry(2, 3, 'y=7', en.logs.states.uncommitted),
   ]);
   await userEvent.keyboard('{End}');
-  expect(within(row('S2')).getByRole('gridcell', { name: en.logs.empty(4) })).toHaveFocus();
+  expect(within(row('S2')).getByRole('gridcell', { name: en.logs.empty(3) })).toHaveFocus();
 });
 
 it('renders one screenful of a log of ten thousand entries, starting at its end', () => {
@@ -140,21 +139,7 @@ it.each([
   const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(isReduced);
   const { container } = render(<LogsView />);
   seekToFirstEvent('LogTruncated');
-  expect([...container.querySelectorAll('.cell-truncated')].map((cell) => cell.textContent)).toEqual(fallen);
-  motion.mockRestore();
-});
-
-it('animates an append and a commit when the run moves forward, and nothing when it moves back', async () => {
-  await openSceneAt('lagging-commit');
-  const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(false);
-  const { container } = render(<LogsView />);
-  const count = (kind: string): number => container.querySelectorAll(`.cell-${kind}`).length;
-  seekToFirstEvent('EntriesAppended');
-  expect([count('appended'), count('committed')]).toEqual([1, 0]);
-  seekStep(timeline().commitments.between(0, Infinity)[0]?.step ?? 0);
-  expect(count('committed')).toBe(1);
-  seekStep(app().cursor.step - 1);
-  expect([count('appended'), count('committed')]).toEqual([0, 0]);
+  expect([...container.querySelectorAll('.leaving-entry')].map((cell) => cell.textContent)).toEqual(fallen);
   motion.mockRestore();
 });
 

@@ -8,6 +8,7 @@ import { estimateMaxTextWidth } from '../../../src/picture/layout/text-metrics.t
 import { en } from '../../../src/texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 import { sampleCases } from '../../level.ts';
+import { runTimeline } from '../../run-timeline.ts';
 import { createFigureInputAt } from './moments.ts';
 
 const SMALLEST = { width: 290, height: 150 };
@@ -83,4 +84,39 @@ it.each([
     expect(last - first).toBeLessThan(16);
     expect(findLayoutProblems(options, box)).toEqual([]);
   }
+});
+
+/** Returns the table's grid after each step of a run in which S1 commits these commands. */
+function listGrids(commands: readonly string[], box: Size, tallyColumns = 0) {
+  const actions = commands.map((command, nth) => ({
+    at: 100 + 50 * nth,
+    do: 'submit',
+    client: 'C1',
+    command,
+    server: 'S1',
+  }));
+  const scenario = { raftlight: 1, servers: 3, timers: { scriptMs: { S1: [20] } }, actions };
+  const timeline = runTimeline(scenario, { atUs: (200 + 50 * commands.length) * 1000 });
+  const tallies = { shown: tallyColumns, reserved: 0, minimum: 1, draw: () => null };
+  const options = { timeline, tallies, name: (address: number) => `S${address}`, text: en };
+  return Array.from(
+    { length: timeline.steps },
+    (_, step) => drawLogs({ ...options, step, world: timeline.worldAt(step) }, box).grid,
+  );
+}
+
+it.each([360, 470, 560, 630, 700])('keeps its columns while the state grows, in a table of %i px', (width) => {
+  const grids = listGrids(['set a 10', 'set b 20', 'set c 30', 'set d 40'], { width, height: 300 });
+  expect(new Set(grids.map(({ sideColumns }) => sideColumns.map(({ id }) => id).join())).size).toBe(1);
+});
+
+it('keeps the start of the logs in place when tallies appear', () => {
+  const grids = [0, 1, 2].flatMap((tallies) => listGrids(['set a 1'], { width: 630, height: 300 }, tallies));
+  expect(new Set(grids.map(({ left }) => left)).size).toBe(1);
+});
+
+it('narrows the cells of a growing log in steps, and not with every entry', () => {
+  const grids = listGrids(Array<string>(16).fill('set a 1'), { width: 630, height: 300 });
+  expect(grids.at(-1)?.last).toBe(16);
+  expect(new Set(grids.map(({ columnWidth }) => columnWidth)).size).toBeLessThan(10);
 });

@@ -1,0 +1,39 @@
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import type { ClusterLayout } from '../../picture/layout/cluster-layout.ts';
+import { distance } from '../../picture/layout/point.ts';
+import { shouldEase, useEaser } from '../controls/motion.ts';
+import { appStore } from '../store/store.ts';
+
+/**
+ * Returns a ref for the ring, whose hosts glide to their seats after a regrouping, a change of members or a drag. Layers
+ * with `data-at-seats` are drawn for the new seats, and fade in as the hosts arrive.
+ */
+export function useRegroupingMotion(scene: ClusterLayout, isDragging: boolean): RefObject<SVGGElement | null> {
+  const ref = useRef<SVGGElement>(null);
+  const rendered = useRef({ scene, source: appStore.getState().source });
+  const easer = useEaser();
+
+  useLayoutEffect(() => {
+    const root = ref.current;
+    const before = rendered.current;
+    const { source } = appStore.getState();
+    rendered.current = { scene, source };
+
+    const isResized = scene.ring.width !== before.scene.ring.width || scene.ring.height !== before.scene.ring.height;
+    if (root === null || isDragging || isResized || source !== before.source || !shouldEase()) return easer.finish();
+
+    let hasMoved = false;
+    for (const [address, seat] of scene.places) {
+      const selector = `[data-host="${address}"]`;
+      const old = before.scene.places.get(address);
+      if (old === undefined) {
+        easer.fadeIn([...root.querySelectorAll(selector)], 'move');
+      } else if (distance(old, seat) > 0) {
+        easer.glide(root, selector, { x: old.x - seat.x, y: old.y - seat.y });
+        hasMoved = true;
+      }
+    }
+    if (hasMoved) easer.fadeIn([...root.querySelectorAll('[data-at-seats]')], 'move');
+  }, [scene, isDragging, easer]);
+  return ref;
+}
