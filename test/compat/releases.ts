@@ -4,7 +4,16 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join, resolve } from 'node:path';
 
 /** The commits that count as released, oldest first. After adding one, run `npm run more -- record-releases`. */
-export const RELEASES = ['5a562a50', '939acb1f', 'dfa322c2', 'b14aa8cb', '0e6a481b', '781c9155', '4b3821f9', '9eaeef55'];
+export const RELEASES = [
+  '5a562a50',
+  '939acb1f',
+  'dfa322c2',
+  'b14aa8cb',
+  '0e6a481b',
+  '781c9155',
+  '4b3821f9',
+  '9eaeef55',
+];
 
 /** Returns whether a release is `first` or a later one. */
 export const isSince = (release: string, first: string): boolean =>

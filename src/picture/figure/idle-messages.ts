@@ -1,3 +1,4 @@
+import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import type { MessageTransit } from '../../run/timeline/message-transits.ts';
 import { type StepIndex, StepMark } from '../../run/timeline/step-index.ts';
 import { getMessageAppearance } from './message-appearance.ts';
@@ -6,7 +7,8 @@ const NO_EFFECT = StepMark.delivered | StepMark.lost | StepMark.heartbeat;
 
 /**
  * Removes the heartbeats that change nothing, and the repetitions of an AppendEntries or its reply that change nothing.
- * Held messages stay, and so does the one that ends in `keptStep`. `transits` must be ordered by send time.
+ * Held messages stay, and so do the one that ends in `keptStep` and the causes of all that stay.
+ * `transits` must be ordered by send time.
  */
 export function withoutIdleMessages(
   transits: readonly MessageTransit[],
@@ -14,7 +16,7 @@ export function withoutIdleMessages(
   keptStep: number,
 ): MessageTransit[] {
   const seen = new Set<string>();
-  return transits.filter(({ envelope: { message, from, to }, endStep, fate }) => {
+  const effective = transits.filter(({ envelope: { message, from, to }, endStep, fate }) => {
     if (message.type !== 'AppendEntriesRequest' && message.type !== 'AppendEntriesResponse') return true;
     const content = message.type === 'AppendEntriesRequest' ? message.entries.count : `=${message.matchIndex}`;
     const key = `${from} ${to} ${message.term} ${message.prevLogIndex} ${content}`;
@@ -25,4 +27,22 @@ export function withoutIdleMessages(
     if ((marks & ~NO_EFFECT) !== 0) return true;
     return getMessageAppearance(message).kind === 'heartbeat' ? (marks & StepMark.heartbeat) === 0 : !isRepetition;
   });
+  return withCausingMessages(effective, transits, ({ sentStep }) => sentStep);
+}
+
+/** Returns those of `all` that are in `shown` or lead to one that is, so that no reply appears without its request. */
+export function withCausingMessages(
+  shown: readonly MessageTransit[],
+  all: readonly MessageTransit[],
+  getProducingStep: (envelope: ClusterEnvelope) => number,
+): MessageTransit[] {
+  const arrivals = new Map(all.filter(({ fate }) => fate === 'arrived').map((transit) => [transit.endStep, transit]));
+
+  // The iterator of a set also visits what is added on the way.
+  const kept = new Set(shown);
+  for (const { envelope } of kept) {
+    const cause = arrivals.get(getProducingStep(envelope));
+    if (cause !== undefined) kept.add(cause);
+  }
+  return all.filter((transit) => kept.has(transit));
 }

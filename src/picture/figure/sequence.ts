@@ -1,13 +1,18 @@
 import { escapeMarkdown } from '../../base/markdown.ts';
 import { formatFixedMs } from '../../base/time.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
+import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import type { Address } from '../../engine/simulation/types.ts';
+import { countsTowardsRead, findProducingStep } from '../../run/story/origins.ts';
+import { findStoryStep } from '../../run/story/rows.ts';
 import type { LaneChange } from '../../run/timeline/changes.ts';
 import { listMessageTransits, type MessageTransit } from '../../run/timeline/message-transits.ts';
 import { StepMark } from '../../run/timeline/step-index.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getLessonFormatters } from '../../texts/describe/lesson-formatters.ts';
 import { describeWireMessage } from '../../texts/describe/message.ts';
 import { getMessageNoun } from '../../texts/describe/phrases.ts';
+import { withCausingMessages } from './idle-messages.ts';
 import { getMessageAppearance } from './message-appearance.ts';
 import { formatNotRaftWarning } from './not-raft.ts';
 import { sanitizeToSingleLine } from './one-line.ts';
@@ -24,19 +29,35 @@ type SequenceItem =
       readonly text: string;
     };
 
-/**
- * Messages are listed at the step where they arrived or were lost. Heartbeats without effect are omitted, even lost
- * ones.
- */
+/** Lists the messages that end after `first` and by `last`. Heartbeats that lead to nothing are omitted, even lost ones. */
+export function listSequenceMessages(timeline: Timeline, first: number, last: number): MessageTransit[] {
+  const { index } = timeline;
+  const ended = listMessageTransits(timeline, first, last).filter(({ endStep }) => (endStep ?? 0) > first);
+
+  const effective = ended.filter(({ envelope: { message, sentStep }, endStep, fate }) => {
+    const step = fate === 'lost' ? sentStep : (endStep ?? 0);
+    if ((index.marks(step) & StepMark.heartbeat) === 0) return true;
+
+    const answersRound = message.type === 'AppendEntriesResponse' && (message.round ?? 0) > 0;
+    const arrival = answersRound ? findStoryStep(timeline, step) : undefined;
+    return arrival !== undefined && countsTowardsRead(arrival);
+  });
+
+  // Only a message that has waited for a disk needs a replay.
+  return withCausingMessages(effective, ended, (envelope) =>
+    index.kind(envelope.sentStep) === StepKind.write
+      ? (findProducingStep(timeline, envelope)?.step ?? 0)
+      : envelope.sentStep,
+  );
+}
+
+/** Messages are listed at the step where they arrived or were lost. */
 function listSequenceItems(subject: FigureInput): SequenceItem[] {
   const { timeline, step, fromUs } = subject;
   const first = timeline.index.stepAt(fromUs);
-  const messages = listMessageTransits(timeline, first, step).flatMap((passage): SequenceItem[] => {
-    const { endStep, endAtUs, fate, envelope } = passage;
-    if (endStep === null || endStep <= first) return [];
-    if ((timeline.index.marks(fate === 'lost' ? envelope.sentStep : endStep) & StepMark.heartbeat) !== 0) return [];
-    return [{ kind: 'message', atUs: endAtUs, step: endStep, passage }];
-  });
+  const messages = listSequenceMessages(timeline, first, step).map(
+    (passage): SequenceItem => ({ kind: 'message', atUs: passage.endAtUs, step: passage.endStep ?? step, passage }),
+  );
 
   const notes = timeline.laneChanges
     .filter((change) => change.step > first && change.step <= step)

@@ -1,6 +1,9 @@
-import type { FigureInput } from '../../../src/picture/figure/subject.ts';
+import { createFigureInput, type FigureInput } from '../../../src/picture/figure/subject.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { compileScript } from '../../../src/run/script/compile.ts';
+import { en } from '../../../src/texts/en/index.ts';
 import { createFigureInputAt } from '../../picture/figure/moments.ts';
-import { parseOrThrow } from '../../run-timeline.ts';
+import { parseOrThrow, runTimeline } from '../../run-timeline.ts';
 
 /** Builds a server from its log, written as `term:value` for writes to x. */
 function server(number: number, currentTerm: number, entries: string, more: object = {}): object {
@@ -104,4 +107,14 @@ export const SAMPLE_RUNS = {
 /** Returns the input for the story of a scenario, from its start. */
 export function playForStory(scenario: object, untilMs: number): FigureInput {
   return { ...createFigureInputAt(parseOrThrow({ raftlight: 1, ...scenario }), untilMs), fromUs: 0 };
+}
+
+/** Returns the input for the story of a script, up to the end of its last line. */
+export function playScriptForStory(text: string): FigureInput {
+  const compiled = compileScript(text);
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+
+  const { scenario, world } = compiled.value;
+  const timeline = runTimeline(scenarioToSpec(scenario), { steps: world.step });
+  return createFigureInput(scenario, timeline, { step: world.step, atUs: world.nowUs }, 0, en);
 }

@@ -1,3 +1,4 @@
+import { getRaftState } from '../../../engine/cluster/hosts.ts';
 import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import { type ClientResponse, type FinishedOperation, isClientOrder } from '../../../engine/cluster/types.ts';
 import { type Address, isClient, LEADER_PLACEHOLDER } from '../../../engine/simulation/types.ts';
@@ -61,9 +62,11 @@ function listResponses({ sent }: StoryStep): ClientResponse[] {
 
 /** Reads how a server serves reads, and what a client is told. */
 export function readAnswers(step: StoryStep): Statement[] {
-  const served = listResponses(step).flatMap((response): Statement[] =>
-    response.status === 'ok' && response.read !== undefined ? [{ kind: 'servesRead', method: response.read }] : [],
-  );
+  const leads = getRaftState(step.before)?.role === 'leader';
+  const served = step.facts.flatMap((fact): Statement[] => {
+    if (fact.type !== 'ReadServed') return [];
+    return [{ kind: 'servesRead', method: leads || fact.mode === 'local' ? fact.mode : 'forwarded' }];
+  });
   const finished = step.facts.flatMap((fact) => (fact.type === 'OperationFinished' ? fact.operation : []));
   const isTimeout = getReceived(step) === null;
   return [...served, ...finished.map((operation) => toOutcome(operation, isTimeout))];

@@ -1,7 +1,8 @@
-import { getRaftState } from '../../../engine/cluster/hosts.ts';
+import { getRaftState, listRaftStates } from '../../../engine/cluster/hosts.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
 import { countVotersAmong, majority } from '../../../raft/configuration.ts';
 import type { PreVoteRequest, RequestVoteRequest } from '../../../raft/messages.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
 import { findObjection, isRefusal, isSplitVote, listPossibleVoters, type Objection } from '../reasons.ts';
 import {
@@ -48,8 +49,8 @@ function findRefuser(step: StoryStep): number | null {
   return isRefused ? reply.from : null;
 }
 
-export function readElection(step: StoryStep, spec: ClusterSpec): Statement[] {
-  return [...readCampaign(step), ...readVote(step, spec), ...readDeadlock(step, spec), ...readWin(step)];
+export function readElection(step: StoryStep, timeline: Timeline): Statement[] {
+  return [...readCampaign(step), ...readVote(step, timeline.spec), ...readDeadlock(step, timeline), ...readWin(step)];
 }
 
 function readCampaign(step: StoryStep): Statement[] {
@@ -98,7 +99,7 @@ function hasRaftElections({ rules, broken }: ClusterSpec): boolean {
 }
 
 /** Reads that the step splits the vote, or leaves a candidate with all the votes that it can get. */
-function readDeadlock(step: StoryStep, spec: ClusterSpec): Statement[] {
+function readDeadlock(step: StoryStep, { spec, laneChanges }: Timeline): Statement[] {
   const states = getServerStates(step);
   if (states === null || !hasRaftElections(spec)) return [];
   const { was, is } = states;
@@ -110,7 +111,14 @@ function readDeadlock(step: StoryStep, spec: ClusterSpec): Statement[] {
   if (startsElection(step) || getVoteRequest(step) !== null) {
     const hosts = step.hosts.map((host) => (host.address === step.host ? (step.before ?? host) : host));
     const splits = isSplitVote(step, term) && !isSplitVote({ ...step, hosts }, term);
-    return splits ? [{ kind: 'splitVote', term, needed }] : [];
+    if (!splits) return [];
+
+    const win = laneChanges.find(
+      (change) => change.step < step.step && change.role === 'leader' && change.term === term,
+    );
+    if (win !== undefined) return [{ kind: 'alreadyWon', term, winner: win.address }];
+    // An entry of the term shows that it was won before the run began.
+    return listRaftStates(step).some(({ log }) => log.lastTerm === term) ? [] : [{ kind: 'splitVote', term, needed }];
   }
 
   if (was.role !== 'candidate' || is.role !== 'candidate' || getReceived(step) === null) return [];

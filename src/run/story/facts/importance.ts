@@ -18,7 +18,7 @@ const TURNING_POINTS: ReadonlySet<Kind> = new Set<Kind>([
   ...(['hostFault', 'partition', 'healed', 'links', 'linksChanged', 'edited'] as const),
 ]);
 const OUTCOMES: ReadonlySet<Kind> = new Set<Kind>([
-  ...(['splitVote', 'tooFewCopies', 'installs'] as const),
+  ...(['splitVote', 'alreadyWon', 'tooFewCopies', 'installs'] as const),
   ...(['keeps', 'alreadyStores', 'unaffected'] as const),
 ]);
 const ROUTINE: ReadonlySet<Kind> = new Set<Kind>([

@@ -1,13 +1,15 @@
 import { getRaftState } from '../../../engine/cluster/hosts.ts';
+import { findScriptLine } from '../../timeline/source-map.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
 import { canExchange, listUnexplainedLosses } from '../network.ts';
 import { isLogMismatch } from '../reasons.ts';
 import { getFirstStep, type StoryRow } from '../rows.ts';
-import { changesLog, getReceived, type StoryStep } from '../story-step.ts';
+import { changesLog, findFact, getReceived, type StoryStep } from '../story-step.ts';
+import { withCauses } from './causes.ts';
 import { getVoteRequest } from './elections.ts';
 import { readFaultRow } from './faults.ts';
-import { getImportance } from './importance.ts';
+import { getImportance, isTurningFact } from './importance.ts';
 import { getContentKey, mergeFacts, toFact } from './merge.ts';
 import { selectDecidingFacts, selectLessonFacts } from './selection.ts';
 import { listPlainFacts, listStepFacts } from './step-facts.ts';
@@ -32,12 +34,43 @@ function readExchangeRow(row: StoryRow, timeline: Timeline): readonly StoryFact[
 
   const addArrival = (fact: StoryFact): StoryFact[] => withVoteArrival(fact, row, timeline);
   const selected = selectDecidingFacts(all, row).flatMap(addArrival);
-  const merged = mergeFacts(selected.map((fact) => adaptToRow(fact, all)));
-  const facts = timeline.spec.lesson === undefined ? merged.map(withoutRepeatedReassurance) : selectLessonFacts(merged);
-  if (facts.length > 0) return facts;
+  const facts = withCauses(withSendTimes(selected, timeline), row, timeline).map((fact) => adaptToRow(fact, all));
+  facts.push(...readScriptedRequests(facts, row));
+  facts.sort((a, b) => a.steps[0].step - b.steps[0].step);
+
+  const merged = mergeFacts(facts);
+  if (merged.length > 0)
+    return timeline.spec.lesson === undefined ? merged.map(withoutRepeatedReassurance) : selectLessonFacts(merged);
 
   const first = listStepFacts(getFirstStep(row), timeline).flatMap(addArrival);
-  return first.length > 0 ? first : listPlainFacts(getFirstStep(row));
+  return withCauses(first.length > 0 ? first : listPlainFacts(getFirstStep(row)), row, timeline);
+}
+
+/** If a script's requests change no log and decide nothing, their arrival is the news, at each receiver. */
+function readScriptedRequests(told: readonly StoryFact[], { kind, steps }: StoryRow): StoryFact[] {
+  const hasResult = told.some((fact) => isTurningFact(fact) || fact.kind === 'servesRead' || 'entries' in fact);
+  if (kind !== 'append' || hasResult) return [];
+
+  return steps
+    .filter((step) => step.scriptLine !== null && getRequestOutcome(step) === 'accepted')
+    .filter(({ host }) => !told.some(({ hosts }) => hosts[0] === host))
+    .flatMap(listPlainFacts);
+}
+
+/** Says when a read was sent, if that was in an earlier line, or if the row answers a second one. More are counted. */
+function withSendTimes(facts: readonly StoryFact[], { spec }: Timeline): StoryFact[] {
+  const reads = facts.filter((fact) => fact.kind === 'finishes' && fact.isRead);
+  const isPair = reads.length === 2 && reads[0]?.hosts[0] === reads[1]?.hosts[0];
+
+  return facts.map((fact) => {
+    if (fact.kind !== 'finishes' || !fact.isRead || fact.outcome !== 'ok') return fact;
+    const [step] = fact.steps;
+    const read = findFact(step, 'OperationFinished')?.operation;
+    if (read === undefined) return fact;
+
+    const sent = { atUs: read.startedAtUs, scriptLine: findScriptLine(spec, read.startedStep) };
+    return isPair || sent.scriptLine !== step.scriptLine ? { ...fact, sent } : fact;
+  });
 }
 
 function readConfirmation(step: StoryStep, { kind }: StoryRow): StoryFact[] {

@@ -103,8 +103,12 @@ function isNews(fact: StoryFact, facts: readonly StoryFact[], row: StoryRow): bo
       return facts.some(({ kind }) => kind === 'stores');
     case 'confirmsLeader':
       return !facts.some(({ kind, steps }) => kind === 'servesRead' && steps[0].step < step.step);
+    case 'askedForReadIndex':
+    case 'tooFewVotes':
+    case 'event':
+      return true;
     default:
-      return fact.kind === 'tooFewVotes' || fact.kind === 'event' || isSignificant(step);
+      return isSignificant(step);
   }
 }
 

@@ -48,7 +48,7 @@ function readRaftEffects(step: StoryStep, timeline: Timeline): Statement[] {
     ...readEvents(step, isOrder),
     ...roleChange.filter((statement) => !isLast(statement)),
     ...readRequests(step),
-    ...readElection(step, timeline.spec),
+    ...readElection(step, timeline),
     ...readReplication(step, timeline),
     ...readSnapshots(step),
     ...readEvents(step, isResult),

@@ -47,6 +47,8 @@ interface ElectionStatements {
   /** The candidate has all the votes that it can reach. */
   tooFewVotes: { votes: number; needed: number };
   splitVote: { term: number; needed: number };
+  /** Rivals compete for a term whose winner has crashed or stepped down. */
+  alreadyWon: { term: number; winner: Address };
   decidingVote: { voter: Address };
   /** `outranked` are voters whose logs are at least as long as the winner's, but end before its `lastTerm`. */
   wins: { term: number; lastTerm: number; outranked: readonly Address[] };
@@ -72,6 +74,8 @@ interface LogStatements {
   };
   /** The last copy of a command is erased while its client still waits for the answer. */
   leavesClientWaiting: { client: Address; operations: readonly Operation[] };
+  /** A follower acknowledges entries that it already has. With `isRetry`, the leader asks again within the row. */
+  acknowledgesCopy: { leader: Address; entries: EntrySpan; isRetry: boolean };
   /** `inherited` are entries of older terms that are committed by the leader's own `entries`. */
   commits: { entries: EntrySpan; inherited: EntrySpan | null; wasInheritedCommitted: boolean; count: CopyCount | null };
   /** A majority stores the entry, and the leader leaves its commitIndex below it. */
@@ -89,7 +93,15 @@ interface LogStatements {
   restoresConfiguration: { configuration: Configuration };
 }
 
-export type ArrivalManner = 'punctual' | 'late' | 'repeated' | 'queued' | 'resent' | 'afterWin' | SenderChange;
+export type ArrivalManner =
+  | 'punctual'
+  | 'late'
+  | 'repeated'
+  | 'queued'
+  | 'resent'
+  | 'afterWin'
+  | 'earlier'
+  | SenderChange;
 
 /** These are about a message's receiver. */
 interface MessageStatements {
@@ -115,13 +127,18 @@ interface ClientStatements {
   turnsAway: { status: 'redirect' | 'refused' | 'transferring'; leader: Address | null };
   askedForReadIndex: { follower: Address };
   confirmsLeader: { leader: Address };
-  servesRead: { method: 'readIndex' | 'lease' | 'local' };
+  /** A round of heartbeats has confirmed the leader, by the step in which a read is served. */
+  roundConfirmed: { leader: Address; round: number; followers: readonly Address[] };
+  /** A `forwarded` read is served by a follower, with a readIndex from its leader. */
+  servesRead: { method: 'readIndex' | 'lease' | 'local' | 'forwarded' };
   answers: { client: Address };
   /** `result` is null unless it is news: that of a read, an addition or a failed command. */
   finishes: Pick<FinishedOperation, 'outcome' | 'result'> & {
     operations: readonly Operation[];
     isRead: boolean;
     isTimeout?: boolean;
+    /** When a read was sent, if it could be taken for another one. */
+    sent?: Pick<StoryStep, 'atUs' | 'scriptLine'>;
   };
 }
 

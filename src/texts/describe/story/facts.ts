@@ -1,3 +1,4 @@
+import { US_PER_MS } from '../../../base/time.ts';
 import type { Fact } from '../../../engine/cluster/types.ts';
 import type { Statement, StatementOf, StoryFact } from '../../../run/story/facts/types.ts';
 import { fillTemplate } from '../../text.ts';
@@ -72,6 +73,8 @@ const DESCRIBERS: Describers = {
   tooFewVotes: ({ votes, needed }, { elections, subjects }) =>
     fillTemplate(elections.tooFew, { candidate: subjects.who, votes, needed }),
   splitVote: ({ needed }, { elections }) => fillTemplate(elections.split, { needed }),
+  alreadyWon: ({ term, winner }, { elections, name }) =>
+    fillTemplate(elections.alreadyWon, { winner: name(winner), term }),
   decidingVote: ({ voter }, { elections, subjects, name }) =>
     fillTemplate(elections.decidingVote, { ...subjects, voter: name(voter) }),
   wins: ({ term, lastTerm, outranked }, words) => {
@@ -109,6 +112,12 @@ const DESCRIBERS: Describers = {
   erases: describeErasure,
   leavesClientWaiting: ({ client, operations }, words) =>
     fillTemplate(words.clients.stillWaits, { client: words.name(client), command: nameOperations(operations, words) }),
+  acknowledgesCopy: ({ leader, entries, isRetry }, words) =>
+    fillTemplate(isRetry ? words.logs.asksAgain : words.logs.hasAsked, {
+      ...words.subjects,
+      leader: words.name(leader),
+      entries: nameEntries(entries, words),
+    }),
   commits: describeCommit,
   withholdsCommit: ({ entries, stored, term, cause }, words) =>
     fillTemplate(words.logs.withholds[cause], {
@@ -197,10 +206,13 @@ const DESCRIBERS: Describers = {
     fillTemplate(clients.asksLeader, { server: name(follower), leader: subjects.who }),
   confirmsLeader: ({ leader }, { clients, subjects, name }) =>
     fillTemplate(clients.confirms, { ...subjects, leader: name(leader) }),
-  servesRead: ({ method }, { clients, subjects }) => fillTemplate(clients[method], { server: subjects.who }),
+  roundConfirmed: ({ leader, round, followers }, words) =>
+    fillTemplate(words.clients.roundConfirmed, { ...nameHosts(followers, words), leader: words.name(leader), round }),
+  servesRead: ({ method, steps }, { clients, subjects }) =>
+    fillTemplate(clients[method], { server: subjects.who, size: steps.length }),
   answers: ({ client }, { clients, subjects, name }) =>
     fillTemplate(clients.answers, { server: subjects.who, client: name(client) }),
-  finishes: describeFinish,
+  finishes: (fact, words) => addSendTime(describeFinish(fact, words), fact, words),
 
   // Details of steps that go wrong
   losesInCrash: ({ entries }, words) =>
@@ -306,4 +318,12 @@ function describeFinish(
     ...answer,
     key: operation.key,
   });
+}
+
+function addSendTime(sentence: string, { sent }: StatementOf<'finishes'>, { clients, texts }: Wording): string {
+  if (sent === undefined) return sentence;
+  const statement = sentence.slice(0, -texts.fullStop.length);
+  return sent.scriptLine === null
+    ? fillTemplate(clients.askedAt, { statement, ms: Math.round(sent.atUs / US_PER_MS) })
+    : fillTemplate(clients.askedInLine, { statement, line: sent.scriptLine });
 }

@@ -61,6 +61,8 @@ function shortenElectionFact(fact: StoryFact, context: StoryTextContext): Headli
     }
     case 'splitVote':
       return { main: fillTemplate(headlines.split, { term: fact.term }), reason: headlines.splitReason };
+    case 'alreadyWon':
+      return { main: describeFact(fact, context), reason: headlines.alreadyWonReason };
     case 'wins':
       return { main: describeFact(fact, context), reason: headlines.winReason, isReasonUsual: true };
     case 'stepsDown': {

@@ -4,6 +4,7 @@ import type { ShownLog } from '../../../../../src/picture/story/logs.ts';
 import type { StoryFact } from '../../../../../src/run/story/facts/types.ts';
 import type { History } from '../history.ts';
 import { isServerStep, type Step, wins } from '../step.ts';
+import { findUntoldCauses } from './cause-checks.ts';
 import { agrees, findServer, holds, isCommitted, isTrueOfSender } from './evidence.ts';
 import { isTrueFact } from './fact-checks.ts';
 
@@ -41,7 +42,13 @@ export function findStoryProblems(rows: readonly ToldRow[], history: History): s
       wins(step) || (was.role === 'leader' && (is.role !== 'leader' || is.commitIndex > was.commitIndex));
     if (isTurningPoint && !turningPoints.includes(number)) problems.push(`turning point ${number} is untold`);
   }
-  return problems;
+  return [
+    ...problems,
+    ...findUntoldCauses(
+      rows.flatMap(({ facts }) => facts),
+      history,
+    ),
+  ];
 }
 
 function findRowProblems({ facts, mainStep, logs, arrows }: ToldRow, history: History): string[] {

@@ -67,6 +67,7 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
   tooFewVotes: ({ votes, needed }, step) =>
     countVotes(step) === votes && countMajority(step) === needed && votes < needed,
   splitVote: ({ term, needed }, step, { steps }) => {
+    if (steps.slice(0, step.number).some(({ is }) => is?.role === 'leader' && is.currentTerm === term)) return false;
     const rivals = listServers(step).filter((id) =>
       matches(findServer(step, id), { role: 'candidate', currentTerm: term }),
     );
@@ -76,6 +77,8 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
       .find(({ action, is }) => action !== null || (is?.role === 'leader' && is.currentTerm === term));
     return rivals.length > 1 && countMajority(step) === needed && next?.action !== null;
   },
+  alreadyWon: ({ term, winner }, { number }, { steps }) =>
+    steps.slice(0, number).some(({ was }) => was?.id === winner && was.role === 'leader' && was.currentTerm === term),
   decidingVote: ({ voter }, step) => wins(step) && receives(step, voter, { voteGranted: true }),
   wins: ({ term, lastTerm }, { was, is }) =>
     is.role === 'leader' &&
@@ -104,6 +107,8 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     loses(step, entries) &&
     (replacement === null || (receives(step, replacement.leader) && holds(step.is, replacement.entries))) &&
     !(wasUncommitted && wasKnownCommitted(history, step.number, entries.first, entries.log.termAt(entries.first))),
+  acknowledgesCopy: ({ leader, entries: { log, last } }, step) =>
+    receives(step, leader) && agrees(step) && step.was.log.termAt(last) === log.termAt(last),
   commits: ({ entries, inherited, count }, { was, is }, { spec }) => {
     // A leader may have another configuration afterwards, or have stepped down, and a broken rule may miscount.
     const isComparable =
@@ -145,7 +150,7 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
       return steps.slice(0, sentStep).some((other) => concerns(other, 'MessageLost', { from, to }));
     if (manner === 'afterWin') return meanwhile.some((other) => isServerStep(other) && wins(other));
     if (manner === 'queued') return meanwhile.some(({ before }) => before?.address === to && before.paused);
-    return manner === 'punctual' || manner === 'late' || isTrueOfSender(manner, step);
+    return manner === 'punctual' || manner === 'late' || manner === 'earlier' || isTrueOfSender(manner, step);
   },
   lost: ({ from, isReceiverDown }, step) =>
     concerns(step, 'MessageLost', { from }) && hasEvent(step, { reason: 'down' }) === isReceiverDown,
@@ -184,9 +189,17 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
   turnsAway: ({ status, leader }, step) => sends(step, leader === null ? { status } : { status, leaderHint: leader }),
   askedForReadIndex: ({ follower }, step) => receives(step, follower, { type: 'ReadIndexRequest' }),
   confirmsLeader: ({ leader }, step) => receives(step, leader) && agrees(step),
-  servesRead: ({ method }, step) => sends(step, { read: method }),
+  roundConfirmed: ({ leader, round, followers }, { number }, { steps }) =>
+    followers.every((follower) =>
+      steps.slice(0, number).some((step) => step.is?.id === leader && receives(step, follower, { round })),
+    ),
+  servesRead: ({ method }, step) =>
+    method === 'forwarded'
+      ? step.was.role !== 'leader' && (sends(step, { read: 'readIndex' }) || sends(step, { read: 'lease' }))
+      : sends(step, { read: method }) && (method === 'local' || step.was.role === 'leader'),
   answers: ({ client }, step) => sends(step, {}, client),
-  finishes: ({ operations, outcome, result, isTimeout }, step) =>
+  finishes: ({ operations, outcome, result, isTimeout, sent }, step) =>
+    (sent === undefined || listEndedOperations(step).some(({ startedAtUs }) => startedAtUs === sent.atUs)) &&
     (isTimeout !== true || step.received === null) &&
     listEndedOperations(step).some((ended) =>
       operations.some((operation) => matches(ended, { operation, outcome, result: result ?? ended.result })),

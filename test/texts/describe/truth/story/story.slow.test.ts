@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../../../src/base/assert.ts';
+import { listSequenceMessages } from '../../../../../src/picture/figure/sequence.ts';
 import { listArrows } from '../../../../../src/picture/story/arrows.ts';
 import { listShownLogs } from '../../../../../src/picture/story/logs.ts';
 import { listNotes } from '../../../../../src/run/story/facts/notes.ts';
@@ -7,10 +8,13 @@ import { getMainStep, listRowFacts } from '../../../../../src/run/story/facts/ro
 import { listStoryRows } from '../../../../../src/run/story/rows.ts';
 import type { Timeline } from '../../../../../src/run/timeline/timeline.ts';
 import { sampleSeeds } from '../../../../level.ts';
+import { drawScriptWithReasons, formatScript } from '../../../../run/agreement/scripts.ts';
 import { playRandomRun } from '../../../../run/story/random-runs.ts';
+import { playScriptForStory } from '../../../../run/story/samples.ts';
 import { runTimeline } from '../../../../run-timeline.ts';
 import { History } from '../history.ts';
 import { generateRandomRun } from '../random-run.ts';
+import { findUndrawnCauses } from './cause-checks.ts';
 import { findStoryProblems, type ToldRow } from './check-story.ts';
 import { isTrueNote } from './note-checks.ts';
 
@@ -26,9 +30,20 @@ function tell(timeline: Timeline): ToldRow[] {
 
 const replay = ({ spec, steps }: Timeline): History => new History(spec).advanceTo(steps);
 
+/** Checks the story, and the messages of an exported sequence diagram. */
+function findProblems(timeline: Timeline, history = replay(timeline)): string[] {
+  const drawn = listSequenceMessages(timeline, 0, timeline.steps).map(({ envelope }) => envelope);
+  return [...findStoryProblems(tell(timeline), history), ...findUndrawnCauses(drawn, history)];
+}
+
+test.each(sampleSeeds([1, 2], 120))('the story of a script is true and leaves out no cause, seed %i', (seed) => {
+  const { timeline } = playScriptForStory(formatScript(drawScriptWithReasons(seed), []));
+  expect(findProblems(timeline)).toEqual([]);
+});
+
 test.each(sampleSeeds([4, 7], 16))('facts and marks are true and in order under all faults, seed %i', (seed) => {
   const timeline = playRandomRun(seed);
-  expect(findStoryProblems(tell(timeline), replay(timeline))).toEqual([]);
+  expect(findProblems(timeline)).toEqual([]);
 });
 
 /** A note replays its step, so those of a long story are sampled. */
@@ -39,7 +54,7 @@ test.each(sampleSeeds([3, 90233], 20))('facts, marks and notes are true under wr
   const { scenario, momentsMs } = generateRandomRun(seed);
   const timeline = runTimeline(scenario, { atUs: Math.max(...momentsMs) * 1000 });
   const history = replay(timeline);
-  expect(findStoryProblems(tell(timeline), history)).toEqual([]);
+  expect(findProblems(timeline, history)).toEqual([]);
 
   const rows = listStoryRows(timeline, 1, timeline.steps);
   const stride = Math.ceil(rows.length / MAX_ROWS);
@@ -71,6 +86,7 @@ describe('the checker notices', () => {
       'a lock is early',
       ({ logs }) => ({ logs: logs.map((log) => ({ ...log, lock: { index: 1, isWrong: false } })) }),
     ],
+    ['a missing request', 'lacks its cause', ({ facts }) => ({ facts: facts.filter(({ kind }) => kind !== 'stores') })],
     ['a missing commit', 'is untold', ({ facts }) => ({ facts: facts.filter(({ kind }) => kind !== 'commits') })],
   ])('%s', (_, problem, plant) => {
     const rows = tell(timeline);
