@@ -419,4 +419,6 @@ interface RecordedRun {
   readonly hashAt: (step: number) => string;
   /** False if the recording lacks data that the invariants check, so that they would appear to be violated. */
   readonly isWhole: boolean;
+  /** True if the recorded program is known to take an unsafe step, whether or not an invariant shows it. */
+  readonly isUnsafe: boolean;
 }

@@ -1,7 +1,9 @@
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
+import { ClusterView } from '../../run/timeline/cluster-view.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
+import { currentTimeline } from '../store/store.ts';
 import { clearCommandDraft } from '../store/view-actions.ts';
 import type { ActionMenuName } from '../store/view-types.ts';
 import { createActionCommand } from './action-command.ts';
@@ -13,7 +15,8 @@ import {
   pickLeader,
   suggestOperation,
 } from './client-commands.ts';
-import { listServerCommands } from './server-commands.ts';
+import { chooseMinority } from './partition-groups.ts';
+import { createSnapshotCommand, listServerCommands } from './server-commands.ts';
 import { listServerAddresses } from './topology.ts';
 
 const BURST_SIZE = 5;
@@ -22,7 +25,9 @@ export function listActionMenuCommands(
   menu: Exclude<ActionMenuName, 'improvise'>,
   context: CommandContext,
 ): readonly UiCommand[] {
-  return { send: sendCommands, crash: serverCommands, partition: partitionCommands }[menu](context);
+  return { send: sendCommands, crash: serverCommands, partition: partitionCommands, snapshot: snapshotCommands }[menu](
+    context,
+  );
 }
 
 function sendCommands(context: CommandContext): readonly UiCommand[] {
@@ -93,6 +98,14 @@ function serverCommands(context: CommandContext): readonly UiCommand[] {
   ];
 }
 
+function snapshotCommands(context: CommandContext): readonly UiCommand[] {
+  return listServers(context).map((host) => ({
+    ...createSnapshotCommand(host, context),
+    id: `snapshot.${host.address}`,
+    label: context.text.actionBar.improvise.snapshot(context.name(host.address)),
+  }));
+}
+
 function partitionCommands(context: CommandContext): readonly UiCommand[] {
   const { world, name } = context;
   const text = context.text.actionBar;
@@ -111,9 +124,7 @@ function partitionCommands(context: CommandContext): readonly UiCommand[] {
         label: (server === leader ? text.isolateLeader : text.isolate)(name(server)),
       }));
 
-  // The largest minority, made of neighbours on the ring.
-  const start = servers.indexOf(first);
-  const minority = [...servers.slice(start), ...servers].slice(0, Math.floor((servers.length - 1) / 2));
+  const minority = chooseMinority(new ClusterView(currentTimeline(context.store).spec, world), first);
   const groups = [minority.toSorted((a, b) => a - b), servers.filter((server) => !minority.includes(server))];
   const splitLabel = (leader === null ? text.split : text.minority)(minority.map(name));
   const split = createActionCommand(context, 'minority', splitLabel, [{ do: 'partition', groups }]);

@@ -11,6 +11,7 @@ import { type CommandContext, createCommand, replayBlockedReason, type UiCommand
 import { openMenu } from '../store/open-menu.ts';
 import { extendTimeline } from '../store/playhead.ts';
 import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
+import type { ActionMenuName } from '../store/view-types.ts';
 import { createActionCommand, findActionRefusal, performActions } from './action-command.ts';
 import {
   createSnapshotCommand,
@@ -53,11 +54,15 @@ export function listImproviseCommands(context: CommandContext): readonly UiComma
   ];
 }
 
-/** Opens the menu above its button or, where the action bar has none, at the bottom of the window. */
 export function openImproviseMenu(): void {
+  openAboveButton('improvise');
+}
+
+/** Opens a menu above the button *More* or, where the action bar has none, at the bottom of the window. */
+function openAboveButton(menu: ActionMenuName): void {
   const { left = innerWidth / 2, top = innerHeight } =
     document.querySelector('.action-improvise')?.getBoundingClientRect() ?? {};
-  openMenu({ kind: 'actions', menu: 'improvise' }, { x: left, y: top - 4 });
+  openMenu({ kind: 'actions', menu }, { x: left, y: top - 4 });
 }
 
 export function startNewCluster(scenario: Scenario): void {
@@ -106,12 +111,13 @@ function getSelectedServer({ store: { selection } }: CommandContext): Address | 
   return selection?.kind === 'server' ? selection.id : undefined;
 }
 
-/** The selected server takes the snapshot, or else the leader. */
+/** The selected server takes the snapshot, or else the leader. Without either, the user chooses one. */
 function createLeaderSnapshotCommand(context: CommandContext): UiCommand {
-  const { world, text, name, item, why } = context;
+  const { world, text, name } = context;
   const host =
     world.hosts.find(({ address }) => address === getSelectedServer(context)) ?? findCurrentLeader(world)?.host;
-  if (host === undefined) return item('snapshot', () => undefined, { reasonIfNot: why.noLeaderToAsk });
+  if (host === undefined)
+    return createCommand('snapshot', text.actionBar.improvise.chooseSnapshot, () => openAboveButton('snapshot'));
   return { ...createSnapshotCommand(host, context), label: text.actionBar.improvise.snapshot(name(host.address)) };
 }
 

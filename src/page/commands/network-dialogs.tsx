@@ -2,8 +2,9 @@ import { type SubmitEvent, useState } from 'react';
 import { US_PER_MS } from '../../base/time.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address, NetworkLink } from '../../engine/simulation/types.ts';
-import { majorityOf } from '../../raft/configuration.ts';
 import { percentToPpm, ppmToPercent, rangeToJson } from '../../run/scenario/units.ts';
+import { ClusterView } from '../../run/timeline/cluster-view.ts';
+import { formatTally } from '../../texts/describe/tally.ts';
 import { FormFields } from '../controls/fields.tsx';
 import {
   type FormSchema,
@@ -14,12 +15,13 @@ import {
 } from '../controls/form.ts';
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { createCommandContext } from '../store/command.ts';
-import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
+import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 import { closeDialog } from '../store/open-dialog.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { DialogRequest } from '../store/view-types.ts';
 import { performActions } from './action-command.ts';
 import { describeMenuTarget } from './commands.ts';
+import { chooseMinority, tallyGroup } from './partition-groups.ts';
 import { NETWORK_LINK_FIELDS } from './settings-form.ts';
 import { findLink, isLinkCut, listServerAddresses } from './topology.ts';
 
@@ -157,7 +159,8 @@ type Group = (typeof GROUPS)[number];
 type Assignment = ReadonlyMap<Address, Group>;
 
 /** Returns the current partition or, if the network is intact, the largest minority against the other servers. */
-function getInitialAssignment(world: World): Assignment {
+function getInitialAssignment(view: ClusterView): Assignment {
+  const { world } = view;
   const servers = listServerAddresses(world);
   const sides: Address[][] = [];
   for (const server of servers) {
@@ -168,8 +171,8 @@ function getInitialAssignment(world: World): Assignment {
     else side.push(server);
   }
   if (sides.length === 1 || sides.length > GROUPS.length) {
-    const minority = servers.length - majorityOf(servers.length);
-    return new Map(servers.map((server, index) => [server, index < Math.max(1, minority) ? 'A' : 'B']));
+    const minority = chooseMinority(view, 1);
+    return new Map(servers.map((server) => [server, minority.includes(server) ? 'A' : 'B']));
   }
   return new Map(servers.map((server) => [server, GROUPS[sides.findIndex((side) => side.includes(server))] ?? 'A']));
 }
@@ -180,6 +183,24 @@ function toGroups(assignment: Assignment): Address[][] {
   );
 }
 
+function GroupPreview({ view, group }: { readonly view: ClusterView; readonly group: readonly Address[] }) {
+  const text = useText();
+  const name = useHostNamer();
+  const names = group.map(name).join(text.common.signs.name);
+  const tallies = tallyGroup(view, group);
+  if (tallies === null) return <p>{names}</p>;
+
+  // Under a custom rule, an election and a commit can need different numbers.
+  const { votes, copies, crashed } = tallies;
+  const { canLead, canOnlyElect, canOnlyCommit, cannotLead, withoutCrashed } = text.dialogs.partition;
+  const [withCommit, withoutCommit] = votes.isEnough ? [canLead, canOnlyElect] : [canOnlyCommit, cannotLead];
+  const describe = copies.isEnough ? withCommit : withoutCommit;
+
+  const sentences = [describe(names, formatTally(votes, text))];
+  if (crashed.length > 0) sentences.push(withoutCrashed(crashed.map(name).join(text.common.signs.name)));
+  return <p>{sentences.join(text.betweenSentences)}</p>;
+}
+
 /** Dialog for assigning servers to partition groups, with a preview of which group could elect a leader. */
 export function PartitionDialog() {
   const {
@@ -188,7 +209,8 @@ export function PartitionDialog() {
   } = useText();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
-  const [assignment, setAssignment] = useState(() => getInitialAssignment(world));
+  const view = new ClusterView(useCurrentTimeline().spec, world);
+  const [assignment, setAssignment] = useState(() => getInitialAssignment(view));
 
   const texts = dialogs.partition;
   const groups = toGroups(assignment);
@@ -228,12 +250,7 @@ export function PartitionDialog() {
           {isWhole ? (
             <p>{texts.whole}</p>
           ) : (
-            groups.map((group) => {
-              const format = group.length * 2 > servers.length ? texts.canLead : texts.cannotLead;
-              return (
-                <p key={group.join('-')}>{format(group.map(name).join(signs.name), group.length, servers.length)}</p>
-              );
-            })
+            groups.map((group) => <GroupPreview key={group.join('-')} view={view} group={group} />)
           )}
         </section>
         <DialogFooter submitLabel={isWhole ? texts.heal : texts.apply} />

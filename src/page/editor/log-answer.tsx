@@ -3,12 +3,14 @@ import './log-answer.css';
 import { type KeyboardEvent, type MouseEvent, useCallback, useEffect, useRef, useState } from 'react';
 import { buildVerdictTable } from '../../picture/figure/verdict-table.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
-import { majorityOf } from '../../raft/configuration.ts';
+import { isQuorum } from '../../raft/configuration.ts';
 import { buildLogTableAt, findEntryFateAt } from '../../run/driver/entry-fate.ts';
 import type { Ending, EntryEndings, LogTable } from '../../run/driver/fate-types.ts';
 import type { EntryId } from '../../run/logs/entry-copies.ts';
 import type { EntryVerdict } from '../../run/logs/entry-verdict.ts';
+import { ClusterView } from '../../run/timeline/cluster-view.ts';
 import { observeMoment } from '../../run/why-not/finding.ts';
+import { findLatestConfiguration } from '../../run/why-not/stall.ts';
 import { describeEntryFate, formatEnding } from '../../texts/describe/entry-fate.ts';
 import { formatListWithAnd } from '../../texts/describe/event-context.ts';
 import {
@@ -249,7 +251,8 @@ function Endings({ index, term, scrolls }: EntryId & { readonly scrolls: boolean
 
   const { majorityIsNotEnough, newCommands } = texts.scriptEditor.logs;
   const sentences = describeEntryFate(fate, { name, texts }).slice(0, 1);
-  if (fate.entry.holders.length >= majorityOf(fate.entry.serverCount)) sentences.push(majorityIsNotEnough);
+  const configuration = findLatestConfiguration(new ClusterView(timeline.spec, timeline.worldAt(step)));
+  if (configuration !== null && isQuorum(configuration, fate.entry.holders)) sentences.push(majorityIsNotEnough);
   const commands = listNewCommands(fate.endings, name, scriptText);
 
   return (

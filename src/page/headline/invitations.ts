@@ -2,7 +2,7 @@ import { getRaftState } from '../../engine/cluster/hosts.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { majorityOf } from '../../raft/configuration.ts';
+import { isQuorum } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { buildSendActions, pickClient, suggestOperation } from '../commands/client-commands.ts';
@@ -17,7 +17,8 @@ export interface Invitation {
 }
 
 function reachesMajority(world: World, server: Address): boolean {
-  return listReachableServers(world, server).length >= majorityOf(listServerAddresses(world).length);
+  const configuration = findRunningServer(world, server)?.configuration;
+  return configuration !== undefined && isQuorum(configuration, listReachableServers(world, server));
 }
 
 /** Returns the newest leader if it reaches a majority, else null. */

@@ -19,7 +19,14 @@ function listStaleReads(state: AppState): readonly Violation[] {
   return currentTimeline(state).staleReads.filter(({ step }) => step <= state.cursor.step);
 }
 
-/** Button that shows whether all invariants hold and opens their list. Hidden for lesson protocols, which have none. */
+/** Small protocols have no invariants, and a tick beside the finding about an unsafe recording would contradict it. */
+function hasVerdict(state: AppState, violationCount: number): boolean {
+  const { recorded } = currentTimeline(state).spec;
+  if (recorded === undefined) return state.scenario.lesson === undefined;
+  return recorded.isWhole && (violationCount > 0 || !recorded.isUnsafe);
+}
+
+/** Button that shows whether all invariants hold and opens their list. */
 export function InvariantStatus() {
   const { narration, invariants } = useText();
   const broken = useAppStateShallow(findFirstViolationSteps);
@@ -28,6 +35,7 @@ export function InvariantStatus() {
   const [isOpen, setOpen] = useState(false);
 
   const count = Object.keys(broken).length;
+  const isHidden = useAppState((state) => !hasVerdict(state, count));
   const [stale] = staleReads;
   const getStatus = (): { readonly label: string; readonly className: string } => {
     if (count > 0) return { label: narration.broken(count, RULES.length), className: 'safety broken' };
@@ -57,12 +65,7 @@ export function InvariantStatus() {
     );
   };
 
-  if (
-    useAppState(
-      (state) => state.scenario.lesson !== undefined || currentTimeline(state).spec.recorded?.isWhole === false,
-    )
-  )
-    return null;
+  if (isHidden) return null;
 
   // Client guarantees are the invariants that are checked when a client receives a response.
   const guarantees = RULES.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);

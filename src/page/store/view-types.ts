@@ -55,7 +55,7 @@ export interface DialogParams {
 
 export type DialogRequest = { [K in keyof DialogParams]: { readonly kind: K } & DialogParams[K] }[keyof DialogParams];
 
-export type ActionMenuName = 'send' | 'crash' | 'partition' | 'improvise';
+export type ActionMenuName = 'send' | 'crash' | 'partition' | 'improvise' | 'snapshot';
 
 /**
  * The subject of a menu: a selectable item, the cluster's background, the page, the speed, a control of the action bar,

@@ -55,8 +55,11 @@ export function* findEntryFate(driver: ScriptDriver, survey: LogSurvey, id: Entr
       const lacking = view.serverIds.filter((server) => !entry.holders.includes(server));
       return { verdict, entry, assumption, isCommitted: isCommitted(moment, id), ...findRefusals(survey, lacking) };
     }
-    case 'doomed':
-      return { verdict, entry, assumption, rival: findRival(survey, entry), ...findRefusals(survey, entry.holders) };
+    case 'doomed': {
+      const rival = findRival(survey, entry);
+      const isRivalCommitted = rival !== null && isCommitted(moment, rival);
+      return { verdict, entry, assumption, rival, isRivalCommitted, ...findRefusals(survey, entry.holders) };
+    }
     case 'open':
     case 'unknown': {
       const endings = yield* findEndings(driver, survey, id);

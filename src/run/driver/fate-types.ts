@@ -43,7 +43,7 @@ export type EntryFate = { readonly entry: EntryCopies } & TaggedUnion<
     safe: Proof & { readonly isCommitted: boolean };
     open: { readonly endings: EntryEndings };
     /** The refusals are those of its holders. `rival` is a safe entry that conflicts with it. */
-    doomed: Proof & { readonly rival: EntryCopies | null };
+    doomed: Proof & { readonly rival: EntryCopies | null; readonly isRivalCommitted: boolean };
     lost: object;
     /** With `isUntried`, no ending was played. With `isUnprovable`, Raft's guarantees do not apply to the run. */
     unknown: { readonly endings: EntryEndings; readonly isUntried?: boolean; readonly isUnprovable?: boolean };

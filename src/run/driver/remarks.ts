@@ -136,6 +136,7 @@ type RemarkKey =
   | 'needsOwnEntry'
   | 'disrupts'
   | 'withoutMajority'
+  | 'withoutRetry'
   | 'withoutVotes'
   | 'withoutVote'
   | 'canWin'

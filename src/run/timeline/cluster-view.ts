@@ -22,6 +22,7 @@ import { rememberStart } from '../../raft/extensions/contact.ts';
 import type { Input } from '../../raft/inputs-and-effects.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Note } from '../../raft/notes.ts';
+import { isAtLeastAsUpToDate } from '../../raft/rules/votes.ts';
 import type { Decision, RuleId, RuleValues } from '../../raft/rules.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
@@ -61,6 +62,17 @@ export class ClusterView {
   /** Returns the configuration whose majority the server counts. A broken rule can make it differ from the latest one. */
   configurationOf(server: Server): Configuration {
     return this.behaviour.protocol.configurationOf(server);
+  }
+
+  /** Returns the most up-to-date of these servers that has a configuration. A running one is preferred. */
+  findBestInformed(ids: readonly ServerId[] = this.serverIds): Server | null {
+    const informed = ids
+      .flatMap((id) => this.server(id) ?? [])
+      .filter((server) => this.configurationOf(server).voters.length > 0);
+    const running = informed.filter(({ id }) => this.isRunning(id));
+    const servers = running.length > 0 ? running : informed;
+    if (servers.length === 0) return null;
+    return servers.reduce((best, other) => (isAtLeastAsUpToDate(best.log, other.log) ? best : other));
   }
 
   /** Returns how a server behaves, with the decisions that the user has forced on it. */

@@ -1,9 +1,10 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import type { ClusterAction, ClusterRun, ClusterSpec, World } from '../../engine/cluster/types.ts';
 import { majorityOf, type ServerId } from '../../raft/configuration.ts';
 import { findScriptLine, isScriptDevice } from '../timeline/source-map.ts';
 import { MAX_ORDINARY_DOWNTIME_US } from './service.ts';
-import { getLeadershipStatus } from './stall.ts';
+import { getLeadershipStatus, type StallCause } from './stall.ts';
 import { isClientCommand } from './steady-state.ts';
 
 /** A time in which no leader reached a majority. */
@@ -12,8 +13,8 @@ export interface PastOutage {
   readonly untilUs: number;
   readonly fromStep: number;
   readonly untilStep: number;
-  /** Set if too few servers were available for all of that time. */
-  readonly shortage: { readonly needed: number; readonly all: number } | null;
+  /** Set if too few voters were available for all of that time. `half` names the side of a joint configuration. */
+  readonly shortage: { readonly needed: number; readonly all: number; readonly half?: 'old' | 'new' } | null;
   /** The actions with which it began and ended. Empty where the servers did that by themselves. */
   readonly beganWith: readonly ClusterAction[];
   readonly endedWith: readonly ClusterAction[];
@@ -22,6 +23,12 @@ export interface PastOutage {
 }
 
 type OpenOutage = Pick<PastOutage, 'fromUs' | 'fromStep' | 'shortage' | 'beganWith'>;
+
+function getShortage(cause: StallCause | null): PastOutage['shortage'] {
+  if (cause?.key !== 'tooFewRun') return null;
+  const { voters, half } = cause;
+  return { needed: majorityOf(voters.length), all: voters.length, ...(half !== null && { half }) };
+}
 
 /** Watches a run for outages. An ordinary election does not displace a longer outage before it. */
 export class OutageTracker {
@@ -55,14 +62,13 @@ export class OutageTracker {
   private update(world: World, actions: readonly ClusterAction[]): void {
     const { leaders, cause } = getLeadershipStatus(this.spec, world);
     const leader = leaders.find(({ state }) => state === 'followed')?.server ?? null;
-    const all = cause?.key === 'tooFewRun' ? cause.voters.length : undefined;
+    const shortage = getShortage(cause);
 
-    if (this.open !== null && (leader !== null || this.open.shortage?.all !== all)) {
+    if (this.open !== null && (leader !== null || !isDeepEqual(this.open.shortage, shortage))) {
       this.record({ ...this.open, untilUs: world.nowUs, untilStep: world.step, endedWith: actions, leader });
       this.open = null;
     }
     if (leader === null) {
-      const shortage = all === undefined ? null : { needed: majorityOf(all), all };
       this.open ??= { fromUs: world.nowUs, fromStep: world.step, shortage, beganWith: actions };
     }
   }

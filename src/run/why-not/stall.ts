@@ -288,15 +288,8 @@ export function listUnavailable(view: ClusterView, voters: readonly ServerId[]):
 
 /** Returns the configuration in the newest log, preferring running servers. One that was never added knows none. */
 export function findLatestConfiguration(view: ClusterView): Configuration | null {
-  const informed = view.serverIds
-    .flatMap((id) => view.server(id) ?? [])
-    .filter((server) => view.configurationOf(server).voters.length > 0);
-  const running = informed.filter(({ id }) => view.isRunning(id));
-  const servers = running.length > 0 ? running : informed;
-  if (servers.length === 0) return null;
-  return view.configurationOf(
-    servers.reduce((best, other) => (isAtLeastAsUpToDate(best.log, other.log) ? best : other)),
-  );
+  const server = view.findBestInformed();
+  return server === null ? null : view.configurationOf(server);
 }
 
 /** Whether messages get through in both directions. */

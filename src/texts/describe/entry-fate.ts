@@ -53,11 +53,25 @@ export function describeEntryFate(found: EntryFate, context: FormatContext): str
   const holders = found.entry.holders.length === 0 ? fate.inFlight : describeHolders(found.entry, context);
   const isConditional = 'assumption' in found && found.assumption !== null;
   const template = isConditional ? fate.conditionalVerdicts[found.verdict] : fate.verdicts[found.verdict];
+  const reason = describeReason(found, context);
 
-  const sentences = [fillTemplateUnchecked(template, { entry, holders }), ...describeEvidence(found, context)];
+  const sentences = [fillTemplateUnchecked(template, { entry, holders, reason: reason ?? '' })];
+  if (reason !== null) sentences.push(fillTemplate(fate.copies, { holders }));
+  sentences.push(...describeEvidence(found, context));
   if (isConditional && found.assumption === 'commitBeforeChange') sentences.push(fate.needsCommitBeforeChange);
   if (found.verdict === 'unknown' && found.isUnprovable === true) sentences.push(fate.unprovable);
   return sentences;
+}
+
+/** Null unless the entry is safe or doomed. */
+function describeReason(found: EntryFate, context: FormatContext): string | null {
+  const { reasons } = context.texts.whyAnswers.fate;
+  if (found.verdict === 'safe') return reasons.everyWinnerHasIt;
+  if (found.verdict !== 'doomed') return null;
+  if (found.rival === null) return reasons.noWinnerHasIt;
+
+  const rival = nameEntry(found.rival, context, true);
+  return fillTemplate(found.isRivalCommitted ? reasons.committedRival : reasons.safeRival, { rival });
 }
 
 function describeEvidence(found: EntryFate, context: FormatContext): string[] {
@@ -65,15 +79,10 @@ function describeEvidence(found: EntryFate, context: FormatContext): string[] {
   switch (found.verdict) {
     case 'lost':
       return [];
-    case 'safe': {
-      const reason = describeRefusals(fate.refusedWithout, found, context) ?? fate.everywhere;
-      return found.isCommitted ? [fate.alreadyCommitted, reason] : [reason];
-    }
-    case 'doomed': {
-      if (found.rival !== null) return [fillTemplate(fate.rival, { rival: nameEntry(found.rival, context, true) })];
-      const reason = describeRefusals(fate.refusedWith, found, context);
-      return reason === null ? [] : [reason];
-    }
+    case 'safe':
+      return [...(found.isCommitted ? [fate.alreadyCommitted] : []), ...describeRefusals(found, context)];
+    case 'doomed':
+      return found.rival === null ? describeRefusals(found, context) : [];
     case 'open':
     case 'unknown': {
       const played = describeEndings(found.endings, context);
@@ -85,12 +94,13 @@ function describeEvidence(found: EntryFate, context: FormatContext): string[] {
   }
 }
 
-function describeRefusals(template: string, { refusing, refused }: Refusals, context: FormatContext): string | null {
-  if (refusing.length === 0 || refused.length === 0) return null;
-  return fillTemplateUnchecked(template, {
+function describeRefusals({ refusing, refused }: Refusals, context: FormatContext): string[] {
+  if (refusing.length === 0 || refused.length === 0) return [];
+  const names = {
     refusing: formatHostList(refusing, context),
     refused: formatListWithOr(refused.map(context.name), context),
-  });
+  };
+  return [fillTemplate(context.texts.whyAnswers.fate.refusals, names)];
 }
 
 /** Says briefly what can become of an entry that is not committed. Null if nothing is known. */

@@ -182,7 +182,9 @@ function describePastOutage(outage: PastOutage, context: FormatContext): string[
   const untilLine = name.script?.findLine(outage.untilStep) ?? 0;
   const span = { ...toTemplateValues(outage, name), fromLine, untilLine };
   const what =
-    shortage === null ? fillTemplate(past.noLeader, span) : fillTemplate(past.noMajority, { ...span, ...shortage });
+    shortage === null
+      ? fillTemplate(past.noLeader, span)
+      : fillTemplate(past.noMajority, { ...span, ...shortage, voters: past.voters[shortage.half ?? 'all'] });
 
   if (name.script !== undefined) {
     // A line may hold several steps, so an outage can begin and end in it.

@@ -32,6 +32,7 @@ export const actionBar = {
     crash: 'Choose a server',
     partition: 'Ways to partition',
     improvise: 'Improvise',
+    snapshot: 'Choose a server for the snapshot',
   },
   improvise: {
     open: 'More',
@@ -41,6 +42,7 @@ export const actionBar = {
     restartAll: 'Restart all crashed servers',
     crashAndRestartAll: 'Crash and restart all servers',
     snapshot: (server: string) => `Take a snapshot on ${server}`,
+    chooseSnapshot: 'Take a snapshot on…',
     remove: (server: string) => `Remove ${server} from the cluster`,
     shutDownAndRemove: (server: string) => `Shut down ${server} and remove it`,
     withMembership: 'membership on',

@@ -54,10 +54,14 @@ export const dialogs = {
     about: 'Servers can reach only the servers in their own group.',
     group: (name: string) => `Group ${name}`,
     preview: 'Result',
-    canLead: (names: string, count: number, all: number) =>
-      `${names}: ${count} of ${all}, enough to elect a leader and to commit.`,
-    cannotLead: (names: string, count: number, all: number) =>
-      `${names}: ${count} of ${all}, not enough to elect a leader or to commit anything new.`,
+    canLead: (names: string, count: string) => `${names}: ${count} voters, enough to elect a leader and to commit.`,
+    canOnlyElect: (names: string, count: string) =>
+      `${names}: ${count} voters, enough to elect a leader, but not to commit.`,
+    canOnlyCommit: (names: string, count: string) =>
+      `${names}: ${count} voters, enough to commit, but not to elect a leader.`,
+    cannotLead: (names: string, count: string) =>
+      `${names}: ${count} voters, not enough to elect a leader or to commit anything new.`,
+    withoutCrashed: (names: string) => `Crashed servers (${names}) do not count.`,
     whole: 'All servers are in one group: this restores all connections.',
     apply: 'Split',
     heal: 'Restore',

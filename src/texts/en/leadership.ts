@@ -1,6 +1,6 @@
 /** Reasons why no server can become leader, however long the run continues. */
 const causes = {
-  tooFewRun: 'There is no majority: {needed} of {all} {all:server|servers} {needed:is|are} needed.',
+  tooFewRun: 'There is no majority: {needed} of {all} {all:voter|voters} {needed:is|are} needed.',
   joint: 'The configuration is joint, so it needs a majority of {old} and a majority of {voters}.',
   tooFewNew: 'The configuration is joint, and its new half ({voters}) has no majority: it needs {needed} of {all}.',
   tooFewOld: 'The configuration is joint, and its old half ({voters}) has no majority: it needs {needed} of {all}.',

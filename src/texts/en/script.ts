@@ -157,6 +157,8 @@ export const scriptTexts = {
     needsOwnEntry: '{server} can commit its remaining entries only along with one from its own term.',
     disrupts: 'The cluster need not settle: {others} {count:gets|get} no heartbeats, and can force new elections.',
     withoutMajority: '{others} {count:stays|stay} without a leader, because {count:it|they} cannot reach a majority.',
+    withoutRetry:
+      '{others} {count:stays|stay} without a leader, because a broken rule prevents {count:it|them} from starting another election.',
     withoutVotes:
       '{others} {count:stays|stay} without a leader, because too few servers would vote for {count:it|them}.',
     withoutVote: '{others} {count:stays|stay} without a leader, and may not start an election.',

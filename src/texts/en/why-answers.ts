@@ -67,27 +67,32 @@ const fate = {
   onSome: 'it is on {count} of {all} servers ({names})',
   uncommitted: '{entry} is not committed: {holders}.',
   verdicts: {
-    safe: '{entry} is safe, so it can never be lost: {holders}.',
+    safe: '{entry} is safe, so it can never be lost: {reason}.',
     open: '{entry} could go either way: {holders}.',
-    doomed: '{entry} is doomed, so it can never be committed: {holders}.',
+    doomed: '{entry} is doomed, so it can never be committed: {reason}.',
     lost: '{entry} is lost: no server has it.',
     unknown: 'What becomes of {entry} is unknown: {holders}.',
   },
   /** Where the members can change. */
   conditionalVerdicts: {
-    safe: '{entry} is safe as long as the members do not change: {holders}.',
-    doomed: '{entry} is doomed unless the members change: {holders}.',
+    safe: '{entry} is safe as long as the members do not change: {reason}.',
+    doomed: '{entry} is doomed unless the members change: {reason}.',
   },
   needsCommitBeforeChange:
     'Without commitBeforeChange, two single-server changes by different leaders can lose even a committed entry.',
   unprovable: 'Nothing can be proved here, because a disk was lost or a rule of Raft does not hold.',
   inFlight: 'no log has it, but a message in flight or a disk does',
   alreadyCommitted: 'It is committed already.',
-  everywhere: 'Whoever wins a new term will have it.',
   alreadyReplaced: 'A conflicting entry is committed already.',
-  refusedWithout: '{refusing} would refuse to vote for {refused}, and no server without it can win a new term.',
-  refusedWith: '{refusing} would refuse to vote for {refused}, and no server with it can win a new term.',
-  rival: 'It conflicts with {rival}, which is safe.',
+  /** Why an entry is safe or doomed. The number of its copies decides neither. */
+  reasons: {
+    everyWinnerHasIt: 'no server without it can win a new term',
+    noWinnerHasIt: 'no server with it can win a new term',
+    committedRival: 'it conflicts with {rival}, which is committed',
+    safeRival: 'it conflicts with {rival}, which is safe',
+  },
+  refusals: '{refusing} would refuse to vote for {refused}.',
+  copies: 'At present, {holders}.',
   safeProspect: 'It is safe, so the next leader will commit it along with its own first entry.',
   doomedProspect: 'It can never be committed, because no server that has it can win a new term.',
   eitherWay: 'It survives after “{kept}”, and is lost after “{lost}”.',
@@ -127,7 +132,8 @@ export const whyAnswers = {
   },
   past: {
     noMajority:
-      'From [[{fromUs} to {untilUs}||line {fromLine} to line {untilLine}]] there was no majority: fewer than {needed} of {all} servers were available.',
+      'From [[{fromUs} to {untilUs}||line {fromLine} to line {untilLine}]] there was no majority: fewer than {needed} of {all} {voters} were available.',
+    voters: { all: 'voters', old: 'old voters', new: 'new voters' },
     noLeader:
       'From [[{fromUs} to {untilUs}||line {fromLine} to line {untilLine}]] there was no leader that a majority could follow.',
     beganAndEnded: 'That began with {actions}, and ended {end}.',

@@ -28,7 +28,13 @@ export const actionBar: Messages['actionBar'] = {
   custom: '自选分组…',
   heal: '恢复网络',
   healShort: '恢复',
-  menus: { send: '更多发送方式', crash: '选择服务器', partition: '分区方式', improvise: '即兴演示' },
+  menus: {
+    send: '更多发送方式',
+    crash: '选择服务器',
+    partition: '分区方式',
+    improvise: '即兴演示',
+    snapshot: '选择生成快照的服务器',
+  },
   improvise: {
     open: '更多',
     splitVote: '制造选票瓜分',
@@ -36,6 +42,7 @@ export const actionBar: Messages['actionBar'] = {
     restartAll: '重启所有已崩溃的服务器',
     crashAndRestartAll: '使所有服务器崩溃并重启',
     snapshot: (server) => `在 ${server} 上生成快照`,
+    chooseSnapshot: '选择服务器生成快照…',
     remove: (server) => `把 ${server} 移出集群`,
     shutDownAndRemove: (server) => `关闭 ${server} 并把它移出集群`,
     withMembership: '允许成员变更',

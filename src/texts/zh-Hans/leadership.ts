@@ -2,7 +2,7 @@ const causes = {
   joint: '配置处于联合状态，所以既需要 {old} 中的多数派，也需要 {voters} 中的多数派。',
   tooFewNew: '配置处于联合状态，其中新配置没有多数派：{all} 台服务器（{voters}）中需要 {needed} 台。',
   tooFewOld: '配置处于联合状态，其中旧配置没有多数派：{all} 台服务器（{voters}）中需要 {needed} 台。',
-  tooFewRun: '没有多数派：{all} 台服务器中需要 {needed} 台。',
+  tooFewRun: '没有多数派：{all} 个投票者中需要 {needed} 个。',
   crashed: '{names} 已崩溃。',
   frozen: '{names} 被冻结。',
   neverStarted: '{names} 从未启动。',

@@ -149,6 +149,7 @@ export const scriptTexts = {
     needsOwnEntry: '{server} 只有连同本任期的条目一起，才能提交其余的条目。',
     disrupts: '集群未必会稳定下来：{others} 收不到心跳，可以迫使集群重新选举。',
     withoutMajority: '{others} 联系不到多数派，所以仍然没有领导者。',
+    withoutRetry: '一条被破坏的规则使 {others} 无法再次发起选举，所以仍然没有领导者。',
     withoutVotes: '愿意投票给 {others} 的服务器太少，所以仍然没有领导者。',
     withoutVote: '{others} 仍然没有领导者，也不能参选。',
     canWin: '{others} 现在可以当选。',

@@ -9,7 +9,10 @@ import { en } from '../../../src/texts/en/index.ts';
 import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,
+  applyActions,
+  currentLeaderId,
   getFirstPaletteResult,
+  getRaftState,
   openDefaultRun,
   renderDialog,
   replaceFieldText,
@@ -60,12 +63,34 @@ it('pauses at the moment that is being shared', async () => {
 
 it('partitions the network, and previews which group can still elect a leader', async () => {
   const dialog = await renderDialog({ kind: 'partition' }, en.dialogs.partition.title);
-  expect(dialog).toHaveTextContent(en.dialogs.partition.cannotLead('S1, S2', 2, 5));
+  expect(dialog).toHaveTextContent(en.dialogs.partition.cannotLead('S1, S2', '2 of 5'));
   await userEvent.click(screen.getByRole('radio', { name: `S3, ${en.dialogs.partition.group('A')}` }));
-  expect(dialog).toHaveTextContent(en.dialogs.partition.canLead('S1, S2, S3', 3, 5));
+  expect(dialog).toHaveTextContent(en.dialogs.partition.canLead('S1, S2, S3', '3 of 5'));
   await userEvent.click(screen.getByRole('button', { name: en.dialogs.partition.apply }));
   const cut = world().links.filter((link) => link.cut).length;
   expect(cut).toBe(2 * 3 * 2);
+});
+
+it('counts only the voters that are up in the groups of a partition', async () => {
+  openDefaultRun({ servers: 3, raft: { membership: 'single' } }, 900);
+  for (const server of [4, 5]) {
+    const order = { type: 'ChangeConfiguration', change: { kind: 'addLearner', server } } as const;
+    applyActions({ do: 'join', server }, { do: 'tell', address: currentLeaderId(), order });
+    seekToMs(server * 400);
+  }
+  expect(getRaftState(1).configuration.learners).toEqual([4, 5]);
+
+  const { title, canLead, cannotLead, withoutCrashed } = en.dialogs.partition;
+  const dialog = await renderDialog({ kind: 'partition' }, title);
+  expect(dialog).toHaveTextContent(cannotLead('S1, S4', '1 of 3') + canLead('S2, S3, S5', '2 of 3'));
+  applyActions({ do: 'crash', server: 3 });
+  expect(dialog).toHaveTextContent(`${cannotLead('S2, S3, S5', '1 of 3')} ${withoutCrashed('S3')}`);
+});
+
+it('previews a partition by the custom rules in force', async () => {
+  openDefaultRun({ rules: { win: 'votes >= 2' } }, 300);
+  const dialog = await renderDialog({ kind: 'partition' }, en.dialogs.partition.title);
+  expect(dialog).toHaveTextContent(en.dialogs.partition.canOnlyElect('S1, S2', '2 of 5'));
 });
 
 it('runs with other settings, and undo restores the run', async () => {

@@ -1,4 +1,4 @@
-import { act, render } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
@@ -80,6 +80,15 @@ it('takes a snapshot on the leader, although none is taken automatically', async
   open();
   await improvise('s', 20);
   expect(getRaftState(1).log.baseIndex).toBe(1);
+});
+
+it('lets the user choose the server for a snapshot if there is no leader', async () => {
+  open();
+  applyActions({ do: 'crash', server: 1 });
+  await userEvent.keyboard('ms');
+  await userEvent.click(screen.getByRole('menuitem', { name: en.actionBar.improvise.snapshot('S4') }));
+  seekToMs(920);
+  expect([3, 4].map((id) => getRaftState(id).log.baseIndex)).toEqual([0, 1]);
 });
 
 it('adds and removes a server in the run so far, however long, without a notice', async () => {

@@ -28,12 +28,21 @@ function judgeSample(
   return { counts, failures };
 }
 
+/** The share of the forecasts "yes" and "no" that a rare order of timeouts may contradict. */
+const MAX_CONTRADICTED_SHARE = 0.002;
+
 test('the engine agrees with every answer, under every setting', { timeout: 0 }, async ({ annotate }) => {
   const { counts, failures } = judgeSample(sampleSize(4, 1000, 50), drawScript, judgeScript);
 
   await annotate(JSON.stringify(counts));
   expect(failures).toEqual([]);
   expect(Object.keys(counts)).toEqual(expect.arrayContaining(['will: yes', 'will: no', 'fate: safe']));
+
+  const forecasts = (counts['will: yes'] ?? 0) + (counts['will: no'] ?? 0);
+  const contradicted = counts['will: rare exception'] ?? 0;
+  const report = `${contradicted} of ${forecasts} forecasts are contradicted by a rare order of timeouts`;
+  await annotate(report);
+  expect(contradicted, report).toBeLessThanOrEqual(Math.ceil(MAX_CONTRADICTED_SHARE * forecasts));
 });
 
 test('the run shows every reason that a verdict gives', { timeout: 0 }, async ({ annotate }) => {

@@ -440,6 +440,9 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   isFalse: (run) => run.line.played.status === 'refused',
 
   withoutMajority: forAll((run, other) => !isMajority(run.is(other), (id) => run.canTalk(other, id))),
+  withoutRetry: forAll(
+    (run, other) => run.is(other).role === 'candidate' && run.line.spec.broken.includes('candidateWaits'),
+  ),
   delayedArrive: (run) => run.after.held.length > 0,
   commitment: ANSWER,
   committedEntries: ANSWER,

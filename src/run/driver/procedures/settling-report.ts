@@ -5,6 +5,7 @@ import { toMessageRef } from '../../../engine/simulation/world.ts';
 import { isQuorum, isVoter, membersOf, type ServerId } from '../../../raft/configuration.ts';
 import type { Log } from '../../../raft/log.ts';
 import { type Leader, peersOf } from '../../../raft/server.ts';
+import { dryRunRaftStep } from '../../timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { type FreeRun, type FreeRunObserver, runFreely } from '../free-run.ts';
 import type { Remark } from '../remarks.ts';
@@ -132,7 +133,7 @@ function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
   return remarks;
 }
 
-type LeaderlessReason = 'disrupts' | 'withoutMajority' | 'withoutVotes' | 'withoutVote';
+type LeaderlessReason = 'disrupts' | 'withoutMajority' | 'withoutRetry' | 'withoutVotes' | 'withoutVote';
 
 function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<ElectionObserver>[]): Remark[] {
   const timedOut = new Set(later.flatMap((run) => [...run.timedOut]));
@@ -144,7 +145,10 @@ function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<Electi
     const reachable = peersOf(state).filter((other) => driver.reaches(server, other));
     if (disruptors.has(server)) return 'disrupts';
     if (!timedOut.has(server)) return 'withoutVote';
-    return isQuorum(state.configuration, [server, ...reachable]) ? 'withoutVotes' : 'withoutMajority';
+    if (!isQuorum(state.configuration, [server, ...reachable])) return 'withoutMajority';
+
+    const ignoresTimeout = dryRunRaftStep(driver.view(), state, { type: 'ElectionTimerFired' }).server === state;
+    return ignoresTimeout && driver.engine.spec.broken.length > 0 ? 'withoutRetry' : 'withoutVotes';
   };
 
   const led = listLedServers(driver);

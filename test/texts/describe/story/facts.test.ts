@@ -71,7 +71,7 @@ const EXAMPLES: Examples = {
     { replacement: null, wasUncommitted: false },
   ],
   leavesClientWaiting: [{ client, operations: [{ kind: 'set', key: 'x', value: 1 }] }],
-  acknowledgesCopy: [true, false].map((isRetry) => ({ leader: 3, entries, isRetry })),
+  acknowledgesCopy: [{ leader, entries, isRetry: true }, { isRetry: false }],
   commits: [
     { entries, inherited: null, wasInheritedCommitted: false, count: null },
     { count: { stored: 3, voters: 5 } },

@@ -59,6 +59,7 @@ export async function* buildRunFromTrace(
       open: (...parts) => Object.assign(new TraceReplaySimulation(...parts), { played, first, timing }),
       hashAt: (step) => `#/diagnose/trace-${(played[step - 1]?.line ?? cluster).place.nth}`,
       isWhole: cluster.isJudged && nth - CONTEXT_LINES <= cluster.place.nth,
+      isUnsafe: cluster.dangers.length > 0,
     },
   } satisfies ClusterSpec;
 
