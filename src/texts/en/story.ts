@@ -114,8 +114,7 @@ export const story = {
     oldErasedUncommitted: 'The old {removed} {size:was|were} not committed.',
     committedErased: '{who} {count:loses|lose} {entries}, which {size:was|were} committed.',
     asksAgain: '{leader} asks {who} again, and {who} {count:replies that it has|reply that they have} {entries}.',
-    hasAsked:
-      '{leader} has asked {who}, and {who} {count:has replied that it has|have replied that they have} {entries}.',
+    hasAsked: '{who} {count:has|have} answered {leader}’s request: {count:it already has|they already have} {entries}.',
     commits: '{leader} commits {entries}.',
     commitsAlong: '{leader} commits {entries}, and {inherited} along with {size:it|them}.',
     commitsAndLearns: '{leader} commits {entries}, and now knows that {inherited} {size:is|are} committed too.',
