@@ -4,6 +4,7 @@ import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
+import { createChunkGroup, PAGE_API } from './scripts/vite/chunks.ts';
 import { eagerCompilationPlugin } from './scripts/vite/eager-compilation.ts';
 import { firstFramePlugin } from './scripts/vite/first-frame.ts';
 import { linkPreviewPlugin } from './scripts/vite/hosting.ts';
@@ -18,39 +19,9 @@ import { staticPagesPlugin } from './scripts/vite/static-pages.ts';
 /** The address at which the page is published, if it is known. */
 const ADDRESS = process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage;
 
-interface Graph {
-  getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
-}
-
-/** The page's entry modules for tools. They only re-export, so a tool loads just the modules whose names it imports. */
-const PAGE_API = /\/src\/page\/api\//;
-
-/** Following the index of these libraries would put every part that any view uses into the first chunk. */
-const LIBRARY_WITH_INDEX = /\/node_modules\/(d3|framer-motion)\//;
-
-/**
- * Puts the entries and all their static imports into one chunk. Splitting by shared use would compress worse and need
- * more requests. Modules that belong to a higher-priority chunk stay there.
- */
 function chunkGroup(name: string, priority: number, ...entries: string[]) {
-  const all = new Set<string>();
-  const collect = (id: string, graph: Graph): void => {
-    if (all.has(id) || LIBRARY_WITH_INDEX.test(id) || PAGE_API.test(id)) return;
-    all.add(id);
-    for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) collect(imported, graph);
-  };
-  return {
-    priority,
-    debugName: name,
-    name: (id: string, graph: Graph): string | null => {
-      if (all.size === 0) for (const entry of entries) collect(resolvePath(`src/${entry}`), graph);
-      return all.has(id) ? name : null;
-    },
-  };
-}
-
-function resolvePath(file: string): string {
-  return fileURLToPath(new URL(file, import.meta.url));
+  const paths = entries.map((entry) => fileURLToPath(new URL(`src/${entry}`, import.meta.url)));
+  return createChunkGroup(name, priority, paths);
 }
 
 /** Scenes and their translations get folders of their own, because the class server withholds them from phones. */

@@ -15,7 +15,7 @@ if (!existsSync(folder)) {
   mkdirSync(folder, { recursive: true });
   const parts = ['src', 'test', 'scripts', 'package-lock.json'];
   execFileSync('tar', ['-x', '-C', folder], { input: git('archive', commit, ...parts) });
-  symlinkSync(resolve('node_modules'), `${folder}/node_modules`);
+  symlinkSync(resolve('node_modules'), `${folder}/node_modules`, 'junction'); // needs no privilege on Windows
 }
 const player =
   git('ls-tree', '-r', '--name-only', commit)

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { resolve } from 'node:path';
 import { API, SymbolFlags, TypeFormatFlags } from 'typescript/sync';
-import { build } from 'vite';
+import { build, normalizePath } from 'vite';
 import { scenes } from './scenes.mjs';
 
 const ONE_FILE = 'dist/raftlight.html';
@@ -79,11 +79,16 @@ const compiler = new API();
 const program = createTypeProgram();
 const { checker } = program.getProject();
 for (const name of ['index', 'run', 'element']) {
-  const file = resolve(`src/package/${name}.ts`);
+  const file = resolveForCompiler(`src/package/${name}.ts`);
   const [{ text }] = program.getDeclarationEmit([file]).outputFiles.values();
   writeFileSync(`lib/${name}.d.ts`, inlineImportedTypes(text, program.getSourceFile(file)));
 }
 compiler.close();
+
+/** TypeScript names files with forward slashes on every system. */
+function resolveForCompiler(...parts) {
+  return normalizePath(resolve(...parts));
+}
 
 /**
  * Creates the program for emitting the public declarations. The only internal type that they reference is the scenario
@@ -91,9 +96,9 @@ compiler.close();
  */
 function createTypeProgram() {
   const files = ['src/package/index.ts', 'src/package/element.ts', 'src/run/scenario/virtual.d.ts'].map((file) =>
-    resolve(file),
+    resolveForCompiler(file),
   );
-  return compiler.createProgram(files, compiler.parseConfigFile(resolve('tsconfig.json')).options);
+  return compiler.createProgram(files, compiler.parseConfigFile(resolveForCompiler('tsconfig.json')).options);
 }
 
 /** Replaces imports of types from elsewhere in src with their expanded definitions. */
@@ -107,7 +112,7 @@ function inlineImportedTypes(text, source) {
       '[x: string]: string | number | boolean | null | undefined;',
     );
     return open.replace(/import\("([^"]+)"\)\.(\w+)/g, (_, file, name) => {
-      const module = program.getSourceFile(resolve('src/package', file));
+      const module = program.getSourceFile(resolveForCompiler('src/package', file));
       const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(module));
       return `(${expand(exported.find((candidate) => candidate.name === name))})`;
     });

@@ -189,11 +189,12 @@ function collectStrings(json) {
   return typeof json === 'object' && json !== null ? Object.values(json).flatMap(collectStrings) : [];
 }
 
+/** The paths become import specifiers, so they have forward slashes on every system. */
 function jsonFiles(folder) {
   return readdirSync(folder)
     .filter((name) => name.endsWith('.json'))
     .sort()
-    .map((name) => join(folder, name));
+    .map((name) => `${folder}/${name}`);
 }
 
 function readText(file) {

@@ -16,7 +16,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, posix, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 const LISTS = ['src/features/list.ts', 'src/features/commands.ts'];
@@ -60,7 +60,7 @@ const importsOfTests = files
   .filter((file) => /^(test|scripts\/more|plugins\/\w+\/test)\/.*\.tsx?$/.test(file))
   .map((file) => {
     const paths = [...readFileSync(file, 'utf8').matchAll(/(?:from |import[ (])'(\.[^']+)'/g)];
-    return { file, imports: paths.map(([, path]) => join(dirname(file), path)) };
+    return { file, imports: paths.map(([, path]) => posix.join(dirname(file), path)) };
   });
 
 function listFilesOf(tool) {

@@ -1,0 +1,35 @@
+interface Graph {
+  getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
+}
+
+/** The page's entry modules for tools. They only re-export, so a tool loads just the modules whose names it imports. */
+export const PAGE_API = /\/src\/page\/api\//;
+
+/** Following the index of these libraries would put every part that any view uses into the first chunk. */
+const LIBRARY_WITH_INDEX = /\/node_modules\/(d3|framer-motion)\//;
+
+/** Vite's module IDs have forward slashes on every system. */
+function toModuleId(path: string): string {
+  return path.replaceAll('\\', '/');
+}
+
+/**
+ * Puts the entries, which are absolute paths, and all their static imports into one chunk. Splitting by shared use would
+ * compress worse and need more requests. Modules that belong to a higher-priority chunk stay there.
+ */
+export function createChunkGroup(name: string, priority: number, entries: readonly string[]) {
+  const all = new Set<string>();
+  const collect = (id: string, graph: Graph): void => {
+    if (all.has(id) || LIBRARY_WITH_INDEX.test(id) || PAGE_API.test(id)) return;
+    all.add(id);
+    for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) collect(imported, graph);
+  };
+  return {
+    priority,
+    debugName: name,
+    name: (id: string, graph: Graph): string | null => {
+      if (all.size === 0) for (const entry of entries) collect(toModuleId(entry), graph);
+      return all.has(id) ? name : null;
+    },
+  };
+}
