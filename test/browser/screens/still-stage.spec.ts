@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { at } from '../../../src/base/assert.ts';
 import { COURSE_CHAPTERS } from '../../../src/run/scenario/course.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
@@ -66,7 +67,10 @@ async function observe(): Promise<Moment> {
 function describeMove(before: Moment, after: Moment): string | null {
   if (before.causes !== after.causes) return null;
   for (const [name, place] of Object.entries(before.places)) {
-    const distance = Math.max(...place.map((value, axis) => Math.abs(value - (after.places[name]?.[axis] ?? value))));
+    const newPlace = after.places[name];
+    if (newPlace === undefined) return `${name} vanishes at "${after.headline}"`;
+
+    const distance = Math.max(...place.map((value, axis) => Math.abs(value - at(newPlace, axis))));
     if (distance > TOLERANCE_PX) return `${name} moves by ${Math.round(distance)} px at "${after.headline}"`;
   }
   return null;
@@ -96,6 +100,13 @@ async function walkScene(
   }
   return moves;
 }
+
+test('a row that vanishes counts as a move', async ({ page }) => {
+  await openPage(page, '#/run?servers=3&at=100ms');
+  const before = await page.evaluate(observe);
+  await page.locator('.row-label[data-server="2"]').evaluate((row) => row.setAttribute('display', 'none'));
+  expect(describeMove(before, await page.evaluate(observe))).toContain('row-label 2 vanishes');
+});
 
 for (const { size, query, sample } of STAGES) {
   test.describe(() => {

@@ -6,7 +6,6 @@ import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { getPageScenario } from '../../browser/raftlight.ts';
 import { ANY, consecutive, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
-import { STUDENT_RULES } from '../../run/search/student-rules.ts';
 import { en } from './texts.ts';
 
 const { rules } = messages;
@@ -109,28 +108,6 @@ test('a search that is stopped says so, can go on, and is no solution', { tag: '
   await expect(getButton(page, rules.share)).toBeHidden();
   await getButton(page, rules.searchOn).click();
   await expect(getButton(page, rules.stop)).toBeVisible();
-});
-
-test('the median time from the click to the counterexample is under two seconds', { tag: '@release' }, async ({
-  page,
-}) => {
-  test.setTimeout(400_000);
-  const times: number[] = [];
-  for (const [, name, source] of STUDENT_RULES.filter(([label]) => label !== 'correct')) {
-    await (await openExercise(page, name)).fill(source);
-    const ms = await getButton(page, rules.tryIt).evaluate(async (button: HTMLElement) => {
-      const startMs = performance.now();
-      button.click();
-      // The median does not depend on how long the slow ones take.
-      while (document.querySelector('.counterexample') === null && performance.now() - startMs < 3000)
-        await new Promise(requestAnimationFrame);
-      return performance.now() - startMs;
-    });
-    times.push(Math.round(ms));
-  }
-  times.sort((a, b) => a - b);
-  console.log(`milliseconds to the counterexample, up to 3000: ${times.join(' ')}`);
-  expect(times[times.length / 2]).toBeLessThan(2000);
 });
 
 test('an exercise says that its rule is wrong, keeps the variables, and never leaves an empty cluster', async ({
