@@ -1,10 +1,11 @@
+import { at } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
 import { scheduledActionsFromJson, scheduledActionToJson } from '../scenario/action-json.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import type { ScenarioProblem } from '../scenario/problem.ts';
 import { scenarioToSpec } from '../scenario/spec.ts';
-import type { Scenario } from '../scenario/types.ts';
+import { type Scenario, serverCount } from '../scenario/types.ts';
 import { anchorToTime, isSameStep } from './edit.ts';
 import { Timeline } from './timeline.ts';
 
@@ -54,7 +55,8 @@ export function createVariant(
     ...added.flatMap(scheduledActionsFromJson),
     ...origin.actions.filter(({ action }) => !removed.has(action)),
   ];
-  const fitting = selectFittingActions(settings, wanted);
+  const adapted = narrowPartitions(settings, wanted);
+  const fitting = selectFittingActions(settings, adapted);
   if (!fitting.ok) return fitting;
   const spec = { ...scenarioToSpec(checked.value), actions: fitting.value };
   const actions = keepTimes(origin.timeline, spec);
@@ -65,7 +67,7 @@ export function createVariant(
   return ok({
     scenario: actions.length === 0 ? parsed : { ...parsed, actions: actions.map(scheduledActionToJson) },
     timeline: variant,
-    leftOut: wanted.filter((placed) => !fits.has(placed)).map(({ action }) => action),
+    leftOut: wanted.filter((_placed, nth) => !fits.has(at(adapted, nth))).map(({ action }) => action),
   });
 }
 
@@ -74,6 +76,23 @@ function withoutNarration({ beats: stops, about: _, title, ...rest }: Scenario, 
   const rulesOf = ({ broken = [], rules = {} }: Scenario): string => JSON.stringify([broken, rules]);
   const isOutdated = title === before.title && (stops !== undefined || rulesOf(rest) !== rulesOf(before));
   return title === undefined || isOutdated ? rest : { title, ...rest };
+}
+
+/** In a smaller cluster, a partition applies to the servers that remain, if it still separates any. */
+function narrowPartitions(settings: Scenario, actions: readonly ClusterPlacedAction[]): ClusterPlacedAction[] {
+  // Servers join in the order of their numbers, so none can join after a gap.
+  const joining = new Set(actions.flatMap(({ action }) => (action.do === 'join' ? action.server : [])));
+  let lastServer = serverCount(settings);
+  while (joining.has(lastServer + 1)) lastServer++;
+  const remains = (server: number): boolean => server <= lastServer;
+
+  return actions.map((placed) => {
+    const { action } = placed;
+    if (action.do !== 'partition' || action.groups.flat().every(remains)) return placed;
+
+    const groups = action.groups.map((group) => group.filter(remains)).filter((group) => group.length > 0);
+    return groups.length > 1 ? { ...placed, action: { ...action, groups } } : placed;
+  });
 }
 
 /** Validation reports a limited number of problems, and leaving out a `join` causes more, so this repeats. */

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
@@ -80,13 +81,15 @@ it('keeps or lists every action of 200 random runs, and changing the setting bac
     expect(parseScenario(variant.scenario).ok).toBe(true);
     const lapsed = runToCompletion(findLapsedActions(original.timeline, variant.timeline)).map(({ action }) => action);
     const steps = getFirstStepByAction(variant.timeline);
+    // With three servers, a partition is replaced by a smaller one.
+    const isReplaced = (action: ClusterAction): boolean => action.do === 'partition' && variant.scenario.servers === 3;
     for (const { action } of original.timeline.spec.actions) {
       const isKept = variant.timeline.spec.actions.some((placed) => placed.action === action);
-      expect(variant.leftOut.includes(action), `seed ${seed}`).toBe(!isKept);
+      expect(variant.leftOut.includes(action), `seed ${seed}`).toBe(!isKept && !isReplaced(action));
     }
     for (const { action, step } of original.timeline.appliedActions) {
       const atUs = original.timeline.index.atUs(step);
-      if (variant.leftOut.includes(action) || atUs >= END_US) continue;
+      if (variant.leftOut.includes(action) || isReplaced(action) || atUs >= END_US) continue;
       const own = steps.get(action) ?? Number.NaN;
       const shiftUs = variant.timeline.index.atUs(own) - atUs;
       expect([0, 1], `seed ${seed}`).toContain(shiftUs);
@@ -98,6 +101,20 @@ it('keeps or lists every action of 200 random runs, and changing the setting bac
     expect(hashAtEnd(vary(variant, UNCHANGED)), `seed ${seed}`).toBe(hashAtEnd(original));
   }
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
+});
+
+it.each([{ at: 300 }, { afterStep: 30 }])('applies a partition to the servers that remain: %o', (place) => {
+  const original = play({ actions: [{ ...place, do: 'partition', groups: [['S1', 'S2'], ['S3', 'S4'], ['S5']] }] });
+  const smaller = vary(original, { servers: 3 });
+  expect(smaller.leftOut).toEqual([]);
+  expect(smaller.timeline.appliedActions).toMatchObject([{ action: { groups: [[1, 2], [3]] } }]);
+
+  const [before = 0, after = 0] = [original, smaller].map(({ timeline }) =>
+    timeline.index.atUs(timeline.appliedActions[0]?.step ?? 0),
+  );
+  expect([0, 1]).toContain(after - before);
+  expect(hashAtEnd(vary(smaller, { servers: 5 }))).toBe(hashAtEnd(original));
+  expect(vary(original, { servers: 2 }).leftOut).toMatchObject([{ do: 'partition' }]);
 });
 
 it('lists an action whose event does not come', () => {
