@@ -1,5 +1,7 @@
+import { weakMemoize } from '../../base/memoize.ts';
 import { fail, type Result } from '../../base/result.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import { getRaftState, listRaftStates } from '../../engine/cluster/hosts.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { COMMAND_FORMS, MAX_WORD_LENGTH, parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
@@ -7,6 +9,7 @@ import { listClients } from '../../engine/safety/history.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Operation } from '../../raft/command.ts';
+import type { Log } from '../../raft/log.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
@@ -44,13 +47,42 @@ export function parseTypedOperation(
   return fail(actionBar.notACommand(text, `x=3, ${COMMAND_FORMS}`) + betweenSentences + actionBar.wordCharacters);
 }
 
-/** Suggests a write that differs from the run's earlier suggestions and its script's writes, to be easy to follow. */
+/** A suggestion differs from this many latest entries of each log, which is more than the table shows. */
+const RECENT_ENTRIES = 48;
+
+const listRecentLabels = weakMemoize((log: Log): string[] =>
+  Array.from({ length: RECENT_ENTRIES }, (_, back) => log.entryAt(log.lastIndex - back)).flatMap((entry) =>
+    entry?.command.kind === 'client' ? formatOperation(entry.command.operation) : [],
+  ),
+);
+
+function formatOperation(operation: Operation): string {
+  return formatCommandLabel({ kind: 'client', operation });
+}
+
+/** Returns the labels of the commands that are in a log or on their way to one. */
+function collectUsedLabels(world: World): Set<string> {
+  const stored = listRaftStates(world).flatMap(({ log }) => listRecentLabels(log));
+  const requested = messagesInFlight(world).flatMap(({ message }) =>
+    message.type === 'ClientRequest' ? formatOperation(message.operation) : [],
+  );
+  return new Set([...stored, ...requested]);
+}
+
+/** Suggests a write that is easy to follow: it differs from earlier suggestions, the script's writes and the logs. */
 export function suggestOperation(world: World, script?: Scenario['script'], offset = 0): Operation {
   const sent = listClients(world.hosts).reduce((sum, { requestCount }) => sum + requestCount, 0);
   const written = Array.from(script?.text.matchAll(/\b[xy][ =]+(\d{1,6})\b/g) ?? [], ([, value]) => Number(value));
   const firstUnused = Math.max(-1, ...written) + 1;
-  const count = firstUnused + sent + offset;
-  return { kind: 'set', key: count % 2 === 0 ? 'x' : 'y', value: Math.max(1, count) };
+
+  const used = collectUsedLabels(world);
+  let toSkip = offset;
+  for (let count = firstUnused + sent; ; count++) {
+    const operation = { kind: 'set', key: count % 2 === 0 ? 'x' : 'y', value: Math.max(1, count) } as const;
+    if (used.has(formatOperation(operation))) continue;
+    if (toSkip === 0) return operation;
+    toSkip--;
+  }
 }
 
 /** Returns the key of the newest leader's last entry, which is the one that a stale read would miss. */

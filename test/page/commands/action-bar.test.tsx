@@ -250,3 +250,13 @@ it('discards a refused command and its error with Escape', async () => {
   expect(screen.queryByRole('alert')).toBeNull();
   expect(field).toBeValid();
 });
+
+it('suggests no command that a log has, or that is on its way', async () => {
+  const log = ['set x 1', 'set y 1', 'set y 3'].map((command) => ({ term: 1, command }));
+  openDefaultRun({ servers: ['S1', 'S2', 'S3'].map((id) => ({ id, state: { currentTerm: 1, log } })) }, 400);
+  renderBar();
+  for (const expected of ['x=2', 'x=4', 'y=5']) {
+    expect(screen.getByRole('textbox')).toHaveValue(expected);
+    await press(en.actionBar.send);
+  }
+});
