@@ -4,6 +4,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { whileBusy } from '../scheduler/busy.ts';
 import { loadMessages } from '../texts/index.ts';
+import { ignoreComposingKeys } from './controls/composition.ts';
 import { ErrorBoundary } from './controls/error-boundary.tsx';
 import { preloadAll } from './controls/lazy-component.ts';
 import { dismissPopovers } from './controls/light-dismiss.ts';
@@ -30,6 +31,7 @@ startFrameLoop();
 measureViewport();
 addEventListener('resize', measureViewport);
 addEventListener('pointerdown', dismissPopovers, true);
+addEventListener('keydown', ignoreComposingKeys, true);
 
 function startFirstVisit(): void {
   openFirstVisitRun();

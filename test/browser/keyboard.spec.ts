@@ -2,9 +2,9 @@ import type { Page } from '@playwright/test';
 import { LECTURE_PLAYLIST } from '../../src/run/scenario/playlist.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
-import { pressUntil } from './idle.ts';
+import { pressUntil, waitUntilIdle } from './idle.ts';
 import { createInputMethod } from './input-methods.ts';
-import { openScenePage } from './raftlight.ts';
+import { openPage, openScenePage } from './raftlight.ts';
 import { entryTarget, serverTarget } from './targets.ts';
 
 const { quiz } = en;
@@ -100,4 +100,56 @@ test('a question that is answered in the picture can be answered by keyboard', {
   await expect(picture.getByRole('button', { name: quiz.index(2), pressed: true })).toBeVisible();
   await hand.press(picture.getByRole('button', { name: quiz.commit }));
   await expect(picture).toContainText(quiz.right);
+});
+
+test('Enter and Esc belong to an input method while it composes', async ({ page }) => {
+  await openPage(page, '#/run?at=300ms');
+  const session = await page.context().newCDPSession(page);
+  const pressWhileComposing = async (text: string, key: string): Promise<void> => {
+    await session.send('Input.imeSetComposition', { text, selectionStart: text.length, selectionEnd: text.length });
+    await session.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key, windowsVirtualKeyCode: 229 });
+    await session.send('Input.insertText', { text });
+    await waitUntilIdle(page);
+  };
+
+  const field = page.getByRole('textbox', { name: en.actionBar.field });
+  await field.fill('k=');
+  await pressWhileComposing('ni', 'Escape');
+  await expect(field).toHaveValue('k=ni');
+
+  const palette = page.getByRole('dialog', { name: en.palette.title });
+  await page.keyboard.press('Control+k');
+  await expect(palette.getByRole('combobox')).toBeFocused();
+  await pressWhileComposing('crash', 'Enter');
+  await expect(palette).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(palette).toBeHidden();
+});
+
+test('Esc closes a popup first, and then leaves its page', async ({ page }) => {
+  await page.goto('./#/teach');
+  await waitUntilIdle(page);
+  const opener = page.locator('main .place-link[popovertarget]').last();
+  await opener.click();
+  await expect(page.locator(':popover-open')).toBeVisible();
+
+  await page.keyboard.press('Escape');
+  await expect(page.locator(':popover-open')).toBeHidden();
+  await expect(opener).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(opener).toBeHidden();
+});
+
+test('the error about a typed command leaves all buttons in sight', async ({ page }) => {
+  await openPage(page, '#/run?at=300ms');
+  const buttons = page.locator('.live-foot button:visible');
+  const count = await buttons.count();
+  await page.getByRole('textbox', { name: en.actionBar.field }).fill('good morning');
+  await page.keyboard.press('Enter');
+
+  const error = page.getByRole('alert');
+  await expect(error).toBeInViewport({ ratio: 1 });
+  await expect(buttons).toHaveCount(count);
+  const bottom = await error.evaluate((element) => element.getBoundingClientRect().bottom);
+  expect((await buttons.first().boundingBox())?.y).toBeGreaterThanOrEqual(bottom);
 });

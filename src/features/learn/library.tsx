@@ -68,9 +68,8 @@ function SceneLibrary({ route, part }: LibraryProps) {
           placeholder={messages.examples}
           value={query}
           onChange={(event) => setRouteQuery(event.target.value)}
-          onKeyDown={({ key, nativeEvent }) => {
-            // During IME composition, as for Chinese, Enter only confirms the input.
-            if (key === 'Enter' && !nativeEvent.isComposing && results !== null) openFirstResult(results);
+          onKeyDown={({ key }) => {
+            if (key === 'Enter' && results !== null) openFirstResult(results);
           }}
         />
       </RoutePageHeader>

@@ -12,7 +12,7 @@ interface Props extends Pick<ComponentProps<'textarea'>, 'ref' | 'autoFocus'> {
 
 /** Enter goes on to the next text, and Shift Enter breaks the line. During IME composition, Enter confirms the input. */
 function focusNextOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
-  if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+  if (event.key !== 'Enter' || event.shiftKey) return;
   event.preventDefault();
   const fields = [...(event.currentTarget.closest('.author-fields')?.querySelectorAll('textarea') ?? [])];
   fields[fields.indexOf(event.currentTarget) + 1]?.focus();

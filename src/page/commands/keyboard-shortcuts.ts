@@ -58,6 +58,8 @@ function isHandledByTarget(key: string, target: EventTarget | null, isFocusFromP
   const isIn = (what: string): boolean => target instanceof Element && target.closest(what) !== null;
   // The target is outside the open dialog if the button that had the focus has just gone away.
   if (isIn('dialog[open]') || document.querySelector('dialog[open]') !== null) return true;
+  // The browser closes a popover on Esc, wherever the focus is.
+  if (key === 'Esc' && document.querySelector('[popover]:popover-open') !== null) return true;
   // No field has a use for these.
   if (key === 'Ctrl K' || /^(Shift )?F\d+$/.test(key)) return false;
   if (
