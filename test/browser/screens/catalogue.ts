@@ -323,7 +323,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   'task-with-hint': {
     open: inRun('#/task/outlive-the-majority', async (page) => {
       await click(page, practiseTexts.tasks.hint);
-      await click(page, en.actionBar.sendShort('x=1'));
+      await click(page, en.actionBar.sendShort('y=1'));
     }),
     shows: '.task-card [role="status"]:not(:empty)',
     sizes: ['smallPhone', 'phone'],
