@@ -116,7 +116,11 @@ export type RequestOutcome = 'accepted' | 'refused' | 'unanswered';
 export function getRequestOutcome(step: StoryStep): RequestOutcome | null {
   const envelope = getReceived(step);
   if (envelope === null || isReply(envelope.message)) return null;
-  const reply = step.sent.findLast(({ to, message }) => to === envelope.from && isReply(message))?.message;
+
+  // A leader that the request deposes also turns down the reads that its sender has forwarded.
+  const isAnswer = (message: WireMessage): boolean =>
+    message.type === 'ReadIndexResponse' ? envelope.message.type === 'ReadIndexRequest' : isReply(message);
+  const reply = step.sent.findLast(({ to, message }) => to === envelope.from && isAnswer(message))?.message;
   const role = reply && getRole(reply);
   if (reply === undefined || role === undefined || !('isYes' in role)) return 'unanswered';
   return role.isYes(reply) ? 'accepted' : 'refused';

@@ -56,7 +56,9 @@ export function describeEntryFate(found: EntryFate, context: FormatContext): str
   const reason = describeReason(found, context);
 
   const sentences = [fillTemplateUnchecked(template, { entry, holders, reason: reason ?? '' })];
-  if (reason !== null) sentences.push(fillTemplate(fate.copies, { holders }));
+  // After the name of a rival, “it” would seem to mean that entry.
+  const namesRival = found.verdict === 'doomed' && found.rival !== null;
+  if (reason !== null && !namesRival) sentences.push(fillTemplate(fate.copies, { holders }));
   sentences.push(...describeEvidence(found, context));
   if (isConditional && found.assumption === 'commitBeforeChange') sentences.push(fate.needsCommitBeforeChange);
   if (found.verdict === 'unknown' && found.isUnprovable === true) sentences.push(fate.unprovable);

@@ -18,7 +18,17 @@ export interface ToldRow {
   readonly arrows: readonly Arrow[];
 }
 
-const TURNING_POINTS = ['wins', 'stepsDown', 'commits', 'erases', 'hostFault', 'partition', 'healed', 'links'];
+const TURNING_POINTS = [
+  'wins',
+  'stepsDown',
+  'commits',
+  'erases',
+  'hostFault',
+  'partition',
+  'healed',
+  'links',
+  'edited',
+];
 
 const listSteps = ({ steps }: StoryFact): number[] => steps.map(({ step }) => step);
 const isAscending = (steps: readonly number[]): boolean => steps.every((step, nth) => step >= (steps[nth - 1] ?? 0));

@@ -22,6 +22,8 @@ export function holds({ log }: Pick<Server, 'log'>, span: EntrySpan): boolean {
   const entries = listEntries(span).filter(
     ({ index }) => index >= span.first && index <= span.last && index > log.baseIndex,
   );
+  const endsSnapshot = log.baseIndex >= span.first && log.baseIndex <= span.last;
+  if (endsSnapshot && (span.log.termAt(log.baseIndex) ?? log.baseTerm) !== log.baseTerm) return false;
   return (
     span.last <= log.lastIndex &&
     entries.every(({ index }) => isDeepStrictEqual(log.entryAt(index), span.log.entryAt(index)))

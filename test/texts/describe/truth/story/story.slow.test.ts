@@ -36,7 +36,8 @@ function findProblems(timeline: Timeline, history = replay(timeline)): string[] 
   return [...findStoryProblems(tell(timeline), history), ...findUndrawnCauses(drawn, history)];
 }
 
-test.each(sampleSeeds([1, 2], 120))('the story of a script is true and leaves out no cause, seed %i', (seed) => {
+// In the first pinned script, a leader grants a vote and refuses the candidate's forwarded read in one step.
+test.each(sampleSeeds([5001, 5002], 120))('the story of a script is true and leaves out no cause, seed %i', (seed) => {
   const { timeline } = playScriptForStory(formatScript(drawScriptWithReasons(seed), []));
   expect(findProblems(timeline)).toEqual([]);
 });
