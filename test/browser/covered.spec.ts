@@ -18,7 +18,7 @@ import { getStateHash, openPage } from './raftlight.ts';
 import { simulateSceneToLastStop } from './stops.ts';
 
 /**
- * Checks that nothing in the cluster overlaps. The suite tests a sample; `npm run more -- covered` tests everything.
+ * Checks that a resting cluster can be read. The suite tests a sample; `npm run more -- covered` tests everything.
  */
 
 type View = { readonly mode?: 'presentation' };

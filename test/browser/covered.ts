@@ -9,7 +9,7 @@ interface Box {
   readonly bottom: number;
 }
 
-/** A drawn element. Parts of the same item, such as a message and its arrow, may touch each other. */
+/** A drawn element. Parts of the same item, such as a tag and its frame, may touch each other. */
 interface DrawnPart {
   readonly said: string;
   readonly thing: number;
@@ -26,16 +26,6 @@ interface Disc {
   readonly radius: number;
 }
 
-interface Arrow {
-  readonly from: string;
-  readonly to: readonly string[];
-  /** The arrow's position and direction. */
-  readonly x: number;
-  readonly y: number;
-  readonly dx: number;
-  readonly dy: number;
-}
-
 /** The cluster as drawn, in its own px, before presentation mode scales it. */
 interface DrawnCluster {
   readonly room: Box;
@@ -44,16 +34,16 @@ interface DrawnCluster {
   readonly names: readonly DrawnPart[];
   readonly texts: readonly DrawnPart[];
   readonly discs: readonly Disc[];
-  readonly arrows: readonly Arrow[];
+  /** The glyphs of messages, and the words on them, from bottom to top. */
+  readonly glyphs: readonly DrawnPart[];
+  readonly payloads: readonly DrawnPart[];
   /** The total number of messages that the glyphs represent. */
   readonly messages: number;
   /** The addresses of the servers that have a vote tally. */
   readonly tallies: readonly string[];
-  /** The centre of each server and client, by address. */
-  readonly hosts: { readonly [address: string]: { readonly x: number; readonly y: number } };
 }
 
-/** Lists the problems in the current drawing of a world: missing, covered, clipped or misdirected elements. */
+/** Lists the problems in the current drawing of a world: missing, covered or clipped elements. */
 export async function findClusterDrawingProblems(page: Page, world: World): Promise<string[]> {
   const drawn = await page.evaluate(measureCluster);
   if (drawn === null) return ['no cluster is on show'];
@@ -62,9 +52,8 @@ export async function findClusterDrawingProblems(page: Page, world: World): Prom
     ...new Set([
       ...findMissing(drawn, world),
       ...findOverlaps(drawn),
-      ...findCoveredByOwnName(drawn),
+      ...findCoveredByMessages(drawn),
       ...findClipped(drawn),
-      ...findMisdirectedArrows(drawn),
       ...hidden,
     ]),
   ];
@@ -96,7 +85,7 @@ function findCrossedLabels(): string[] {
 
   const problems: string[] = [];
   const arrowPoints = [...svg.querySelectorAll<SVGPathElement>('.road > path, .road-arrived')].flatMap(listPoints);
-  for (const label of svg.querySelectorAll('.ring-note text, .message-name, .message-count')) {
+  for (const label of svg.querySelectorAll('.ring-note text, .message-name')) {
     const ink = getInk(label);
     if (arrowPoints.some((point) => contains(ink, point))) problems.push(`"${label.textContent}" covers an arrow`);
   }
@@ -204,19 +193,18 @@ function findOverlaps({ parts, names, discs }: DrawnCluster): string[] {
   ]);
 }
 
-/** A name is a part of its message, but must still leave the message's other parts free. */
-function findCoveredByOwnName({ parts }: DrawnCluster): string[] {
-  return parts
-    .filter(({ said }) => said.startsWith('name of'))
-    .flatMap((name) =>
-      parts
-        .filter((part) => part !== name && part.thing === name.thing && overlap(name.box, part.box))
-        .map((part) => `${name.said} covers ${part.said}`),
-    );
+/** Messages stay on their paths, so they may lie on each other and on shapes. At rest, they leave names and words free. */
+function findCoveredByMessages({ glyphs, payloads, parts, names }: DrawnCluster): string[] {
+  const messageNames = parts.filter(({ said }) => said.startsWith('name of'));
+  return glyphs.flatMap((glyph) =>
+    [...names, ...messageNames, ...payloads.filter(({ thing }) => thing < glyph.thing)]
+      .filter(({ box }) => overlap(box, glyph.box))
+      .map(({ said }) => `${glyph.said} covers ${said}`),
+  );
 }
 
-function findClipped({ room, parts, texts }: DrawnCluster): string[] {
-  return [...parts, ...texts]
+function findClipped({ room, parts, glyphs, texts }: DrawnCluster): string[] {
+  return [...parts, ...glyphs, ...texts]
     .filter(
       ({ box }) =>
         box.left < room.left - 1 ||
@@ -225,20 +213,6 @@ function findClipped({ room, parts, texts }: DrawnCluster): string[] {
         box.bottom > room.bottom + 1,
     )
     .map(({ said }) => `${said} is cut off`);
-}
-
-/** Finds arrows that miss their receiver. The arrow of several messages must point at the receivers' centroid. */
-function findMisdirectedArrows({ arrows, hosts }: DrawnCluster): string[] {
-  return arrows
-    .filter(({ from, to, x, y, dx, dy }) => {
-      const middle = (axis: 'x' | 'y') =>
-        to.reduce((sum, address) => sum + (hosts[address]?.[axis] ?? 0), 0) / to.length;
-      const cosine = (start = { x, y }): number =>
-        Math.cos(Math.atan2(middle('y') - start.y, middle('x') - start.x) - Math.atan2(dy, dx));
-      // Within 20 degrees of the receiver, and never back towards the sender.
-      return cosine() < 0.94 || cosine(hosts[from]) < 0;
-    })
-    .map(({ from, to }) => `the arrow of ${from}>${to.join()} points past its receiver`);
 }
 
 /** Runs in the page. */
@@ -251,7 +225,9 @@ function measureCluster(): DrawnCluster | null {
     return new DOMRect(x / zoom, y / zoom, width / zoom, height / zoom);
   };
   const things = [
-    ...svg.querySelectorAll<SVGElement>('.server-node, .client-node, .message, .ring-note, .cut-mark, .lost'),
+    ...svg.querySelectorAll<SVGElement>(
+      '.server-node, .client-node, .message, .message-name, .ring-note, .cut-mark, .lost',
+    ),
   ];
   const thingOf = (element: Element): number => things.findIndex((thing) => thing.contains(element));
   const partsOf = (selector: string, what: string): DrawnPart[] =>
@@ -269,42 +245,26 @@ function measureCluster(): DrawnCluster | null {
     const name = node.querySelector('.server-name')?.textContent ?? '';
     return { thing: thingOf(node), name, x: left + width / 2, y: top + width / 2, radius: width / 2 };
   });
-  const hosts = things.flatMap((node, thing) => {
-    const address = node.dataset['server'] ?? node.dataset['client'];
-    const { left, right, top, bottom } = boxOf(node.querySelector('.client-box') ?? node);
-    const place = discs.find((disc) => disc.thing === thing) ?? { x: (left + right) / 2, y: (top + bottom) / 2 };
-    return address === undefined ? [] : [[address, { x: place.x, y: place.y }] as const];
-  });
-  const arrows = [...svg.querySelectorAll<SVGGElement>('.message-pointer')].flatMap((pointer): Arrow[] => {
-    const { message = '', receivers = '' } = things[thingOf(pointer)]?.dataset ?? {};
-    const [from = ''] = message.split(' ');
-    const matrix = pointer.getScreenCTM();
-    return matrix
-      ? [{ from, to: receivers.split(' '), x: matrix.e / zoom, y: matrix.f / zoom, dx: matrix.a, dy: matrix.b }]
-      : [];
-  });
+  // Letters are less tall than their bounding boxes.
+  const trimToLetters = ({ box, ...part }: DrawnPart): DrawnPart => {
+    const trim = (box.bottom - box.top) * 0.22;
+    return { ...part, box: { ...box, top: box.top + trim, bottom: box.bottom - trim } };
+  };
   const { left, right, top, bottom } = boxOf(svg);
   return {
     room: { left, right, top, bottom },
     parts: [
-      ...partsOf('.message-name', 'name of'),
-      ...partsOf('.message-body', 'message'),
-      ...partsOf('.message-count', 'count of'),
-      ...partsOf('.message-pointer', 'arrow of'),
+      ...partsOf('.message-name', 'name of').map(trimToLetters),
       ...partsOf('.cut-mark circle, .lost', 'sign'),
       ...partsOf('.client-box', 'client'),
       ...partsOf('.ring-note > *', 'words'),
     ],
-    // Letters are less tall than their bounding boxes.
-    names: partsOf('.server-name, .server-role, .server-term, .client-name', 'name').map(({ box, ...name }) => {
-      const trim = (box.bottom - box.top) * 0.22;
-      return { ...name, box: { ...box, top: box.top + trim, bottom: box.bottom - trim } };
-    }),
+    names: partsOf('.server-name, .server-role, .server-term, .client-name', 'name').map(trimToLetters),
     texts: partsOf('text', 'text'),
     discs,
-    arrows,
+    glyphs: partsOf('.message-body', 'message'),
+    payloads: partsOf('.message-body text', 'words of').map(trimToLetters),
     messages: things.reduce((sum, { dataset }) => sum + Number(dataset['count'] ?? 0), 0),
     tallies: things.filter((thing) => thing.matches('.tally')).map(({ dataset }) => dataset['of'] ?? ''),
-    hosts: Object.fromEntries(hosts),
   };
 }

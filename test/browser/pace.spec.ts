@@ -98,24 +98,6 @@ test('nothing runs while paused or hidden', { tag: '@release' }, async ({ page }
   await expect.poll(() => framesInOneSecond(page), 'frames while paused again').toBe(0);
 });
 
-test('a step is animated unless reduced motion is requested', { tag: '@release' }, async ({ page }) => {
-  await countFrames(page);
-  const frames = () => page.evaluate(() => (window as unknown as Counted).frames);
-  const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS);
-  for (const reducedMotion of ['no-preference', 'reduce'] as const) {
-    await page.goto('about:blank');
-    await page.emulateMedia({ reducedMotion });
-    await openMoment(page, moment);
-    await expect.poll(() => framesInOneSecond(page)).toBe(0);
-    const before = await frames();
-    await page.keyboard.press('Shift+ArrowRight');
-    await expect.poll(() => getCursorStep(page)).toBe(moment.step + 1);
-    const drawn = (await frames()) - before;
-    if (reducedMotion === 'reduce') expect(drawn, 'frames of a cut').toBe(0);
-    else expect(drawn, 'frames of a glide').toBeGreaterThan(0);
-  }
-});
-
 test('on a slow processor, a request is never drawn beside the entry that it brings', { tag: '@release' }, async ({
   page,
 }) => {

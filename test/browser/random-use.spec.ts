@@ -21,6 +21,8 @@ const INPUTS_PER_SEQUENCE = 20;
 const KEYS = {
   '→': 'ArrowRight',
   '←': 'ArrowLeft',
+  'Shift →': 'Shift+ArrowRight',
+  'Shift ←': 'Shift+ArrowLeft',
   R: 'r',
   O: 'o',
   'Ctrl Z': 'Control+z',

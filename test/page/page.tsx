@@ -4,6 +4,7 @@ import { vi } from 'vitest';
 import type { ClusterAction, FactType } from '../../src/engine/cluster/types.ts';
 import { DialogHost } from '../../src/page/shell/dialog-host.tsx';
 import PlacePage from '../../src/page/shell/route-page.tsx';
+import { notifyFrameListeners } from '../../src/page/store/frame.ts';
 import { openDialog } from '../../src/page/store/open-dialog.ts';
 import { openRoute } from '../../src/page/store/route.ts';
 import { appStore, currentTimeline } from '../../src/page/store/store.ts';
@@ -131,4 +132,9 @@ export function playUntilPaused(): void {
   act(() => {
     for (let nth = 0; nth < 4000 && app().playing; nth++) appStore.playhead.frame(50);
   });
+}
+
+/** Draws a frame at a time, without moving the cursor. */
+export function drawFrame(displayUs: number, drawn = world()): void {
+  act(() => notifyFrameListeners({ timeline: timeline(), world: drawn, displayUs, motion: null }));
 }

@@ -63,7 +63,7 @@ export async function recordAnimation(
   signal: AbortSignal,
 ): Promise<Blob | 'stopped' | 'impossible'> {
   const { subject, view, theme, paceUs } = recording;
-  const layout = computeAnimationLayout(subject, view);
+  const layout = computeAnimationLayout({ ...subject, pace: () => paceUs / 1000 }, view);
   const { size } = layout;
 
   const canvas = document.createElement('canvas');
@@ -128,7 +128,9 @@ export function renderAnimationFrame(
   { subject, view, size: { width, height } }: AnimationLayout,
   atUs: number,
 ): Figure {
-  const figure = FIGURE_BUILDERS[view]({ ...subject, ...momentAt(subject, atUs) });
+  // The last frame is held, so it is drawn at rest.
+  const pace = atUs < subject.atUs ? subject.pace : undefined;
+  const figure = FIGURE_BUILDERS[view]({ ...subject, ...momentAt(subject, atUs), pace });
 
   const { fromUs } = subject;
   const progress = (atUs - fromUs) / Math.max(1, subject.atUs - fromUs);

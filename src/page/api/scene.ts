@@ -6,6 +6,7 @@ export { getSceneAnswerKey, persistedAnswers } from '../scene/answers.ts';
 export { openAudienceWindow, syncPresentationWindows, takeWindowSyncLead } from '../scene/audience.ts';
 export { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
 export { useFollowUp } from '../scene/follow-up.ts';
+export { playNextEvent } from '../scene/played-step.ts';
 export {
   activatePlaylist,
   getActivePlaylist,

@@ -1,107 +1,36 @@
-import { isDeepEqual } from '../../base/deep-equal.ts';
-import type { ClusterEnvelope, WireMessage } from '../../engine/cluster/types.ts';
+import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
+import { isSameMessage } from '../../engine/simulation/choice.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '../../picture/figure/hosts.ts';
-import { roundToTenth } from '../../picture/figure/mark.ts';
-import { getGlyphHalfSize } from '../../picture/figure/message-glyph.ts';
 import {
-  drawMessageTrail,
-  drawPlacedMessage,
-  getCountLabelOffset,
-  type IsSubject,
-  keepMessagesInFlight,
+  isFlood,
   layOutMessages,
+  listDrawnMessages,
+  type MessageMoment,
   type PlacedMessage,
 } from '../../picture/figure/message-layout.ts';
+import {
+  MIN_NAME_MS,
+  type NameInput,
+  nameMovingMessages,
+  nameRestingMessages,
+} from '../../picture/figure/message-names.ts';
 import { getAreasOccupiedByHosts, type OccupiedAreas } from '../../picture/layout/cluster-layout.ts';
-import { angleTo, boxAround, expandBox, ORIGIN } from '../../picture/layout/point.ts';
-import { createSvgElement, patchMarksIntoElement } from '../../picture/marks/drawing.tsx';
-import { describeWireMessage } from '../../texts/describe/message.ts';
+import { distanceToBox } from '../../picture/layout/point.ts';
+import { shouldEase } from '../controls/motion.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { subscribeFrame } from '../store/frame.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
-import type { AnimationFrameState, RunCursor, ScenarioOrigin } from '../store/types.ts';
+import { appStore } from '../store/store.ts';
+import type { AnimationFrameState } from '../store/types.ts';
 import type { Selection } from '../store/view-types.ts';
-
-function messageId({ from, to, ordinal, copy }: MessageRef): string {
-  return `${from} ${to} ${ordinal} ${copy}`;
-}
+import { getHitBox, getMessageId, MessageNode } from './message-node.ts';
+import { NameLayer } from './name-layer.ts';
 
 /** A stop is about the messages that it names or, if it names only servers, about those from and to them. */
 function isMessageInFocus(message: MessageRef, focus: StopFocus | null): boolean {
   if (focus === null) return true;
-  if (focus.messages.length > 0) return focus.messages.some((focused) => messageId(focused) === messageId(message));
+  if (focus.messages.length > 0) return focus.messages.some((focused) => isSameMessage(focused, message));
   return focus.servers.length === 0 || focus.servers.includes(message.from) || focus.servers.includes(message.to);
-}
-
-/** Maximum number of messages named in the accessible label of a shared glyph. Its menu lists them all. */
-const MAX_ANNOUNCED_MESSAGES = 12;
-
-/** The SVG elements of one message glyph. Its trail is in a separate layer, below all servers and messages. */
-class MessageNode {
-  readonly root = createSvgElement('g', { class: 'message', role: 'button', tabindex: -1 });
-  readonly trail = createSvgElement('g', { class: 'road' });
-  envelopes: readonly ClusterEnvelope[] = [];
-  /** Kept across redraws, so that a click in progress on it is not lost. */
-  private readonly hit = this.root.appendChild(createSvgElement('rect', { class: 'halo message-hit', rx: 18 }));
-  private readonly glyph = this.root.appendChild(createSvgElement('g', { class: 'glyph' }));
-  private appearanceKey = '';
-
-  show(mark: PlacedMessage, setting: ClusterDrawContext): void {
-    const { at, target, look, pointer, envelopes, nameLabel } = mark;
-    // Quantize the pointer's angle to a few degrees, so that most frames only need a translation.
-    const angle = pointer && Math.round(8 * angleTo(at, target));
-    const name = nameLabel && [Math.round(nameLabel.x), Math.round(nameLabel.y)];
-    const count = getCountLabelOffset(mark);
-
-    const appearanceKey = [
-      look.label,
-      look.kind,
-      look.answer,
-      look.isSmall,
-      pointer,
-      angle,
-      count.x,
-      count.y,
-      name,
-      setting.text.cluster.ring,
-    ].join();
-    const isSame =
-      envelopes.length === this.envelopes.length &&
-      envelopes.every((envelope, nth) => envelope === this.envelopes[nth]);
-    if (appearanceKey !== this.appearanceKey || !isSame) this.redraw(mark, setting);
-    this.appearanceKey = appearanceKey;
-    this.envelopes = envelopes;
-
-    patchMarksIntoElement(this.trail, drawMessageTrail(mark));
-    this.root.setAttribute('transform', `translate(${roundToTenth(at.x)} ${roundToTenth(at.y)})`);
-  }
-
-  private redraw(mark: PlacedMessage, { name, text, hidesCommitment }: ClusterDrawContext): void {
-    const { envelopes } = mark;
-    const describe = (message: WireMessage): string =>
-      hidesCommitment && message.type === 'ClientResponse'
-        ? text.marks.names.reply
-        : describeWireMessage(message, text);
-    const names = envelopes
-      .slice(0, MAX_ANNOUNCED_MESSAGES)
-      .map(({ from, to, message, held }) => text.cluster.message(name(from), name(to), describe(message), held));
-    const receivers = [...new Set(envelopes.map(({ to }) => to))].join(' ');
-    this.root.setAttribute('aria-label', names.join(text.common.signs.saying));
-    Object.assign(this.root.dataset, { message: messageId(envelopes[0]), count: envelopes.length, receivers });
-    const box = expandBox(boxAround(ORIGIN, getGlyphHalfSize({ ...mark.look, isSmall: false })), 7);
-    for (const [side, length] of Object.entries(box)) {
-      if (this.hit.getAttribute(side) !== String(length)) this.hit.setAttribute(side, String(length));
-    }
-    patchMarksIntoElement(this.glyph, drawPlacedMessage(mark));
-  }
-}
-
-interface MessageLayout {
-  readonly marks: readonly PlacedMessage[];
-  readonly setting: ClusterDrawContext;
-  readonly source: ScenarioOrigin;
-  readonly position: RunCursor;
 }
 
 /** A step difference above this is a seek; playback hardly ever advances that far in one frame. */
@@ -113,15 +42,15 @@ export class ClusterAnimator {
   focusedServer: Address = 0;
   readonly roads: { current: SVGGElement | null } = { current: null };
   readonly messages: { current: SVGGElement | null } = { current: null };
+  readonly names = new NameLayer();
   private readonly nodes = new Map<string, MessageNode>();
   private readonly gauges = new Map<SVGElement, TimeGauge>();
   private setting: ClusterDrawContext | null = null;
   private taken: OccupiedAreas | null = null;
   private moment: AnimationFrameState | null = null;
   private focus: StopFocus | null = null;
-  private lastLayout: MessageLayout | null = null;
-  /** True if all messages are drawn as static groups, which do not move until the next event. */
-  private isStatic = false;
+  /** Names fade while the picture moves and when it comes to rest, but not after a cut. */
+  private wasMoving = false;
   /** After a far seek all messages change, so they are drawn in a separate task. */
   private isRenderDeferred = false;
 
@@ -137,31 +66,34 @@ export class ClusterAnimator {
     };
   }
 
-  /** Sets the layout and the occupied areas that messages must avoid. */
+  /** Sets the layout, and the occupied areas that hide a name. */
   setLayout(setting: ClusterDrawContext, taken?: OccupiedAreas): void {
-    if (taken === undefined && setting === this.setting) return;
+    const isSameSetting = setting === this.setting;
+    if (taken === undefined && isSameSetting) return;
     this.setting = setting;
     this.taken = taken ?? getAreasOccupiedByHosts(setting.scene);
-    this.isStatic = false;
-    // During playback, the next frame positions the messages anyway.
-    if (!this.isRenderDeferred && (taken === undefined || !appStore.getState().playing)) this.showMessages();
+    // In motion, the next frame is early enough for the names.
+    if (!isSameSetting || this.moment?.motion === null) this.showMessages();
   }
 
-  /** Dims the messages that a stop is not about. */
+  /** Puts the messages that a stop is about on top, and dims the others. */
   setFocus(focus: StopFocus | null): void {
     this.focus = focus;
-    // In a small ring, the focus also decides which message has a label.
-    if (this.setting?.scene.ring.detail.labelsAllMessages === false) this.showMessages();
-    else this.updateHighlights();
+    this.showMessages();
   }
 
   /** Renders a frame. */
   show(moment: AnimationFrameState): void {
-    const isSame = this.isStatic && moment.world === this.moment?.world;
-    if (Math.abs(moment.world.step - (this.moment ?? moment).world.step) > FAR_JUMP_STEPS) this.showMessagesLater();
+    const { world, motion } = moment;
+    const before = this.moment ?? moment;
+    if (Math.abs(world.step - before.world.step) > FAR_JUMP_STEPS) this.showMessagesLater();
+    const isBetweenEvents = motion !== null && world === this.moment?.world;
     this.moment = moment;
+    this.wasMoving = before.motion !== null;
+
     for (const [element, gauge] of this.gauges) this.updateGauge(element, gauge);
-    if (!isSame && !this.isRenderDeferred) this.showMessages();
+    const standsStill = isBetweenEvents && this.setting !== null && isFlood(listDrawnMessages(world, this.setting));
+    if (!standsStill) this.showMessages();
   }
 
   /** Updates a gauge's element on every frame. Returns a cleanup function. */
@@ -186,70 +118,69 @@ export class ClusterAnimator {
     });
   }
 
-  private layOut(
-    { world, displayUs }: AnimationFrameState,
-    setting: ClusterDrawContext,
-    taken: OccupiedAreas,
-  ): PlacedMessage[] {
-    const { focus } = this;
-    const { playing } = appStore.getState();
-    const hasFocus = focus !== null && focus.messages.length + focus.servers.length > 0;
-    const isSubject: IsSubject = (envelope) =>
-      hasFocus ? isMessageInFocus(envelope, focus) : !playing && envelope.sentStep === world.step;
-    const marks = layOutMessages(world, setting, displayUs, taken, isSubject);
-    const position = { step: world.step, atUs: appStore.playhead.position().atUs };
-    this.lastLayout = { marks, setting, position, source: appStore.getState().source };
-    return marks;
-  }
-
-  /**
-   * Returns the remaining messages in their places if the run is paused and nothing but drops has happened since the
-   * last layout, and otherwise null. A new layout would move the next message away from under the pointer.
-   */
-  getKeptMessages({ scene, text }: ClusterDrawContext): PlacedMessage[] | null {
-    const state = appStore.getState();
-    if (this.lastLayout === null || state.playing) return null;
-
-    const { marks, setting, source, position } = this.lastLayout;
-    const { step, atUs } = state.cursor;
-    if (source !== state.source || atUs !== position.atUs || step <= position.step) return null;
-    if (text !== setting.text || !isDeepEqual([...scene.places], [...setting.scene.places])) return null;
-
-    const timeline = currentTimeline(state);
-    for (let later = position.step + 1; later <= step; later++) {
-      if (!timeline.eventsOf(later).some(({ fact }) => fact.type === 'MessageLost' && fact.reason === 'dropped'))
-        return null;
-    }
-    return keepMessagesInFlight(marks, timeline.worldAt(step));
-  }
-
   private showMessages(): void {
-    const { moment, setting, taken } = this;
+    const { moment: frame, setting: context, taken, focus } = this;
     const layer = this.messages.current;
-    if (moment === null || setting === null || taken === null || layer === null) return;
+    if (frame === null || context === null || taken === null || layer === null || this.isRenderDeferred) return;
 
-    const marks = this.getKeptMessages(setting) ?? this.layOut(moment, setting, taken);
-    this.isStatic = marks.every(({ arrows }) => arrows.length === 0);
-    const stale = new Map(this.nodes);
-    for (const { envelopes } of marks) stale.delete(messageId(envelopes[0]));
+    const { timeline, world, displayUs, towardsNext, motion } = frame;
+    const { step } = world;
+    const hasFocus = focus !== null && focus.messages.length + focus.servers.length > 0;
+    const isSubject = (envelope: ClusterEnvelope): boolean =>
+      hasFocus ? isMessageInFocus(envelope, focus) : motion === null && envelope.sentStep === step;
+    const moment: MessageMoment = {
+      timeline,
+      world,
+      step,
+      atUs: displayUs,
+      towardsNext,
+      usPerMs: motion?.usPerMs,
+      isSubject,
+    };
 
-    for (const mark of marks) {
-      const id = messageId(mark.envelopes[0]);
-      const node = this.nodes.get(id) ?? this.recycleNode(stale, mark) ?? new MessageNode();
-      node.show(mark, setting);
-      this.nodes.set(id, node);
-      if (node.root.parentNode === layer) continue;
-      layer.append(node.root);
-      this.roads.current?.append(node.trail);
-    }
-
-    this.removeNodes(stale);
+    const messages = layOutMessages(moment, context);
+    this.showNodes(messages, context, layer);
+    this.showNames({ messages, moment, context, taken }, motion);
     this.updateHighlights();
   }
 
+  private showNames(input: NameInput, motion: AnimationFrameState['motion']): void {
+    if (motion === null) return this.names.show(nameRestingMessages(input), this.wasMoving && shouldEase());
+
+    // A name appears only if its message will still be in flight when it has been read.
+    const laterUs = motion.forecastUs(MIN_NAME_MS);
+    const isReadable = (bearer: ClusterEnvelope): boolean =>
+      this.names.isNamed(bearer) || (bearer.sentAtUs <= laterUs && laterUs < bearer.dueAtUs);
+    this.names.show(nameMovingMessages(input, isReadable), shouldEase());
+  }
+
+  private showNodes(messages: readonly PlacedMessage[], context: ClusterDrawContext, layer: SVGGElement): void {
+    const stale = new Map(this.nodes);
+    for (const { envelopes } of messages) stale.delete(getMessageId(envelopes[0]));
+
+    const nodes = messages.map((message) => {
+      const id = getMessageId(message.envelopes[0]);
+      const node = this.nodes.get(id) ?? this.recycleNode(stale, message) ?? new MessageNode(message);
+      node.show(message, context);
+      this.nodes.set(id, node);
+      return node;
+    });
+    this.removeNodes(stale);
+
+    // The first message is on top. Moving an element costs time and takes its focus, so only a resting picture is sorted.
+    let above: SVGElement | null = null;
+    for (const { root, trail } of nodes) {
+      const isNew = root.parentNode !== layer;
+      const mayMove = this.moment?.motion === null && root !== document.activeElement;
+      if (isNew || (mayMove && root.nextSibling !== above)) layer.insertBefore(root, above);
+      if (isNew) this.roads.current?.append(trail);
+      above = root;
+    }
+  }
+
   private removeNodes(stale: ReadonlyMap<string, MessageNode>): void {
-    for (const [id, { root, trail, envelopes }] of stale) {
-      if (document.activeElement === root) this.hostElement(envelopes[0]?.to ?? 0)?.focus();
+    for (const [id, { root, trail, message }] of stale) {
+      if (document.activeElement === root) this.hostElement(message.envelopes[0].to)?.focus();
       root.remove();
       trail.remove();
       this.nodes.delete(id);
@@ -263,7 +194,7 @@ export class ClusterAnimator {
   private recycleNode(stale: Map<string, MessageNode>, { envelopes }: PlacedMessage): MessageNode | undefined {
     if (!appStore.getState().playing) return undefined;
     for (const [id, node] of stale) {
-      if (node.envelopes[0]?.message.type !== envelopes[0].message.type || node.root === document.activeElement)
+      if (node.message.envelopes[0].message.type !== envelopes[0].message.type || node.root === document.activeElement)
         continue;
       stale.delete(id);
       this.nodes.delete(id);
@@ -274,9 +205,10 @@ export class ClusterAnimator {
 
   private updateHighlights(): void {
     const { selection, hover } = appStore.getState();
-    for (const { root, trail, envelopes } of this.nodes.values()) {
+    for (const { root, trail, message } of this.nodes.values()) {
+      const { envelopes } = message;
       const isTargeted = (item: Selection | null): boolean =>
-        item?.kind === 'message' && envelopes.some((envelope) => messageId(envelope) === messageId(item.ref));
+        item?.kind === 'message' && envelopes.some((envelope) => isSameMessage(envelope, item.ref));
       for (const element of [root, trail]) element.classList.toggle('selected', isTargeted(selection));
       const isDimmed = !envelopes.some((envelope) => isMessageInFocus(envelope, this.focus));
       for (const element of [root, trail]) element.classList.toggle('dimmed', isDimmed);
@@ -292,11 +224,23 @@ export class ClusterAnimator {
   /** Returns the elements of the messages from or to a server. */
   getMessageElements(server: Address): SVGElement[] {
     const isHere = ({ from, to }: ClusterEnvelope): boolean => from === server || to === server;
-    return [...this.nodes.values()].filter(({ envelopes }) => envelopes.some(isHere)).map(({ root }) => root);
+    return [...this.nodes.values()].filter(({ message }) => message.envelopes.some(isHere)).map(({ root }) => root);
   }
 
-  /** Returns all messages that share a glyph with the given one. */
-  getGroupedMessages(ref: MessageRef): readonly ClusterEnvelope[] {
-    return this.nodes.get(messageId(ref))?.envelopes ?? [];
+  /** Returns the messages of a stack, given its first. */
+  getStack(ref: MessageRef): readonly ClusterEnvelope[] {
+    return this.nodes.get(getMessageId(ref))?.message.envelopes ?? [];
+  }
+
+  /** Returns a message's stack, followed by the messages that are so close that a click may have been meant for them. */
+  listOverlapping(ref: MessageRef): readonly ClusterEnvelope[] {
+    const clicked = this.nodes.get(getMessageId(ref))?.message;
+    if (clicked === undefined) return [];
+
+    const box = getHitBox(clicked);
+    const others = [...this.nodes.values()]
+      .map(({ message }) => message)
+      .filter((other) => other !== clicked && distanceToBox(other.at, box) === 0);
+    return [clicked, ...others].flatMap(({ envelopes }) => envelopes);
   }
 }

@@ -9,12 +9,12 @@ import {
 } from '../../picture/figure/cluster.ts';
 import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '../../picture/figure/connections.ts';
 import type { ClusterDrawContext } from '../../picture/figure/hosts.ts';
-import { getCoveredBoxes } from '../../picture/figure/message-layout.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import type { RenderedStep } from '../controls/displayed-step.ts';
 import { useSelectableProps } from '../controls/pointing.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { narrator } from '../scene/narration.ts';
+import { isPictureMoving } from '../store/drawn-moment.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useSceneTextLocalizer } from '../store/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
@@ -37,8 +37,7 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
   const { world, timeline, step } = drawn;
   const network = useMemo(() => buildNetworkFigure(world.links, setting), [world.links, setting]);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
-  // Hide message traces during playback, when they would flicker.
-  const events = useAppState((state) => state.playing) ? [] : timeline.eventsOf(step);
+  const events = useAppState(isPictureMoving) ? [] : timeline.eventsOf(step);
   const addTrail = useAppState((state) => narrator.peek()?.getRingTrail(state, drawn));
   const localize = useSceneTextLocalizer();
 
@@ -48,7 +47,6 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
     addMarks: addMarks ?? addTrail,
     atFault: listViolatingServers(drawn),
     events,
-    keptBoxes: parts.getKeptMessages(setting)?.flatMap(getCoveredBoxes) ?? [],
     selected,
     omitsConfigurations: useAppState(showsVotersAsSeats),
     majorities: focus?.majorities.map(({ servers, label }) => ({ servers, label: localize(label) })) ?? [],

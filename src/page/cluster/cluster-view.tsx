@@ -25,6 +25,7 @@ import { getStopFocus } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
+import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { useHasStarted } from '../store/tool.ts';
 import type { MenuTarget, Selection } from '../store/view-types.ts';
@@ -122,15 +123,17 @@ function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: R
 
 /** Reacts only to a pointer that moves, so that a message that passes under a resting one does not pause the run. */
 function previewOnHover({ pointerType, buttons, target }: PointerEvent, parts: ClusterAnimator): void {
+  // A card describes the moment at the cursor, which a step that is being played has not reached.
+  if (appStore.getState().glide !== null) return;
   if (pointerType !== 'touch' && buttons === 0) previewMessage(findMenuTarget(target, parts), target as Element);
 }
 
-/** Returns the menu target for an element. A glyph with a count represents all of its messages. */
+/** Returns the menu target for an element. Messages that overlap are offered together. */
 function findMenuTarget(target: EventTarget, parts: ClusterAnimator): MenuTarget | null {
   // A partition line stands for many connections, so it has the cluster's menu.
   if (target instanceof Element && target.matches('.cut-hit')) return { kind: 'cluster' };
   const item = findSelectionForElement(target);
-  const messages = item?.kind === 'message' ? parts.getGroupedMessages(item.ref) : [];
+  const messages = item?.kind === 'message' ? parts.listOverlapping(item.ref) : [];
   return messages.length > 1 ? { kind: 'messages', refs: messages.map(toMessageRef) } : item;
 }
 
@@ -155,7 +158,7 @@ function onKeyDown(event: KeyboardEvent<SVGSVGElement>, scene: ClusterLayout, pa
   if (item === null) return;
   if (item.kind === 'server') parts.focusedServer = item.id;
   const { key } = event;
-  const [message] = item.kind === 'message' ? parts.getGroupedMessages(item.ref) : [];
+  const [message] = item.kind === 'message' ? parts.getStack(item.ref) : [];
   const next = getNextFocusTarget(event, item, scene, parts);
   if (isContextMenuKey(event)) openMenu(findMenuTarget(target, parts) ?? item, getElementCentre(target));
   else if (key === 'Enter' || key === ' ') handleClick(target, parts);

@@ -44,6 +44,7 @@ import {
 import { narrator } from '../scene/narration.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
+import { isPictureMoving } from '../store/drawn-moment.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { isScriptPresented } from '../store/script.ts';
@@ -81,7 +82,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const { timeline, step } = drawn;
   const text = useText();
   const scenario = useAppState((state) => state.scenario);
-  const playing = useAppState((state) => state.playing);
+  const isMoving = useAppState(isPictureMoving);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   const isAlone = useAppState((state) => getTablePlacement(state) === 'alone');
   const isAloneWithScript = useAppState(
@@ -106,7 +107,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     prefersRoles: isDebugging && isFirstRun,
     name: useHostNamer(),
     text,
-    events: useMemo(() => (playing ? [] : timeline.eventsOf(step)), [playing, timeline, step]),
+    events: useMemo(() => (isMoving ? [] : timeline.eventsOf(step)), [isMoving, timeline, step]),
     history: useAppState((state) => narrator.peek()?.getHistoryLayer(state, drawn)),
     broken: timeline.violations.filter((violation) => violation.step === step),
     tallies: useAppState(getShownTallies),

@@ -74,7 +74,7 @@ export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = n
   return (
     <g ref={ring}>
       <g data-at-seats>{above && <Annotations {...{ drawn, setting, parts, above, isDragging, focus }} />}</g>
-      <g ref={parts.roads} />
+      <g ref={parts.roads} data-at-seats />
       {hosts
         .filter(({ state }) => state.kind !== 'process')
         .map((host) => (
@@ -88,8 +88,10 @@ export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = n
           />
         ))}
       <g ref={setAbove} />
+      <g ref={parts.names.ref} data-at-seats aria-hidden />
       <g
         ref={parts.messages}
+        data-at-seats
         onPointerOver={({ pointerType, target }) =>
           setHover(pointerType === 'touch' ? null : findSelectionForElement(target))
         }

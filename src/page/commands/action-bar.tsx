@@ -70,7 +70,7 @@ export function ActionBar() {
 
 /** Returns the context for the step that the picture shows, so that a label and the picture name the same leader. */
 function useCommandContext(): CommandContext {
-  const { world } = useDisplayedStep('picture');
+  const { world } = useDisplayedStep('controls');
   useAppState((state) => state.selection);
   // A tool announces that it restricts other actions by a new revision.
   useAppState((state) => (state.playing ? null : state.revision));

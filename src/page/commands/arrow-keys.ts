@@ -1,4 +1,5 @@
 import { lazyModule } from '../controls/lazy-module.ts';
+import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findStopAtOrBeforeCursor, stepByStop } from '../scene/presenting.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
@@ -48,12 +49,12 @@ function stepByStopOrRow(direction: 1 | -1): void {
 
 /** Goes to the next stop or line or, in a run without those, to the next event. */
 export function goToNextStopOrEvent(): void {
-  if (getArrowUnit() === 'rows') appStore.getState().stepForward();
+  if (getArrowUnit() === 'rows') playNextEvent();
   else navigateByArrowKey(1);
 }
 
 export function goToPreviousStopOrEvent(): void {
-  if (getArrowUnit() === 'rows') appStore.getState().stepBack();
+  if (getArrowUnit() === 'rows') playPreviousEvent();
   else navigateByArrowKey(-1);
 }
 

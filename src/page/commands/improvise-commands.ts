@@ -33,7 +33,7 @@ export function listImproviseCommands(context: CommandContext): readonly UiComma
 
   const { world, text } = context;
   const startAgain = (id: string, label: string, key: string, scenario: Scenario): UiCommand =>
-    createCommand(id, label, () => startNewCluster(scenario), { keys: [key] });
+    createCommand(id, label, () => startNewCluster(scenario, appStore.getState()), { keys: [key] });
   const { messyLogs, cluster } = text.actionBar.improvise;
 
   return [
@@ -65,9 +65,9 @@ function openAboveButton(menu: ActionMenuName): void {
   openMenu({ kind: 'actions', menu }, { x: left, y: top - 4 });
 }
 
-export function startNewCluster(scenario: Scenario): void {
+export function startNewCluster(scenario: Scenario, { playing }: { readonly playing: boolean }): void {
   appStore.getState().openScenario(scenario, { kind: 'custom' });
-  appStore.getState().play();
+  if (playing) appStore.getState().play();
 }
 
 /** Plays on, also after work that has paused the run, because the point of these actions is what follows them. */

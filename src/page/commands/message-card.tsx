@@ -29,7 +29,7 @@ export function listCardMessages(target: MenuTarget, world: World): ClusterEnvel
   return refs.flatMap((ref) => findMessageInFlight(world, ref) ?? []);
 }
 
-/** Shows a message's fields and what can be done with it. For a glyph with a count, it pages through the messages. */
+/** Shows a message's fields and what can be done with it. It pages through a stack, and through messages that overlap. */
 export function MessageCard({ request }: { readonly request: MenuRequest }) {
   const store = useAppState((state) => state);
   const [index, setIndex] = useState(0);
@@ -40,6 +40,11 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
   const { text, name, world } = context;
   const envelopes = listCardMessages(request.target, world);
   const envelope = envelopes[index];
+  // The selection shows which of several messages the card is about.
+  useEffect(() => {
+    if (envelope !== undefined && request.target.kind === 'messages' && request.isPreview !== true)
+      appStore.getState().select({ kind: 'message', ref: toMessageRef(envelope) });
+  }, [envelope, request]);
   if (envelope === undefined) return null;
 
   const { message, from, to } = envelope;

@@ -19,6 +19,7 @@ import {
   toggleDebugger,
 } from '../layout/panes.ts';
 import { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
+import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { getAdjacentScene, getPlaylistPosition, openSceneByRef } from '../scene/playlist.ts';
 import { exitPresentationMode, isAtSceneEnd, togglePresentationMode } from '../scene/presenting.ts';
 import { startScriptFromLogs, toggleScriptEditor } from '../script/open.ts';
@@ -80,8 +81,8 @@ function playbackCommands({ store, item }: CommandContext): readonly UiCommand[]
     item('play', togglePlay, { keys: ['Space', 'K'] }),
     item('nextStop', () => navigateByArrowKey(1), { keys: ['→', 'PageDown'] }),
     item('previousStop', () => navigateByArrowKey(-1), { keys: ['←', 'PageUp'] }),
-    item('nextEvent', store.stepForward, { keys: ['Shift →'] }),
-    item('previousEvent', store.stepBack, { keys: ['Shift ←'] }),
+    item('nextEvent', playNextEvent, { keys: ['Shift →'] }),
+    item('previousEvent', playPreviousEvent, { keys: ['Shift ←'] }),
     item('toScene', returnToOriginal, { keys: ['R'] }),
     item('otherBranch', switchToOtherBranch, { keys: ['O'] }),
     item('toStart', () => store.seekStep(0), { keys: ['Home'] }),
@@ -130,7 +131,7 @@ function clusterCommands(context: CommandContext): readonly UiCommand[] {
   commands.push(...historyCommands(context));
   if (isRaft) commands.push(settings);
   commands.push(
-    item('newCluster', () => startNewCluster(defaultScenario), { mainMenu: ['create', 3] }),
+    item('newCluster', () => startNewCluster(defaultScenario, { playing: true }), { mainMenu: ['create', 3] }),
     item('copyState', () => void copyStateToClipboard(context)),
   );
   return commands;

@@ -6,6 +6,7 @@ import type { StepIndex } from '../../run/timeline/step-index.ts';
 import { getHostNamer } from '../../texts/host-namer.ts';
 import { getMessages } from '../../texts/index.ts';
 import { openPane } from '../layout/panes.ts';
+import { playStep } from '../scene/played-step.ts';
 import { createBreakpoint, findNextBreakpointHit, findPreviousBreakpointHit } from '../store/breakpoints.ts';
 import { pauseWithNotice } from '../store/scene-actions.ts';
 import { appStore, currentTimeline, findSteppingLimit, findVisibleStep, searchRunAhead } from '../store/store.ts';
@@ -34,7 +35,7 @@ function seekAhead(find: (lastChecked: number) => number | null): void {
   const { seekStep, language } = appStore.getState();
   const { noSuchEventAhead: text } = getMessages(language).shell;
   searchRunAhead(find, (found) => {
-    if (found !== null) seekStep(found);
+    if (found !== null) playStep(() => seekStep(found));
     else pauseWithNotice(text);
   });
 }

@@ -1,6 +1,7 @@
 import { useDeferredValue, useMemo, useSyncExternalStore } from 'react';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import { getDrawnCursor } from '../store/drawn-moment.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore, currentTimeline, isRunLong } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
@@ -22,9 +23,10 @@ export interface DisplayedStep extends RenderedStep {
 
 /**
  * Minimum wall-clock time between two renders during playback: slow enough to read or hear. The picture renders in the
- * frame of each step, because the messages do, and the two must agree.
+ * frame of each step, because the messages do, and the two must agree. While a step is played, the picture follows it,
+ * and all other views show its end.
  */
-const PLAYBACK_INTERVAL_MS = { picture: null, text: 500, speech: 3000 };
+const PLAYBACK_INTERVAL_MS = { picture: null, controls: null, text: 500, speech: 3000 };
 
 type ViewKind = keyof typeof PLAYBACK_INTERVAL_MS;
 
@@ -38,16 +40,17 @@ export function useDisplayedStep(kind: ViewKind = 'text'): DisplayedStep {
   return useSyncExternalStore(subscribe, getSnapshot);
 }
 
-function readCursor(state: AppState): DisplayedStep {
-  const timeline = currentTimeline(state);
-  const { step } = state.cursor;
-  return { timeline, step, steps: timeline.steps, world: timeline.worldAt(step) };
-}
-
 function followCursor(kind: ViewKind) {
+  const readStep = (state: AppState): number => (kind === 'picture' ? getDrawnCursor(state) : state.cursor).step;
+  const readCursor = (state: AppState): DisplayedStep => {
+    const timeline = currentTimeline(state);
+    const step = readStep(state);
+    return { timeline, step, steps: timeline.steps, world: timeline.worldAt(step) };
+  };
+
   let displayed = readCursor(appStore.getState());
   const hasMoved = (state: AppState): boolean =>
-    currentTimeline(state) !== displayed.timeline || state.cursor.step !== displayed.step;
+    currentTimeline(state) !== displayed.timeline || readStep(state) !== displayed.step;
   // New steps in the timeline also need a render, but during a long-running task that waits until the task ends.
   const isOutdated = (state: AppState): boolean =>
     hasMoved(state) || (state.progress === null && displayed.timeline.steps !== displayed.steps);
@@ -56,7 +59,7 @@ function followCursor(kind: ViewKind) {
   const getDelayMs = (state: AppState): number | null => {
     if (currentTimeline(state) !== displayed.timeline) return null;
     if (state.playing) return PLAYBACK_INTERVAL_MS[kind];
-    return kind !== 'picture' && isRunLong(state) ? 0 : null;
+    return PLAYBACK_INTERVAL_MS[kind] !== null && isRunLong(state) ? 0 : null;
   };
 
   const getSnapshot = (): DisplayedStep => {

@@ -1,8 +1,8 @@
 import { isClient } from '../../engine/simulation/types.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
+import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { followServers } from '../store/view-actions.ts';
 
@@ -19,16 +19,15 @@ export function FollowBar() {
       .filter((address, nth, all) => !isClient(address) && all.indexOf(address) === nth),
   );
 
-  const { stepBack, stepForward } = appStore.getState();
   const toggle = (server: number): void =>
     followServers(followed.includes(server) ? followed.filter((other) => other !== server) : [...followed, server]);
 
   return (
     <div className="text-buttons follow-bar">
-      <Button aria-label={workbench.previousEvent} title={workbench.previousEvent} onClick={stepBack}>
+      <Button aria-label={workbench.previousEvent} title={workbench.previousEvent} onClick={playPreviousEvent}>
         <Icon name="previous" size={14} />
       </Button>
-      <Button onClick={stepForward}>
+      <Button onClick={playNextEvent}>
         {workbench.nextEvent} <Icon name="next" size={14} />
       </Button>
       <fieldset aria-label={workbench.followHelp} title={workbench.followHelp}>

@@ -1,6 +1,7 @@
 import type { StepChoice } from '../../engine/simulation/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { performActions } from '../commands/action-command.ts';
+import { playPreviousEvent } from '../scene/played-step.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 
 /** Timelines produced by a choice. At the end of one of these, undo reverts exactly that choice. */
@@ -18,5 +19,5 @@ export function undoLastChoice(): void {
   const state = appStore.getState();
   const timeline = currentTimeline(state);
   if (timelinesAfterChoice.has(timeline) && state.cursor.step === timeline.steps) state.undo();
-  else state.stepBack();
+  else playPreviousEvent();
 }

@@ -9,6 +9,7 @@ import { describeEvent } from '../../texts/describe/events.ts';
 import { listEditCommands } from '../commands/edit-commands.ts';
 import { Button } from '../controls/button.tsx';
 import { getElementCentre } from '../controls/pointing.ts';
+import { playStep } from '../scene/played-step.ts';
 import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
@@ -197,7 +198,10 @@ const Line = memo(function Line({ timeline, step, i, top, bottom, event, isCurre
   const isViolation = (timeline.index.marks(step) & StepMark.violation) !== 0;
 
   const go = (): void => {
-    goToStep(step);
+    const isNeighbour = Math.abs(step - appStore.getState().cursor.step) <= 1;
+    if (isNeighbour) playStep(() => goToStep(step));
+    else goToStep(step);
+
     if (i >= 0) appStore.getState().select({ kind: 'event', step, i });
   };
 

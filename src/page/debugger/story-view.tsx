@@ -6,6 +6,7 @@ import { listStepNumbers, type Story, type StoryItem, sliceStory } from '../../r
 import { Button } from '../controls/button.tsx';
 import { useElementSize } from '../controls/use-size.ts';
 import { useLayout } from '../layout/use-layout.ts';
+import { playStep } from '../scene/played-step.ts';
 import { goToAdjacentRow } from '../scene/row-stepping.ts';
 import { useAppState } from '../store/hooks.ts';
 import { findMovableLine } from '../store/script.ts';
@@ -57,6 +58,13 @@ export function StoryView({ story, step, events, onOpen, isOpen, before, after }
   const controls = { sheet, current, step, visible, onPress };
   const drawn = sheet.drawing.items[current];
 
+  const goToRow = (target: number): void => {
+    const isOnTheWay = (other: number | null): boolean =>
+      other !== null && Math.min(step, target) < other && other < Math.max(step, target);
+    if (sheet.targets.some(isOnTheWay)) goToStep(target);
+    else playStep(() => goToStep(target));
+  };
+
   return (
     <section
       ref={scroller}
@@ -79,7 +87,7 @@ export function StoryView({ story, step, events, onOpen, isOpen, before, after }
         current={current}
         step={step}
         visible={visible}
-        onGo={goToStep}
+        onGo={goToRow}
         onOpen={onOpen}
         onPress={isScript && hasPaneControls ? onPress : undefined}
       >
@@ -180,6 +188,6 @@ function stepByKey(
   const from = item === undefined || lines.length > 0 ? step : Math.min(step, ...listStepNumbers(item));
   const next = key === 'ArrowDown' ? stops.find((stop) => stop > step) : stops.findLast((stop) => stop < from);
   currentTarget.focus({ preventScroll: true });
-  if (next !== undefined) goToStep(next);
+  if (next !== undefined) playStep(() => goToStep(next));
   else goToAdjacentRow(key === 'ArrowDown' ? 1 : -1);
 }

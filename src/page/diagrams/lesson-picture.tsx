@@ -11,6 +11,7 @@ import { ariaRoleProps } from '../controls/pointing.ts';
 import { useElementSize } from '../controls/use-size.ts';
 import { getLessonPanes } from '../layout/lesson-panes.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { getDrawnCursor } from '../store/drawn-moment.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
@@ -39,9 +40,9 @@ function ClockChart({ size }: { readonly size: Size }) {
   const { timeline, step, world } = useDisplayedStep('picture');
   const spanUs = Math.round(US_PER_MS * (useAppState((state) => state.scenario.view?.spanMs) ?? DEFAULT_SPAN_MS));
   const displayedUs = useSyncExternalStore(subscribeFrame, () => {
-    const { playing, cursor } = appStore.getState();
+    const state = appStore.getState();
     const increment = Math.ceil(spanUs / INCREMENTS);
-    return playing ? Math.floor(appStore.playhead.displayUs / increment) * increment : cursor.atUs;
+    return state.playing ? Math.floor(appStore.playhead.displayUs / increment) * increment : getDrawnCursor(state).atUs;
   });
   const atUs = Math.max(world.nowUs, displayedUs);
   const fromUs = Math.max(0, atUs - spanUs);

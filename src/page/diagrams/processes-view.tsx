@@ -7,6 +7,7 @@ import { lazyComponent } from '../controls/lazy-component.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
+import { isPictureMoving } from '../store/drawn-moment.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { AutoFitBox, HostMenuButton } from './picture-panel.tsx';
@@ -22,7 +23,9 @@ export default function ProcessesView() {
   const asking = useAppState(isAwaitingAnswer);
   const { isDebugging } = useLayout();
   // While paused, use the cursor's exact time, because the processes' clocks keep running between events.
-  const atUs = useAppState((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
+  const atUs = useAppState((state) =>
+    isPictureMoving(state) ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs),
+  );
 
   const { hosts, columns } = buildProcessTable({ timeline, step, atUs, name, text });
   const { pending, awaits, keys, fingers, successors, predecessor } = text.lessonTexts.fields;

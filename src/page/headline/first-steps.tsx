@@ -23,7 +23,7 @@ import {
 export function FirstSteps() {
   const { firstSteps } = useText();
   const name = useHostNamer();
-  const { timeline, step, world } = useDisplayedStep('picture');
+  const { timeline, step, world } = useDisplayedStep('controls');
   const bet = useAppState((state) => state.bet);
   const isAsking = useAppState((state) => isLeaderBetOpen(state, bet));
   const favourite = useAppState((state) => getPredictedLeader(state, bet));

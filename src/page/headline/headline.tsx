@@ -9,6 +9,7 @@ import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { growFromClickedCard, useEnterAnimation } from '../controls/motion.ts';
 import { isLeaderBetOpen } from '../scene/bet.ts';
 import { computeCorrectAnswer, getDisplayedQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
+import { hasStops } from '../store/current-run.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { getStopAtCursor } from '../store/scene-stops.ts';
 import { appStore } from '../store/store.ts';
@@ -29,7 +30,7 @@ export function Headline() {
   const paced = useDisplayedStep();
   // Re-render when the loaded tools change, because they can modify the headline.
   useTools();
-  const content = useAppStateShallow((state) => buildHeadline(state, texts, paced));
+  const content = useAppStateShallow((state) => buildHeadline(getNarratedState(state), texts, paced));
   const { kind, tag = '', above = '', main, offer } = content;
   const { large, small, isLong } = splitMainText(main);
 
@@ -74,6 +75,14 @@ export function Headline() {
       <LiveRegion content={content} />
     </>
   );
+}
+
+/** While a step is played forwards, the headline tells each fact when the picture shows it. A stop's text comes at once. */
+function getNarratedState(state: AppStore): AppStore {
+  const { glide, cursor, hasStepped } = state;
+  if (glide === null || glide.drawn.step >= cursor.step || hasStops(state)) return state;
+  // The sentences of the single events on the way would only flicker.
+  return { ...state, cursor: hasStepped ? glide.from : glide.drawn };
 }
 
 /** Selects the element that the current stop highlights, and sets `data-asking` while a question is open. */

@@ -17,7 +17,7 @@ const COMMANDS: { readonly [O in Offer]: (context: CommandContext) => UiCommand 
 
 /** The next move, inside the headline. It also resumes playback, so that its effect shows. */
 export function OfferButton({ offer }: { readonly offer: Offer }) {
-  const { world } = useDisplayedStep('picture');
+  const { world } = useDisplayedStep('controls');
   const command = COMMANDS[offer](createCommandContext(world, appStore.getState()));
   if (!isEnabled(command)) return null;
   return (

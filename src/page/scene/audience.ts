@@ -1,3 +1,4 @@
+import { compareCursors } from '../../run/timeline/stop-finder.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { followOtherWindow } from '../store/scene-actions.ts';
@@ -12,7 +13,7 @@ import type { OverlayState } from '../store/view-types.ts';
  */
 const CHANNEL = getStorageKey('audience');
 
-interface ShowMessage extends Pick<AppState, 'playing' | 'speed' | 'hasStepped' | 'playUntil'> {
+interface ShowMessage extends Pick<AppState, 'playing' | 'speed' | 'hasStepped' | 'playUntil' | 'glide'> {
   readonly kind: 'show';
   readonly session: SerializedSession;
   readonly display: OverlayState;
@@ -49,13 +50,13 @@ export function syncPresentationWindows(): () => void {
   const broadcast = (): void => {
     timer = undefined;
     if (!leads) return;
-    const { playing, speed, hasStepped, playUntil } = appStore.getState();
+    const { playing, speed, hasStepped, playUntil, glide } = appStore.getState();
     const session = serializeSession(appStore.getState(), appStore.playhead.position());
     const shown = appStore.getState().overlay;
     send(
       shown.frozen
         ? { kind: 'frozen' }
-        : { kind: 'show', session, playing, speed, hasStepped, playUntil, display: shown },
+        : { kind: 'show', session, playing, speed, hasStepped, playUntil, glide, display: shown },
     );
   };
   const scheduleBroadcast = (): void => {
@@ -102,7 +103,7 @@ function getRunKey({ scenario, branches, branchId, besideId }: SerializedSession
   return JSON.stringify([scenario, branches.map(({ id, actions }) => [id, actions]), branchId, besideId]);
 }
 
-function show({ session, playing, speed, hasStepped, playUntil, display: shown }: ShowMessage): void {
+function show({ session, playing, speed, hasStepped, playUntil, glide, display: shown }: ShowMessage): void {
   const { cursor, guesses = {}, told: dismissedStop = null, chosenLine = null } = session;
   const own = appStore.getState();
   if (getRunKey(session) !== getRunKey(serializeSession(own, cursor))) {
@@ -111,7 +112,13 @@ function show({ session, playing, speed, hasStepped, playUntil, display: shown }
     const { list } = restored.view;
     own.openSession({ ...restored, firstVisit: false, view: { ...own.view, ...(list !== undefined && { list }) } });
   }
-  currentTimeline(appStore.getState()).extendTo({ steps: cursor.step });
-  seekToCursor(cursor);
-  followOtherWindow({ guesses, dismissedStop, chosenLine, speed, hasStepped, playing, playUntil, overlay: shown });
+  currentTimeline(appStore.getState()).extendTo({ steps: Math.max(cursor.step, glide?.from.step ?? 0) });
+
+  // Several messages can arrive while one step is played, and only the first starts it here.
+  const isSameStep = glide !== null && compareCursors(appStore.getState().cursor, cursor) === 0;
+  appStore.playhead.withoutFrames(() => {
+    if (!isSameStep) seekToCursor(cursor);
+    followOtherWindow({ guesses, dismissedStop, chosenLine, speed, hasStepped, playing, playUntil, overlay: shown });
+    if (glide !== null && !isSameStep) appStore.playhead.glideFrom(glide.from);
+  });
 }

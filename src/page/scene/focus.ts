@@ -4,7 +4,7 @@ import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import type { FocusJson, TableColumn, TranslatedTextJson } from '../../run/scenario/types.ts';
 import { getLastReachedStop, getRunStops, getStopAtCursor } from '../store/scene-stops.ts';
 import type { AppState } from '../store/types.ts';
-import { getActiveQuestion } from './quiz.ts';
+import { findOpenQuestion } from './quiz.ts';
 import { withoutWhatIf } from './survey.ts';
 
 /** What a stop is about. An empty list dims nothing of its kind. */
@@ -35,9 +35,9 @@ export function getStopFocus(state: AppState): StopFocus {
 
 /** Returns what the picture hides because it would give away the open question. */
 export function getHiddenByQuestion(state: AppState): NonNullable<FocusJson['hides']> {
-  const question = getActiveQuestion(state);
-  if (question?.stage !== 'asked') return 'nothing';
-  return getRunStops(state)[question.stopIndex]?.focus?.hides ?? 'commitment';
+  const stopIndex = findOpenQuestion(state);
+  if (stopIndex === null) return 'nothing';
+  return getRunStops(state)[stopIndex]?.focus?.hides ?? 'commitment';
 }
 
 /** Returns whether a question is open that commit indexes, locks, state machines or replies would give away. */

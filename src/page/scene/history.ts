@@ -8,6 +8,7 @@ import { NO_TRAIL, type Trail } from '../../run/story/trail.ts';
 import { getMessages } from '../../texts/index.ts';
 import type { RenderedStep } from '../controls/displayed-step.ts';
 import { hasStops } from '../store/current-run.ts';
+import { isPictureMoving } from '../store/drawn-moment.ts';
 import { getFixedSpeed } from '../store/playback-speed.ts';
 import { getRunStops } from '../store/scene-stops.ts';
 import { getCurrentNamer } from '../store/text.ts';
@@ -25,7 +26,7 @@ const cacheLayer = createWeakCache<World, HistoryLayer>();
 const getRingMarks = weakMemoize(createRingTrail);
 
 function getTrail(state: AppState, { timeline, step, world }: RenderedStep): Trail {
-  if (state.playing || isAwaitingAnswer(state)) return NO_TRAIL;
+  if (isPictureMoving(state) || isAwaitingAnswer(state)) return NO_TRAIL;
   const stops = hasStops(state) ? getRunStops(state) : null;
   return cacheTrail(world, [timeline, stops], () => findFigureTrail({ timeline, step, stops: stops ?? [] }));
 }

@@ -1,7 +1,8 @@
 import { createWeakCache, weakMemoize } from '../../base/memoize.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { findHeadline, type Headline } from '../../run/story/headlines.ts';
-import { type Pace, Pacer } from '../../run/story/pace.ts';
+import { Pacer } from '../../run/story/pace.ts';
+import type { Pace } from '../../run/timeline/speed-limits.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import { describeEvent } from '../../texts/describe/events.ts';

@@ -20,6 +20,7 @@ import {
 } from '../store/store.ts';
 import { findNextSceneGenerator } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
+import { playStep } from './played-step.ts';
 import { getAdjacentScene, openSceneByRef } from './playlist.ts';
 import { type ActiveQuestion, getActiveQuestion, REVEALED_WITHOUT_GUESS, revealAnswerWithoutGuess } from './quiz.ts';
 
@@ -96,7 +97,7 @@ export function stepByStop(direction: 1 | -1): boolean {
   const isPresenting = isPresentationMode(state);
   if (direction === 1 && !isPresenting && isAtSceneEnd(state)) return false;
 
-  if (direction === -1 && !isPresenting && isAtFirstStop()) state.seekStep(0);
+  if (direction === -1 && !isPresenting && isAtFirstStop()) playStep(() => state.seekStep(0));
   else if (direction === -1) void rewindToPreviousStop();
   else if (!isPresenting || !hasJustAutoPaused()) void advanceScene();
   return true;
@@ -115,12 +116,12 @@ export async function advanceScene(): Promise<void> {
   else if (question?.stage === 'asked' || question?.stage === 'running')
     revealAnswerWithoutGuess(question.stopIndex, skipToNextStop);
   else if (question?.stage === 'resolved' && hasUnreadStopText(state, question)) dismissAnswer(question.stopIndex);
-  else if (isNextStopImmediate(state)) state.jumpToStop(1);
+  else if (isNextStopImmediate(state)) playStep(() => state.jumpToStop(1));
   else state.play();
   if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();
 }
 
-/** A line such as a crash or a question takes no time, so there is nothing to play. */
+/** A line such as a crash or a question takes no virtual time, so playback would have nothing to do. */
 function isNextStopImmediate(state: AppState): boolean {
   return getStopFinder(state).nearest(state.cursor, 1)?.atUs === state.cursor.atUs;
 }
@@ -178,9 +179,15 @@ export async function rewindToPreviousStop(): Promise<void> {
     return;
   }
   const before = isAtFirstStop() ? getAdjacentScene(appStore.getState(), -1) : null;
-  if (before !== null) await openPreviousScene(before);
-  else appStore.getState().jumpToStop(-1);
-  reopenQuestion();
+  if (before !== null) {
+    await openPreviousScene(before);
+    return reopenQuestion();
+  }
+
+  playStep(() => {
+    appStore.getState().jumpToStop(-1);
+    reopenQuestion();
+  });
 }
 
 /** Returns whether the cursor is on the root branch, paused, with no stop before it. */

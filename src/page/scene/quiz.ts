@@ -84,9 +84,16 @@ export function getDisplayedQuestion(state: AppState): DisplayedQuestion | null 
     : { ...active, json };
 }
 
+/** Returns the stop whose question awaits an answer, or null. It stays open until a step away from it has been played. */
+export function findOpenQuestion(state: AppState): number | null {
+  const question = getActiveQuestion(state);
+  if (question?.stage === 'asked') return question.stopIndex;
+  return state.glide === null ? null : findOpenQuestion({ ...state, cursor: state.glide.from, glide: null });
+}
+
 /** Returns whether a question awaits an answer. The picture then hides the marks that would give it away. */
 export function isAwaitingAnswer(state: AppState): boolean {
-  return getActiveQuestion(state)?.stage === 'asked';
+  return findOpenQuestion(state) !== null;
 }
 
 /** Returns whether an unanswered question lies at or after the cursor. The run's future would give its answer away. */

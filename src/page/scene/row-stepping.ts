@@ -4,14 +4,15 @@ import { simulateAhead } from '../../run/timeline/look-ahead.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
+import { playNextEvent, playStep } from './played-step.ts';
 
 /** Goes to the next or previous row of the story. Without one, it goes on by events or back to the start. */
 export function goToAdjacentRow(direction: 1 | -1): void {
   const { step } = appStore.playhead.settle();
   const state = appStore.getState();
   const found = findAdjacentRowStep(currentTimeline(state), step, direction);
-  if (found === null && direction === 1) state.stepForward();
-  else state.openAt(found ?? 0, 0);
+  if (found === null && direction === 1) playNextEvent();
+  else playStep(() => state.openAt(found ?? 0, 0));
 }
 
 /** Enough for a few elections. A cluster without a majority would go on for ever. */
@@ -21,7 +22,7 @@ const MAX_WHAT_IF_US = US_PER_SECOND;
 export function advanceWhatIf(): boolean {
   appStore.playhead.settle();
   const next = findNextWhatIfStep(appStore.getState());
-  if (next !== null) appStore.getState().openAt(next, 0);
+  if (next !== null) playStep(() => appStore.getState().openAt(next, 0));
   return next !== null;
 }
 

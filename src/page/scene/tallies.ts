@@ -8,6 +8,7 @@ import { compareCursors } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessages } from '../../texts/index.ts';
 import { hasStops } from '../store/current-run.ts';
+import { getDrawnCursor, isPictureMoving } from '../store/drawn-moment.ts';
 import { getRunStops, getStopFinder } from '../store/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import { getCurrentNamer } from '../store/text.ts';
@@ -64,15 +65,15 @@ const cacheLayer = createWeakCache<Timeline, TallyLayer>();
  * a scene. `isNarrated` is false during fast playback, when no headline tells of a decision that has been made.
  */
 export function getTallyLayer(state: AppState, survey: SceneSurvey | null, isNarrated: boolean): TallyLayer {
-  const { scenario, cursor, playing, language } = state;
-  const { step } = cursor;
+  const { scenario, language } = state;
+  const { step } = getDrawnCursor(state);
   const timeline = currentTimeline(state);
   const stops = hasStops(state) ? getRunStops(state) : NO_STOPS;
   const name = getCurrentNamer(state);
   const text = getMessages(language);
 
   const isAsking = isAwaitingAnswer(state);
-  const isBetweenStops = playing && stops.length > 0 && !isNarrated;
+  const isBetweenStops = isPictureMoving(state) && stops.length > 0 && !isNarrated;
   const omitsPossible = isBetweenStops || (stops.length > 0 && isQuestionAhead(state, stops));
   const keepsDecided = isNarrated || stops.length > 0;
   const dependencies = [step, stops, survey, name, text, isAsking, isBetweenStops, omitsPossible, keepsDecided];

@@ -5,8 +5,8 @@ import { getScriptLine, getStepAfterLine } from '../store/script.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
-export function pauseAfterLine(state: AppState, line: number): void {
-  const step = getStepAfterLine(state, line);
+function pauseAtScriptEnd(state: AppState): void {
+  const step = getStepAfterLine(state, Infinity);
   const timeline = currentTimeline(state);
   timeline.extendTo({ steps: step });
   schedulePause({ step, atUs: timeline.index.atUs(step) });
@@ -17,7 +17,7 @@ export function followPlayback(state: AppState, before: AppState): void {
   if (!state.playing || before.playing || hasStops(before) || getScriptLine(before) === null) return;
 
   const { cursor, branches, language } = state;
-  if (cursor.step < getStepAfterLine(state, Infinity)) return pauseAfterLine(state, Infinity);
+  if (cursor.step < getStepAfterLine(state, Infinity)) return pauseAtScriptEnd(state);
 
   const name = getMessages(language).shell.branchName(branches.length + 1);
   continueOnNewBranch({

@@ -1,7 +1,7 @@
+import { playStep } from '../scene/played-step.ts';
 import { findStopByIndex, getRunStops, getStopFinder } from '../store/scene-stops.ts';
 import { chooseScriptLine, getStepAfterLine, getSteppedLine } from '../store/script.ts';
 import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
-import { pauseAfterLine } from './playback.ts';
 
 /** Moves through a script by its lines while it is edited. */
 
@@ -17,15 +17,8 @@ export function goToLine(line: number): void {
 }
 
 export function playLines(first: number, last: number): void {
-  const state = appStore.getState();
-  const { index } = currentTimeline(state);
-  const from = getStepAfterLine(state, first - 1);
-  goToLine(last);
-  if (appStore.playhead.reducedMotion() || index.atUs(from) === appStore.getState().cursor.atUs) return;
-
-  state.openAt(from, 0);
-  state.play();
-  pauseAfterLine(state, last);
+  goToLine(first - 1);
+  playStep(() => goToLine(last));
 }
 
 export function stepByLine(direction: 1 | -1): void {
@@ -37,10 +30,18 @@ export function stepByLine(direction: 1 | -1): void {
   if (direction === 1) {
     const isUnderWay = state.cursor.step < getStepAfterLine(state, current);
     const next = isUnderWay ? current : lines.find((line) => line > current);
-    if (next !== undefined) goToLine(next);
+    if (next !== undefined) playStep(() => goToLine(next));
     return;
   }
 
   const played = lines.findLast((line) => line <= current);
-  if (played !== undefined) goToLine(lines.findLast((line) => line < played) ?? played - 1);
+  if (played !== undefined) playStep(() => goToLine(lines.findLast((line) => line < played) ?? played - 1));
+}
+
+/** Whether at most one line that changes the run lies between the cursor and the end of a line. */
+export function isNeighbouringLine(line: number): boolean {
+  const state = appStore.getState();
+  const ends = [state.cursor.step, getStepAfterLine(state, line)];
+  const lines = currentTimeline(state).spec.script?.lines ?? [];
+  return !lines.some(({ lastStep }) => Math.min(...ends) < lastStep && lastStep < Math.max(...ends));
 }

@@ -1,7 +1,9 @@
 import { delay } from '../../scheduler/run-work.ts';
+import { playStep } from '../scene/played-step.ts';
 import { prepareDraft, tryGetDraft } from '../store/script-drafts.ts';
 import { appStore } from '../store/store.ts';
 import { applyEdit, moveToLine, type ScriptEdit } from './editing.ts';
+import { isNeighbouringLine } from './stepping.ts';
 
 /** Typing never waits for the run: the editor paints its text first, and the store follows once that is compiled. */
 
@@ -53,6 +55,7 @@ export function finishPendingEdit(maxMs = Infinity): void {
 
 export function followCaret(line: number): void {
   const waiting = getPending();
-  if (waiting === null) moveToLine(line);
-  else waiting.edit = { text: waiting.edit.text, line, isTyping: false };
+  if (waiting !== null) waiting.edit = { text: waiting.edit.text, line, isTyping: false };
+  else if (isNeighbouringLine(line)) playStep(() => moveToLine(line));
+  else moveToLine(line);
 }

@@ -2,6 +2,8 @@ import { appStore } from '../store/store.ts';
 
 /** Each step renders the whole picture, so fast playback skips the frames that follow one too closely. */
 const MIN_RENDER_INTERVAL_MS = 30;
+/** Up to this speed, in virtual seconds per real second, the eye follows a message and would see a skipped frame. */
+const MAX_SMOOTH_SPEED = 0.1;
 
 /**
  * Starts the page's only requestAnimationFrame loop, which runs while something moves and the page is visible. Returns
@@ -10,14 +12,14 @@ const MIN_RENDER_INTERVAL_MS = 30;
 export function startFrameLoop(): () => void {
   let last: number | null = null;
   let pending = false;
-  let hasRendered = false;
+  let maySkip = false;
 
   const frame = (now: number): void => {
     pending = false;
-    if (last === null || !hasRendered || now - last >= MIN_RENDER_INTERVAL_MS) {
-      const { cursor } = appStore.getState();
+    if (last === null || !maySkip || now - last >= MIN_RENDER_INTERVAL_MS) {
+      const { cursor, speed } = appStore.getState();
       appStore.playhead.frame(last === null ? 0 : now - last);
-      hasRendered = appStore.getState().cursor.step !== cursor.step;
+      maySkip = (speed ?? 0) > MAX_SMOOTH_SPEED && appStore.getState().cursor.step !== cursor.step;
       last = now;
     }
     request();
@@ -33,11 +35,18 @@ export function startFrameLoop(): () => void {
     if (appStore.getState().progress === null) requestAnimationFrame(frame);
     else requestAnimationFrame((now) => setTimeout(frame, 0, now));
   };
+
+  const listening = new AbortController();
+  const { signal } = listening;
   appStore.playhead.onWake(request);
-  document.addEventListener('visibilitychange', request);
+  document.addEventListener('visibilitychange', request, { signal });
+  // Any input completes a step that is being played, so that the user sees the moment at which it acts.
+  for (const type of ['pointerdown', 'keydown'])
+    addEventListener(type, () => appStore.playhead.settle(), { capture: true, signal });
+
   request();
   return () => {
     appStore.playhead.onWake(() => undefined);
-    document.removeEventListener('visibilitychange', request);
+    listening.abort();
   };
 }

@@ -2,7 +2,9 @@ import type { StoreApi } from 'zustand/vanilla';
 import { clamp } from '../../base/clamp.ts';
 import { US_PER_MS } from '../../base/time.ts';
 import type { AsyncWork, Work } from '../../base/work.ts';
-import type { Pace } from '../../run/story/pace.ts';
+import { type Glide, planGlide } from '../../run/timeline/glide.ts';
+import { type DrawnMoment, isInstantDelivery } from '../../run/timeline/message-progress.ts';
+import type { Pace } from '../../run/timeline/speed-limits.ts';
 import { toCursor } from '../../run/timeline/stop-finder.ts';
 import type { SimulationLimit, Timeline } from '../../run/timeline/timeline.ts';
 import { runSlice, runWork } from '../../scheduler/run-work.ts';
@@ -11,10 +13,8 @@ import { notifyFrameListeners } from './frame.ts';
 import { DEFAULT_SPEED, getFixedSpeed } from './playback-speed.ts';
 import { getStopFinder } from './scene-stops.ts';
 import { precomputeStepData } from './step-data.ts';
-import type { AppState, AppStore, RunCursor } from './types.ts';
+import type { AppState, AppStore, FrameMotion, RunCursor } from './types.ts';
 
-/** Duration of the animation for a single manual step, in wall-clock milliseconds. */
-const GLIDE_MS = 320;
 /** Caps a frame's elapsed wall-clock time, so that playback does not jump after the tab was suspended. */
 const MAX_FRAME_MS = 100;
 /** Wall-clock time that a frame may spend simulating. The clock is checked every `STEPS_PER_BUDGET_CHECK` steps. */
@@ -31,10 +31,8 @@ interface Task {
   readonly onCancel?: () => void;
 }
 
-interface Glide {
-  readonly toStep: number;
-  readonly fromUs: number;
-  readonly toUs: number;
+interface RunningGlide extends Glide {
+  readonly from: RunCursor;
   readonly elapsedMs: number;
 }
 
@@ -52,7 +50,25 @@ function* withCallback<Result>(work: Work<Result, number>, onDone: (result: Resu
 }
 
 function toConstantPace(speed: number): Pace {
-  return { usPerMs: speed * US_PER_MS, untilUs: Infinity };
+  return () => speed * US_PER_MS;
+}
+
+/** A forecast of the playhead's motion proceeds in intervals of this many wall-clock ms. */
+const FORECAST_INTERVAL_MS = 40;
+
+function getPlaybackMotion(pace: Pace, atUs: number): FrameMotion {
+  const forecastUs = (ms: number): number => {
+    let reachedUs = atUs;
+    for (let passed = 0; passed < ms; passed += FORECAST_INTERVAL_MS)
+      reachedUs += FORECAST_INTERVAL_MS * pace(reachedUs);
+    return reachedUs;
+  };
+  return { usPerMs: pace(atUs), forecastUs };
+}
+
+function getGlideMotion({ momentAt, elapsedMs }: RunningGlide): FrameMotion {
+  const forecastUs = (ms: number): number => momentAt(elapsedMs + ms).atUs;
+  return { usPerMs: Math.abs(forecastUs(FORECAST_INTERVAL_MS) - forecastUs(0)) / FORECAST_INTERVAL_MS, forecastUs };
 }
 
 /** Clamps a cursor to the simulated steps, and its time to the interval between its step and the next. */
@@ -64,12 +80,13 @@ export function clampCursorToRun(timeline: Timeline, { step, atUs }: RunCursor):
 }
 
 /**
- * The exact virtual time being displayed, including times between steps. Kept outside the store, so that frames without
- * a step notify only the animated elements.
+ * The exact virtual time, including times between steps. Kept outside the store, so that frames without a step notify
+ * only the animated elements. A glide changes only what is drawn: the cursor and `position` are already at its end.
  */
 export class Playhead {
   private atUs = 0;
-  private glide: Glide | null = null;
+  private glide: RunningGlide | null = null;
+  private isSilent = false;
   private task: Task | null = null;
   private readonly api: StoreApi<AppStore>;
   private wake: () => void = () => undefined;
@@ -85,9 +102,8 @@ export class Playhead {
     this.api = api;
     api.subscribe((state, before) => {
       if (state.playing !== before.playing || state.cursor !== before.cursor || state.branchId !== before.branchId) {
-        if (state.cursor !== before.cursor && state.cursor.atUs !== this.atUs && this.glide === null) {
-          this.atUs = state.cursor.atUs;
-        }
+        if (state.cursor !== before.cursor) this.atUs = state.cursor.atUs;
+        this.setGlide(null);
         this.notifyListeners();
         if (this.isMoving) this.wake();
       }
@@ -113,16 +129,25 @@ export class Playhead {
     return this.atUs <= cursor.atUs ? cursor : { step: cursor.step, atUs: this.atUs };
   }
 
-  /** Starts a short animation to a step that has already been simulated. */
-  glideTo(step: number): void {
-    const timeline = this.timeline();
-    const toUs = timeline.index.atUs(step);
-    if (this.reducedMotion() || toUs === this.atUs) {
-      this.setCursor({ step, atUs: toUs });
-      return;
-    }
-    this.glide = { toStep: step, fromUs: this.atUs, toUs, elapsedMs: 0 };
+  /** Plays the way from another moment of the run to the cursor. Playback waits meanwhile. */
+  glideFrom(from: RunCursor): void {
+    const glide = this.reducedMotion() ? null : planGlide(this.timeline(), from, this.position());
+    if (glide === null) return;
+    this.setGlide({ ...glide, from, elapsedMs: 0 });
+    this.notifyListeners();
     this.wake();
+  }
+
+  /** Draws one frame after `change`, and none during it, so that a glide's end is not drawn before its start. */
+  withoutFrames(change: () => void): void {
+    const wasSilent = this.isSilent;
+    this.isSilent = true;
+    try {
+      change();
+    } finally {
+      this.isSilent = wasSilent;
+    }
+    this.notifyListeners();
   }
 
   /** Starts a time-sliced seek to a distant step, or only as far as `untilUs`. */
@@ -198,15 +223,18 @@ export class Playhead {
     this.api.setState((state) => ({ cursor, revision: state.revision + 1 }));
   }
 
-  /** Completes any running animation and returns the exact cursor. Call this before changing the cursor. */
+  /** Completes any glide and returns the exact cursor. Call this before changing the cursor. */
   settle(): RunCursor {
-    if (this.glide !== null) this.setCursor({ step: this.glide.toStep, atUs: this.glide.toUs });
+    if (this.glide !== null) {
+      this.setGlide(null);
+      this.notifyListeners();
+    }
     return this.position();
   }
 
   /** Resynchronizes with the store's cursor after it was set elsewhere, cancelling any animation or task. */
   refresh(): void {
-    this.glide = null;
+    this.setGlide(null);
     this.dropTask();
     this.atUs = this.api.getState().cursor.atUs;
     this.notifyListeners();
@@ -220,24 +248,56 @@ export class Playhead {
     else if (this.api.getState().playing) this.advancePlayback(ms);
   }
 
-  private advanceGlide(glide: Glide, ms: number): void {
+  private advanceGlide(glide: RunningGlide, ms: number): void {
     const elapsedMs = glide.elapsedMs + ms;
-    if (elapsedMs >= GLIDE_MS) {
-      this.setCursor({ step: glide.toStep, atUs: glide.toUs });
-      return;
-    }
-    const remaining = 1 - elapsedMs / GLIDE_MS;
-    this.glide = { ...glide, elapsedMs };
-    this.atUs = glide.toUs - Math.round((glide.toUs - glide.fromUs) * remaining * remaining * remaining);
+    this.setGlide(elapsedMs < glide.durationMs ? { ...glide, elapsedMs } : null);
     this.notifyListeners();
   }
 
+  /** Like the cursor during playback, the store's `glide` changes only with the step. */
+  private setGlide(glide: RunningGlide | null): void {
+    this.glide = glide;
+    const stored = this.api.getState().glide;
+    if (glide === null) {
+      if (stored !== null) this.api.setState({ glide: null });
+      return;
+    }
+
+    const { from } = glide;
+    const { step, atUs } = glide.momentAt(glide.elapsedMs);
+    if (stored?.from !== from || stored.drawn.step !== step)
+      this.api.setState({ glide: { from, drawn: { step, atUs } } });
+  }
+
   private advancePlayback(ms: number): void {
-    const { cursor } = this.api.getState();
-    const timeline = this.timeline();
     const goalUs = this.getFrameGoalUs(ms);
     // If the frame's budget does not suffice, later frames do the rest.
-    runSlice(extendTimeline(timeline, { atUs: goalUs }), SIMULATION_BUDGET_PER_FRAME_MS);
+    runSlice(extendTimeline(this.timeline(), { atUs: goalUs }), SIMULATION_BUDGET_PER_FRAME_MS);
+
+    const instant = this.findInstantDelivery(goalUs);
+    if (instant === null) return this.playUpTo(goalUs);
+    this.withoutFrames(() => {
+      this.playUpTo(instant.atUs);
+      if (this.position().step > instant.step) this.glideFrom(instant);
+    });
+  }
+
+  /** Returns the moment before the next delivery that no speed can show. A fixed speed has no time to spare for it. */
+  private findInstantDelivery(goalUs: number): RunCursor | null {
+    const state = this.api.getState();
+    if (getFixedSpeed(state) !== null) return null;
+
+    const timeline = this.timeline();
+    const lastStep = timeline.index.stepAt(goalUs);
+    for (let { step } = state.cursor; step < lastStep; step++)
+      if (isInstantDelivery(timeline, step + 1)) return { step, atUs: timeline.index.atUs(step) };
+    return null;
+  }
+
+  /** Moves the cursor to a time, or pauses at the first reason to do so. */
+  private playUpTo(goalUs: number): void {
+    const { cursor } = this.api.getState();
+    const timeline = this.timeline();
 
     const broken = timeline.violations.find((violation) => violation.step > cursor.step && violation.atUs <= goalUs);
     if (broken !== undefined && !expectsViolations(this.api.getState())) {
@@ -274,13 +334,16 @@ export class Playhead {
     else this.api.setState((state) => ({ cursor: { step, atUs: this.atUs }, revision: state.revision + 1 }));
   }
 
-  private getFrameGoalUs(ms: number): number {
+  private getPace(): Pace {
     const speed = getFixedSpeed(this.api.getState());
-    const { usPerMs, untilUs } =
-      speed === null ? this.getAutomaticPace(this.timeline(), this.position()) : toConstantPace(speed);
-    const advanceUs = this.remainderUs + ms * usPerMs;
+    return speed === null ? this.getAutomaticPace(this.timeline(), this.position()) : toConstantPace(speed);
+  }
+
+  private getFrameGoalUs(ms: number): number {
+    const pace = this.getPace();
+    const advanceUs = this.remainderUs + ms * pace(this.atUs);
     this.remainderUs = advanceUs - Math.round(advanceUs);
-    return Math.min(this.atUs + Math.round(advanceUs), untilUs);
+    return this.atUs + Math.round(advanceUs);
   }
 
   /** Returns the earliest breakpoint hit up to `goalUs`, or null. */
@@ -316,12 +379,6 @@ export class Playhead {
     }));
   }
 
-  private setCursor(cursor: RunCursor): void {
-    this.glide = null;
-    this.atUs = cursor.atUs;
-    this.api.setState((state) => ({ cursor, revision: state.revision + 1 }));
-  }
-
   private timeline(): Timeline {
     const { branches, branchId } = this.api.getState();
     const branch = branches.find((other) => other.id === branchId);
@@ -330,8 +387,15 @@ export class Playhead {
   }
 
   private notifyListeners(): void {
-    const { cursor } = this.api.getState();
-    notifyFrameListeners({ world: this.timeline().worldAt(cursor.step), displayUs: this.atUs });
+    if (this.isSilent) return;
+    const { glide } = this;
+    const timeline = this.timeline();
+    const { step, atUs, towardsNext }: DrawnMoment = glide?.momentAt(glide.elapsedMs) ?? this.position();
+
+    let motion: FrameMotion | null = null;
+    if (glide !== null) motion = getGlideMotion(glide);
+    else if (this.api.getState().playing) motion = getPlaybackMotion(this.getPace(), atUs);
+    notifyFrameListeners({ timeline, world: timeline.worldAt(step), displayUs: atUs, towardsNext, motion });
   }
 }
 

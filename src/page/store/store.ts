@@ -249,10 +249,8 @@ function navigationActions() {
       if (next > findSteppingLimit(appStore.getState())) return notify(texts().scriptEnds);
 
       timeline().extendTo({ steps: next });
-      if (timeline().steps >= next) {
-        appStore.setState({ playing: false, hasStepped: true, notice: null });
-        appStore.playhead.glideTo(next);
-      } else notify(timeline().isFull ? null : texts().nothingLeft);
+      if (timeline().steps >= next) seekStep(next);
+      else notify(timeline().isFull ? null : texts().nothingLeft);
     },
     stepBack: () => {
       const { step } = appStore.playhead.settle();
@@ -361,6 +359,7 @@ function snapshot(): UndoSnapshot {
 }
 
 function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
+  appStore.playhead.settle();
   // A run restored from a session has not been simulated yet, and the cursor must stay within the simulated steps.
   const run = next.branches.find((branch) => branch.id === next.branchId)?.timeline;
   if (run !== undefined && next.cursor.step > run.steps + MAX_SYNC_SEEK_STEPS) {

@@ -3,6 +3,7 @@ import type { Address } from '../../engine/simulation/types.ts';
 import type { Query } from '../../run/query/compile.ts';
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
+import type { DrawnMoment } from '../../run/timeline/message-progress.ts';
 import type { StepMarkName } from '../../run/timeline/step-index.ts';
 import type { RunCursor } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -194,8 +195,19 @@ export interface AppActions {
 
 export type AppStore = AppState & AppActions;
 
-/** What to render in a frame. `displayUs` runs ahead of the cursor during a step animation and during playback. */
-export interface AnimationFrameState {
+/** How the picture moves on from a frame. */
+export interface FrameMotion {
+  /** Virtual µs per wall-clock ms, in either direction. */
+  readonly usPerMs: number;
+  /** Returns the virtual time that will be drawn after some wall-clock time. */
+  readonly forecastUs: (ms: number) => number;
+}
+
+/** What to render in a frame. It is ahead of the cursor during playback, and on its way there while a step is played. */
+export interface AnimationFrameState extends Pick<DrawnMoment, 'towardsNext'> {
+  readonly timeline: Timeline;
   readonly world: World;
   readonly displayUs: number;
+  /** Null at rest. */
+  readonly motion: FrameMotion | null;
 }

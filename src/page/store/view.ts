@@ -1,4 +1,5 @@
 import type { ColumnChoices } from '../../picture/figure/logs.ts';
+import type { RunPosition } from '../../picture/figure/subject.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { LogicalClockKind, PictureName } from '../../run/scenario/types.ts';
@@ -73,6 +74,8 @@ export interface ViewState {
   readonly storySubject: { readonly timeline: Timeline; readonly step: number } | null;
   /** The cursor, for as long as it is where the user has pointed in the story. Actions there keep the later ones. */
   readonly insertionPoint: { readonly step: number } | null;
+  /** While a step is played: where it began, and how far the picture has got. The cursor is already at its end. */
+  readonly glide: { readonly from: RunPosition; readonly drawn: RunPosition } | null;
   /** The time at which two runs side by side first differ, once it is known. */
   readonly firstDifferenceUs: number | null;
   /** The rule whose link the user last followed. A new object each time, so that the same rule can be shown again. */
@@ -124,6 +127,7 @@ const VIEW_FIELDS = {
   everyEvent: { home: 'nowhere', initial: null },
   followedServers: { home: 'nowhere', initial: [], isPerScene: true },
   storySubject: { home: 'nowhere', initial: null },
+  glide: { home: 'nowhere', initial: null },
   insertionPoint: { home: 'nowhere', initial: null },
   firstDifferenceUs: { home: 'nowhere', initial: null },
   requestedRule: { home: 'nowhere', initial: null },

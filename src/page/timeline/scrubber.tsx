@@ -13,6 +13,7 @@ import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { useElementSize } from '../controls/use-size.ts';
 import { useWork } from '../controls/use-work.ts';
+import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findOriginalSceneBranch, hasStops } from '../store/current-run.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
@@ -183,10 +184,10 @@ function onKey(event: KeyboardEvent): void {
   const store = appStore.getState();
   const { step } = store.cursor;
   const moves: { readonly [key: string]: () => void } = {
-    ArrowRight: event.shiftKey ? store.stepForward : () => goToNextStopOrEvent(),
-    ArrowLeft: event.shiftKey ? store.stepBack : () => goToPreviousStopOrEvent(),
-    ArrowUp: store.stepForward,
-    ArrowDown: store.stepBack,
+    ArrowRight: event.shiftKey ? playNextEvent : () => goToNextStopOrEvent(),
+    ArrowLeft: event.shiftKey ? playPreviousEvent : () => goToPreviousStopOrEvent(),
+    ArrowUp: playNextEvent,
+    ArrowDown: playPreviousEvent,
     Home: () => store.seekStep(0),
     End: () => store.seekStep(Number.MAX_SAFE_INTEGER),
     // In a scene, leave PageUp and PageDown to the global shortcuts, because presentation clickers send them.

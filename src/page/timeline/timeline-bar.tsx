@@ -98,7 +98,7 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
     const line = getReachedLine(state);
     return line === null ? null : actionBar.lineOf(line, Math.max(line, countScriptLines(state)));
   });
-  const { step: cursorStep, timeline } = useDisplayedStep('picture');
+  const { step: cursorStep, timeline } = useDisplayedStep('controls');
   const step = useAppState((state) => findVisibleStep(state, cursorStep, -1));
   const lastStep = useAppState((state) => findVisibleStep(state, timeline.steps, -1));
   // Re-render as a long-running task progresses, so that the event count includes the steps that it simulates.

@@ -12,6 +12,7 @@ import {
   type OccupiedAreas,
 } from '../layout/cluster-layout.ts';
 import { FontSize } from '../layout/font-size.ts';
+import { listLanesOfHost } from '../layout/message-lane.ts';
 import {
   type Box,
   boxAround,
@@ -37,7 +38,7 @@ import {
 } from './mark.ts';
 import { getMessageAppearance, withoutLabel } from './message-appearance.ts';
 import { drawMessageGlyph, getGlyphHalfSize, OUTLINE_STYLE } from './message-glyph.ts';
-import { type Annotation, frameAsTag, listClientTagPositions, type TagOption } from './tags.ts';
+import { type Annotation, frameAsTag, isClearOfLanes, listClientTagPositions, type TagOption } from './tags.ts';
 
 const POINT_OWNER_RADIUS = 4;
 const MIN_DISTANCE_TO_CUT = 5;
@@ -86,7 +87,7 @@ export class AnnotationLayout {
     const box = boxAround(middle, { width: form.width / 2, height: form.height / 2 });
     const fits =
       isAreaFree(box, this.taken) &&
-      !this.coversArrow(middle, form) &&
+      !isOnArrow(box, this.taken) &&
       this.taken.cuts.every((point) => distanceToBox(point, box) >= 5);
     if (fits) this.place(box, className, form);
     return fits;
@@ -100,11 +101,6 @@ export class AnnotationLayout {
     const paper = expandBox(this.taken.paper, 0, -TEXT_OVERHANG);
     const box = boxAround(middle, { width: width / 2, height: height / 2 });
     return isAreaFree(box, { ...this.taken, paper, circles, boxes });
-  }
-
-  coversArrow(middle: Point, { width, height }: Size): boolean {
-    const box = boxAround(middle, { width: width / 2, height: height / 2 });
-    return isOnArrow(box, this.taken);
   }
 
   addTag(owner: Address, middle: Point, className: string, tag: Annotation, label: string): void {
@@ -209,9 +205,14 @@ export function addClientStatus(notes: AnnotationLayout, client: ClientMember, c
     .flatMap((tag) => listClientTagPositions(context.scene, address, tag).map((middle) => ({ tag, middle })));
 
   const hasRoom = ({ middle, tag }: TagOption): boolean => notes.hasRoomForTag(address, middle, tag);
-  const clear = options.find((option) => hasRoom(option) && !notes.coversArrow(option.middle, option.tag));
-  const chosen = clear ?? (isEssential ? options.find(hasRoom) : undefined);
-  if (chosen !== undefined) notes.addTag(address, chosen.middle, 'client-words', chosen.tag, whole);
+  const server = client.pending.first?.server ?? client.finished.get(client.finished.length - 1)?.server;
+  const lanes = listLanesOfHost(context.scene, address, server === undefined ? [] : [server]);
+  const chosen = options.find((option) => hasRoom(option) && isClearOfLanes(option, lanes)) ?? options.find(hasRoom);
+  if (chosen === undefined) return;
+
+  const box = boxAround(chosen.middle, { width: chosen.tag.width / 2, height: chosen.tag.height / 2 });
+  if (isEssential === true || !isOnArrow(box, notes.taken))
+    notes.addTag(address, chosen.middle, 'client-words', chosen.tag, whole);
 }
 
 interface ClientStatus {

@@ -14,7 +14,7 @@ import {
   type OccupiedAreas,
 } from '../layout/cluster-layout.ts';
 import type { DetailLevel } from '../layout/detail-level.ts';
-import { type Box, distance, type Point, type Size } from '../layout/point.ts';
+import { distance, ORIGIN, type Point, type Size } from '../layout/point.ts';
 import { LARGE_CLUSTER_SIZE, SERVER_RADIUS } from '../layout/ring.ts';
 import {
   AnnotationLayout,
@@ -49,7 +49,9 @@ import {
 } from './hosts.ts';
 import { addMajorityLabels, drawMajorityOutlines, type LabelledMajority } from './majorities.ts';
 import { type Figure, type FigureMark, groupAt } from './mark.ts';
-import { drawMessageTrail, drawPlacedMessage, layOutMessages } from './message-layout.ts';
+import { layOutMessages } from './message-layout.ts';
+import { drawMessageTrail, drawPlacedMessage } from './message-marks.ts';
+import { drawFigureNames } from './message-names.ts';
 import type { FigureInput } from './subject.ts';
 import { addTimeoutLabel } from './timeout-label.ts';
 import { formatFigureTitle } from './title.ts';
@@ -61,7 +63,7 @@ const DEFAULT_SIZE = { width: 520, height: 476 };
  * Draws the cluster at a moment. The live view draws the same layers in the same order, updating each as it changes.
  */
 export function buildClusterFigure(
-  { timeline, step, atUs, name, text, isCommitmentHidden = false, omits }: FigureInput,
+  { timeline, step, atUs, pace, name, text, isCommitmentHidden = false, omits }: FigureInput,
   size: Size = DEFAULT_SIZE,
   addMarks?: ClusterOverlay,
 ): Figure {
@@ -78,7 +80,8 @@ export function buildClusterFigure(
     addMarks,
     atFault: listViolatingServers({ timeline, step }),
   });
-  const messages = layOutMessages(world, setting, atUs, notes.taken);
+  const moment = { timeline, world, step, atUs, usPerMs: pace?.(atUs) };
+  const messages = layOutMessages(moment, setting);
 
   const filled = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
   const hosts = world.hosts.map((host) => {
@@ -91,10 +94,13 @@ export function buildClusterFigure(
     ...network.connections.flatMap((connection) => connection.marks),
     ...lines,
     ...notes.gauges.map(filled),
-    ...messages.flatMap(drawMessageTrail),
+    ...messages.map((message) => groupAt(ORIGIN, drawMessageTrail(message), { opacity: message.opacity })),
     ...hosts,
     ...notes.marks,
-    ...messages.map((message) => groupAt(message.at, drawPlacedMessage(message))),
+    ...drawFigureNames({ messages, moment, context: setting, taken: notes.taken }, pace),
+    ...messages
+      .toReversed()
+      .map((message) => groupAt(message.at, drawPlacedMessage(message), { opacity: message.opacity })),
   ];
   return {
     title: formatFigureTitle(text.cluster.ring, { step, atUs, name, text }),
@@ -125,15 +131,13 @@ interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly atFault: readonly Address[];
   /** Events whose messages are drawn as traces. */
   readonly events?: readonly TraceEvent[];
-  /** The areas of messages that stay where they are, so that the traces must avoid them. */
-  readonly keptBoxes?: readonly Box[];
   readonly selected?: Address | null;
   readonly majorities?: readonly LabelledMajority[];
   /** Leaves out each server's list of members, because tallies beside the cluster show the voters. */
   readonly omitsConfigurations?: boolean;
 }
 
-/** Builds the lines below the hosts and the annotations beside them. Messages are laid out to avoid the annotations. */
+/** Builds the lines below the hosts and the annotations beside them. */
 export function buildClusterAnnotations(
   world: World,
   network: NetworkFigure,
@@ -175,17 +179,13 @@ export function buildClusterAnnotations(
   if (detail.hasCaptions) addPartitionLabels(notes, network, setting);
 
   addStatusAnnotations(notes, world, setting);
-  const { keptBoxes = [] } = highlights;
-  notes.taken.boxes.push(...keptBoxes);
-  // These messages cannot make way for the word "lost", which would then read as their name.
-  const labelsLoss = detail.hasCaptions && keptBoxes.length === 0;
 
   const lines = [
     ...drawMajorityOutlines(scene, majorities),
     ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(scene)] : []),
     ...world.hosts.flatMap((host) => drawHostPointers(host, scene, host.address === highlights.selected)),
     ...addedLines,
-    ...events.flatMap((event) => drawMessageTrace(event, notes, setting, labelsLoss)),
+    ...events.flatMap((event) => drawMessageTrace(event, notes, setting, highlights.timeline)),
   ];
   if (labelsTimers && detail.hasCaptions) addTimeoutLabel(notes, world, highlights.timeline, setting);
   return { lines, notes };

@@ -3,8 +3,8 @@ import type { ClientMember, ClusterHost, TraceEvent, World } from '../../engine/
 import type { ChordNode } from '../../engine/protocols/chord-ring.ts';
 import type { ProcessValues } from '../../engine/protocols/process.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { messageProgressAt } from '../../engine/simulation/world.ts';
 import { isScaffoldingMessage } from '../../run/timeline/source-map.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
 import {
   type ClusterLayout,
   getAreasOccupiedByHosts,
@@ -15,12 +15,12 @@ import {
   isAreaFree,
   type OccupiedAreas,
 } from '../layout/cluster-layout.ts';
+import { getMessageLane } from '../layout/message-lane.ts';
 import {
   createMessagePath,
   formatTravelledPath,
   getDirectionOnPath,
   getPointOnPath,
-  MESSAGE_LANE_OFFSET,
   type MessagePath,
 } from '../layout/message-path.ts';
 import { buildPartitionLines, buildPartitionRegionPath, PARTITION_REGION_RADIUS } from '../layout/partition-shapes.ts';
@@ -29,9 +29,9 @@ import { CUT_SIGN_RADIUS, getOutwardAngle, LARGE_CLUSTER_SIZE, SERVER_RADIUS } f
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import { type ColourToken, circleMark, type FigureMark, groupAt, roundToTenth, strokedPathMark } from './mark.ts';
-import { drawArrowhead, getFractionBeforeCut, isCrowd, listDrawnMessages } from './message-layout.ts';
+import { getFractionOfLane, isCrowd, listDrawnMessages } from './message-layout.ts';
+import { drawArrowhead } from './message-marks.ts';
 
-const LOSS_DISTANCE_TO_CUT = 14;
 const LOSS_CROSS_RADIUS = 7;
 const SELF_POINTER_RADIUS = 12;
 const POINTER_GAP = 4;
@@ -138,11 +138,6 @@ function placeCutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAr
   });
 }
 
-/** Path options for the line that shows where a message travelled. It has the same sideways offset as the message. */
-export const TRACE_CLEARANCE = { half: 3, ahead: 0, aside: MESSAGE_LANE_OFFSET };
-
-const ARROW_POINT_SPACING = 4;
-
 /** Returns closely spaced points along the arrows of the messages that are in flight or that the events have ended. */
 export function listArrowPoints(world: World, events: readonly TraceEvent[], context: ClusterDrawContext): Point[] {
   // During playback there are no events, and labels that made way for each message would jump about.
@@ -154,24 +149,21 @@ export function listArrowPoints(world: World, events: readonly TraceEvent[], con
   const inFlight = listDrawnMessages(world, context);
   const envelopes = isCrowd(inFlight) ? ended : [...ended, ...inFlight];
 
-  return envelopes.flatMap(({ from, to }) => {
-    const route = getPathBetweenHosts(context.scene, from, to, TRACE_CLEARANCE);
-    const count = Math.ceil(route.length / ARROW_POINT_SPACING) || 1;
-    return Array.from({ length: count + 1 }, (_, nth) => getPointOnPath(route, nth / count));
-  });
+  return envelopes.flatMap(({ from, to }) => getMessageLane(context.scene, from, to).points);
 }
 
 /** Draws what an event did to a message: the path by which it arrived, or the path up to a cross where it was lost. */
 export function drawMessageTrace(
-  { fact, atUs }: TraceEvent,
+  { fact, step, atUs }: TraceEvent,
   notes: AnnotationLayout,
-  { scene, spec, text }: ClusterDrawContext,
-  labelsLoss: boolean,
+  context: ClusterDrawContext,
+  timeline: Timeline,
 ): FigureMark[] {
+  const { scene, spec, text } = context;
   if (fact.type !== 'MessageReceived' && fact.type !== 'MessageLost') return [];
   if (isScaffoldingMessage(spec, fact.envelope)) return [];
   const { from, to, message } = fact.envelope;
-  const route = getPathBetweenHosts(scene, from, to, TRACE_CLEARANCE);
+  const route = getMessageLane(scene, from, to);
 
   if (fact.type === 'MessageReceived') {
     // A lookup's hops have their own arrows.
@@ -181,19 +173,14 @@ export function drawMessageTrace(
     return [{ kind: 'path', d, stroke: 'accent', thickness: 1.4, className: 'road-arrived' }, head];
   }
 
-  const progress = fact.reason === 'down' ? 1 : messageProgressAt(fact.envelope, atUs);
-  const isAtCut = fact.reason === 'cut' && fact.envelope.doomed;
-  const fraction = reservePositionOnPath(
-    route,
-    isAtCut ? getFractionBeforeCut(route, notes.taken, LOSS_DISTANCE_TO_CUT) : progress,
-    LOSS_CROSS_RADIUS,
-    notes.taken,
-  );
+  const reached =
+    fact.reason === 'down' ? 1 : getFractionOfLane(fact.envelope, { timeline, step: step - 1, atUs }, context);
+  const fraction = reservePositionOnPath(route, reached, LOSS_CROSS_RADIUS, notes.taken);
   if (fraction === undefined) return [];
 
   const position = getPointOnPath(route, fraction);
   // Label only the first cross as "lost". That is enough to explain the others.
-  if (labelsLoss && !notes.marks.some(({ className }) => className === 'lost'))
+  if (scene.ring.detail.hasCaptions && !notes.marks.some(({ className }) => className === 'lost'))
     notes.add(position, 'lost-word', buildTextAnnotationVariants(text.cluster.lost));
   notes.marks.push(groupAt(position, [strokedPathMark('M-5 -5l10 10m0 -10l-10 10')], { className: 'lost' }));
   return [strokedPathMark(formatTravelledPath(route, fraction), THIN)];
@@ -250,7 +237,7 @@ export function drawHostPointers(
 
   const own = getHostPosition(scene, address);
   const trim = (SERVER_RADIUS + POINTER_GAP) * ring.scale;
-  const toRim = { half: trim - getHostClearance(address, ring), ahead: 0, aside: 0 };
+  const toRim = { gap: trim - getHostClearance(address, ring), aside: 0 };
   const lines = listKnownPeers(state.values, address).map((other): FigureMark => {
     if (other === address)
       return {

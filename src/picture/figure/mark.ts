@@ -93,6 +93,8 @@ export interface GroupMark extends Point, DomOptions {
   readonly kind: 'group';
   readonly turn?: number;
   readonly scale?: number;
+  /** Only for the frames of a moving picture, so TikZ has no need of it. */
+  readonly opacity?: number;
   readonly marks: readonly FigureMark[];
 }
 
@@ -170,10 +172,13 @@ export function toSvgNodes(mark: FigureMark, paint: SvgPaintResolver): SvgNode[]
     case 'text':
       return [{ tag: 'text', looks: getTextAttributes(mark, paint), onPage: mark, inside: mark.text }];
     case 'group': {
-      const { x, y, turn = 0, scale = 1 } = mark;
+      const { x, y, turn = 0, scale = 1, opacity = 1 } = mark;
       const turned = turn === 0 ? '' : ` rotate(${roundToTenth(turn)})`;
       const scaled = scale === 1 ? '' : ` scale(${Math.round(scale * 100) / 100})`;
-      const looks = { transform: `translate(${roundToTenth(x)} ${roundToTenth(y)})${turned}${scaled}` };
+      const looks = {
+        transform: `translate(${roundToTenth(x)} ${roundToTenth(y)})${turned}${scaled}`,
+        opacity: opacity === 1 ? undefined : roundToTenth(opacity),
+      };
       return [{ tag: 'g', looks, onPage: mark, inside: mark.marks.flatMap((child) => toSvgNodes(child, paint)) }];
     }
     case 'rect': {

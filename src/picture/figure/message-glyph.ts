@@ -93,8 +93,9 @@ export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
     return [groupAt(box, drawEntryCell({ ...box, term, command: label, look: 'neutral', isCommandOnly: true }))];
   }
 
-  const casing = isPaleTerm(term) && ({ stroke: 'casing' } as const);
-  if (kind !== 'snapshot') return [drawGlyphShape(appearance, { fill: hue, ...casing })];
+  // The outline keeps messages apart that pass over each other.
+  const stroke = isPaleTerm(term) ? 'casing' : 'paper';
+  if (kind !== 'snapshot') return [drawGlyphShape(appearance, { fill: hue, stroke })];
   // The bar shows how much of the snapshot has arrived with this chunk.
   const bar = { kind: 'rect', x: -SNAPSHOT_BAR_WIDTH / 2, y: 6, height: 5 } as const;
   return [
@@ -105,11 +106,8 @@ export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
   ];
 }
 
-/**
- * The symbol in front of a message: two bars while it is held, a cross if a cut will stop it, or an
- * arrowhead in a crowd, where messages have no arrows.
- */
-const POINTERS = { moves: 'M-3.5 -4.5l5 4.5l-5 4.5', held: 'M-3.5 -4.5v9m5 -9v9', stopped: 'M-3.5 -3.5l7 7m0 -7l-7 7' };
+/** The symbol in front of a message: two bars while it is held, or a cross if a cut will stop it. */
+const POINTERS = { held: 'M-3.5 -4.5v9m5 -9v9', stopped: 'M-3.5 -3.5l7 7m0 -7l-7 7' };
 export type MessagePointerKind = keyof typeof POINTERS;
 
 export function drawMessagePointer(

@@ -1,141 +1,181 @@
 import { clamp } from '../../base/clamp.ts';
+import { createWeakCache } from '../../base/memoize.ts';
 import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import {
-  type ClusterLayout,
-  getHostPosition,
-  isAreaFree,
-  isOnArrow,
-  type OccupiedAreas,
-} from '../layout/cluster-layout.ts';
+import { isSameMessage } from '../../engine/simulation/choice.ts';
+import type { Pace } from '../../run/timeline/speed-limits.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { isOnArrow, type OccupiedAreas } from '../layout/cluster-layout.ts';
 import { FontSize } from '../layout/font-size.ts';
-import type { MessagePath } from '../layout/message-path.ts';
+import { doesLaneCross } from '../layout/message-lane.ts';
+import { findNamePosition, type NamedLane, type NamePosition } from '../layout/name-position.ts';
+import { type Box, boxesOverlap, distance, expandBox, minBy, ORIGIN } from '../layout/point.ts';
+import type { ClusterDrawContext } from './hosts.ts';
+import { type FigureMark, groupAt, labelAt } from './mark.ts';
+import { getMessageAppearance, getMessageName } from './message-appearance.ts';
 import {
-  angleTo,
-  type Box,
-  boxAround,
-  distance,
-  distanceToBox,
-  ORIGIN,
-  type Point,
-  polarToPoint,
-  segmentCrossesBox,
-} from '../layout/point.ts';
-import { estimateTextWidth } from '../layout/text-metrics.ts';
-import { type FigureMark, labelAt } from './mark.ts';
-import type { MessageAppearance } from './message-appearance.ts';
-import { getGlyphHalfSize } from './message-glyph.ts';
-
-const MIN_DISTANCE_TO_CUT = 4;
-/** Words that are closer than this many px in a row read as one phrase. */
-const MIN_WORD_GAP = 14;
-
-/** What the placement of names needs to know about a glyph. */
-interface Glyph {
-  readonly envelopes: readonly ClusterEnvelope[];
-  readonly name: string;
-  readonly look: MessageAppearance;
-  readonly arrows: readonly { readonly path: MessagePath }[];
-  readonly at: Point;
-  readonly source: Point;
-  readonly target: Point;
-}
-
-/** The position of a name relative to its glyph. It is anchored at the side that faces the glyph. */
-export interface MessageNameLabel extends Point {
-  readonly anchor: 'start' | 'middle' | 'end';
-}
-
-const FONT_SIZE = FontSize.label;
-const HALF_HEIGHT = 8;
-
-export function drawMessageName(name: string, { x, y, anchor }: MessageNameLabel): FigureMark {
-  return labelAt({ x, y }, name, FONT_SIZE, { anchor, hasHalo: true, className: 'message-name' });
-}
-
-/** Candidate directions in eighths of a half turn from the direction of travel. The right of the lane comes first. */
-const TURNS = [4, 5, 3, 6, 2, -4, -5, -3, -6, -2, 7, -7, 1, -1, 8, 0].map((eighths) => (eighths * Math.PI) / 8);
-/** Candidate gaps between a glyph and its name, in px. The widest reaches past a count. */
-const GAPS = [5, 12, 22];
+  getAppearanceOnLane,
+  getGlyphBox,
+  listDrawnMessages,
+  type MessageMoment,
+  type PlacedMessage,
+} from './message-layout.ts';
+import { listCoveredBoxes } from './message-marks.ts';
 
 /**
- * Chooses the glyph that carries the name of each kind. The oldest message of a kind stays the oldest until it arrives,
- * so the name stays on it without any state between frames. Of a broadcast, the one with the longest way is chosen,
- * because it has the most space around it.
+ * Names the rounds of messages. A round is the requests of one kind that a host sends in one step, or the replies of one
+ * kind that are on their way to a host together. One message of each round, its bearer, has the name beside its lane for
+ * its whole flight.
  */
-function chooseCarriers<G extends Glyph>(glyphs: readonly G[], scene: ClusterLayout): G[] {
-  const getLength = ({ from, to }: ClusterEnvelope): number =>
-    Math.round(distance(getHostPosition(scene, from), getHostPosition(scene, to)));
-  const candidates = glyphs
-    .filter(({ name, look }) => name !== '' && name !== look.label)
-    .flatMap((glyph) => glyph.envelopes.map((envelope) => ({ glyph, envelope })))
-    .sort(
-      ({ envelope: a }, { envelope: b }) =>
-        a.sentStep - b.sentStep || getLength(b) - getLength(a) || a.to - b.to || a.copy - b.copy,
-    );
-  const carriers = new Map<string, G>();
-  for (const { glyph } of candidates) if (!carriers.has(glyph.name)) carriers.set(glyph.name, glyph);
-  // A lesson's message that shows its name on its glyph already names its kind.
-  for (const { name, look } of glyphs) if (look.label.startsWith(name)) carriers.delete(name);
-  // Where space is short, requests get their names before heartbeats and replies.
-  const getRank = ({ look }: G): number => (look.reply ? 2 : look.kind === 'heartbeat' ? 1 : 0);
-  return [...carriers.values()].sort((a, b) => getRank(a) - getRank(b));
+
+/** A moving picture leaves out a name that would stand for less wall-clock time than this. */
+export const MIN_NAME_MS = 560;
+const FADE_MS = 120;
+/** Words that are closer than this many px in a row read as one phrase. */
+const MIN_WORD_GAP = 10;
+
+export interface PlacedName extends NamePosition {
+  readonly name: string;
+  readonly envelope: ClusterEnvelope;
 }
 
-export function doArrowsCross({ arrows, at }: Pick<Glyph, 'arrows' | 'at'>, box: Box): boolean {
-  return arrows.some(({ path }) => segmentCrossesBox(path.start, at, box) || segmentCrossesBox(at, path.end, box));
+function getNamedLane(envelope: ClusterEnvelope, context: ClusterDrawContext): NamedLane {
+  const { from, to, message } = envelope;
+  const { label, reply } = getMessageAppearance(message);
+  // A command that is too long for its glyph says more than the word "request".
+  const isLongCommand = message.type === 'ClientRequest' && getAppearanceOnLane(envelope, context).label === '';
+  const name = isLongCommand ? label : getMessageName(message, context.text, context.hidesCommitment);
+  return { name, from, to, hub: reply ? to : from };
 }
 
-/** Widens a box that has words in it, so that no name stands right beside them. */
-export function withWordGap(box: Box): Box {
-  return { ...box, x: box.x - MIN_WORD_GAP, width: box.width + 2 * MIN_WORD_GAP };
+function placeName(envelope: ClusterEnvelope, context: ClusterDrawContext): PlacedName[] {
+  const named = getNamedLane(envelope, context);
+  const position = findNamePosition(context.scene, named);
+  return position === undefined ? [] : [{ ...position, name: named.name, envelope }];
 }
 
-/** Places one name for each kind of message where it covers nothing, and adds it to `taken`. Omits those that do not fit. */
-export function placeMessageNames<G extends Glyph>(
-  glyphs: readonly G[],
-  taken: OccupiedAreas,
-  scene: ClusterLayout,
-): Map<G, MessageNameLabel> {
-  const crossesArrow = (box: Box): boolean =>
-    isOnArrow(box, taken) || glyphs.some((glyph) => doArrowsCross(glyph, box));
-  const labels = new Map<G, MessageNameLabel>();
-  for (const glyph of chooseCarriers(glyphs, scene)) {
-    const found = findNamePosition(glyph, glyphs, taken, crossesArrow);
-    if (found === undefined) continue;
-    labels.set(glyph, found.label);
-    taken.boxes.push(withWordGap(found.box));
+/** A lost message ends early, so it comes last. Of the others the oldest wins, and then the one with the most space. */
+function compareAsBearers({ envelope: a, cost }: PlacedName, { envelope: b, cost: otherCost }: PlacedName): number {
+  // A leader's heartbeats and entries are often in flight together, so their names prefer different lanes.
+  const byReceiver = isHeartbeat(a) ? b.to - a.to : a.to - b.to;
+  return Number(a.doomed) - Number(b.doomed) || a.sentStep - b.sentStep || cost - otherCost || byReceiver;
+}
+
+const cacheIsBearer = createWeakCache<ClusterEnvelope, boolean>();
+
+/** Judges by the moment of sending, so that the name does not pass to another message when some have arrived. */
+function isBearer(envelope: ClusterEnvelope, timeline: Timeline, context: ClusterDrawContext): boolean {
+  return cacheIsBearer(envelope, [context], () => {
+    const { name, hub } = getNamedLane(envelope, context);
+    const { reply, kind } = getMessageAppearance(envelope.message);
+    const isOfRound = (other: ClusterEnvelope): boolean => {
+      const lane = getNamedLane(other, context);
+      const isSameKind = lane.name === name && getMessageAppearance(other.message).kind === kind;
+      return isSameKind && lane.hub === hub && (other.sentStep === envelope.sentStep || (reply && !other.held));
+    };
+
+    const round = listDrawnMessages(timeline.worldAt(envelope.sentStep), context).filter(isOfRound);
+    const [bearer] = round.flatMap((other) => placeName(other, context)).sort(compareAsBearers);
+    return bearer !== undefined && isSameMessage(bearer.envelope, envelope);
+  });
+}
+
+/** A small protocol's message has its name on its glyph, and needs no second one. */
+function listUnnamed(messages: readonly PlacedMessage[], context: ClusterDrawContext): ClusterEnvelope[] {
+  const labels = messages.map(({ look }) => look.label).filter(Boolean);
+  const isNamed = ({ message }: ClusterEnvelope): boolean =>
+    message.type === 'Telling' && labels.some((label) => label.startsWith(getMessageName(message, context.text)));
+  return messages.map(({ envelopes }) => envelopes[0]).filter((envelope) => !isNamed(envelope));
+}
+
+function keepFirstOfEachName(names: readonly PlacedName[]): PlacedName[] {
+  return names.filter(({ name }, nth) => names.findIndex((other) => other.name === name) === nth);
+}
+
+/** Leaves out each name that would touch an annotation, or touch or repeat an earlier name. */
+function keepSeparate(names: readonly PlacedName[], annotations: readonly Box[]): PlacedName[] {
+  const kept: PlacedName[] = [];
+  for (const placed of names) {
+    const others = [...annotations, ...kept.map(({ box }) => expandBox(box, MIN_WORD_GAP, 2))];
+    const isRepetition = kept.some(({ name }) => name === placed.name);
+    if (!isRepetition && !others.some((box) => boxesOverlap(box, getLetterBox(placed)))) kept.push(placed);
   }
-  return labels;
+  return kept;
 }
 
-/** Returns the best position that covers nothing, not even an arrow. */
-function findNamePosition(
-  { name, look, at, source, target }: Glyph,
-  glyphs: readonly Glyph[],
-  taken: OccupiedAreas,
-  crossesArrow: (box: Box) => boolean,
-): { readonly label: MessageNameLabel; readonly box: Box } | undefined {
-  const half = { width: estimateTextWidth(name, FONT_SIZE) / 2, height: HALF_HEIGHT };
-  const own = getGlyphHalfSize(look);
-  const direction = angleTo(source, target);
-  const side = (component: number): number => clamp(1.6 * component, -1, 1);
+function getLetterBox({ box }: PlacedName): Box {
+  return expandBox(box, -2, -3);
+}
 
-  for (const gap of GAPS) {
-    for (const turn of TURNS) {
-      const { x, y } = polarToPoint(ORIGIN, 1, direction + turn);
-      const offset = { x: side(x) * (own.width + gap + half.width), y: side(y) * (own.height + gap + half.height - 2) };
-      const box = boxAround({ x: at.x + offset.x, y: at.y + offset.y }, half);
-      if (!isAreaFree(box, taken) || taken.cuts.some((point) => distanceToBox(point, box) < MIN_DISTANCE_TO_CUT))
-        continue;
-      // It must not seem to name a message of another kind.
-      const ownDistance = distanceToBox(at, box);
-      if (glyphs.some((other) => other.name !== name && distanceToBox(other.at, box) < ownDistance)) continue;
+function isHeartbeat({ message }: ClusterEnvelope): boolean {
+  return getMessageAppearance(message).kind === 'heartbeat';
+}
 
-      const end = Math.trunc(side(x));
-      const anchor = end === 0 ? 'middle' : end > 0 ? 'start' : 'end';
-      const found = { label: { x: offset.x - end * half.width, y: offset.y, anchor }, box } as const;
-      if (!crossesArrow(box)) return found;
-    }
-  }
-  return undefined;
+/** Where two names compete, the older one stays, unless it is a heartbeat's. */
+function comparePrecedence({ envelope: a }: PlacedName, { envelope: b }: PlacedName): number {
+  return Number(isHeartbeat(a)) - Number(isHeartbeat(b)) || a.sentStep - b.sentStep;
+}
+
+export interface NameInput {
+  readonly messages: readonly PlacedMessage[];
+  readonly moment: MessageMoment;
+  readonly context: ClusterDrawContext;
+  readonly taken: OccupiedAreas;
+}
+
+/** Names the rounds whose bearers fly for long enough. Messages may pass over these names. */
+export function nameMovingMessages(
+  { messages, moment, context, taken }: NameInput,
+  isReadable: (bearer: ClusterEnvelope) => boolean,
+): PlacedName[] {
+  const acknowledgesHeartbeat = (envelope: ClusterEnvelope): boolean =>
+    isHeartbeat(envelope) && getMessageAppearance(envelope.message).reply;
+
+  const names = listUnnamed(messages, context)
+    .filter((envelope) => !acknowledgesHeartbeat(envelope) && isReadable(envelope))
+    .filter((envelope) => isBearer(envelope, moment.timeline, context))
+    .flatMap((envelope) => placeName(envelope, context))
+    .sort(comparePrecedence);
+  return keepSeparate(names, taken.boxes);
+}
+
+/** Names each kind of message once, unless the name would be covered. If its bearer has arrived, another one takes over. */
+export function nameRestingMessages({ messages, moment, context, taken }: NameInput): PlacedName[] {
+  const covered = messages.flatMap(listCoveredBoxes);
+  const isClear = (name: PlacedName): boolean => {
+    const letters = getLetterBox(name);
+    if (isOnArrow(letters, taken) || covered.some((other) => boxesOverlap(letters, other))) return false;
+    if (messages.some(({ lane }) => doesLaneCross(lane, letters))) return false;
+
+    // It must not seem to name a message of another kind.
+    const surroundings = expandBox(name.box, 2 * MIN_WORD_GAP, MIN_WORD_GAP);
+    const beside = messages.filter((message) => boxesOverlap(surroundings, getGlyphBox(message)));
+    const nearest = minBy(beside, ({ at }) => distance(at, name.centre));
+    return nearest === undefined || getNamedLane(nearest.envelopes[0], context).name === name.name;
+  };
+
+  const all = listUnnamed(messages, context).flatMap((envelope) => placeName(envelope, context));
+  const bearers = all.filter(({ envelope }) => isBearer(envelope, moment.timeline, context)).sort(comparePrecedence);
+  const names = keepFirstOfEachName([...bearers, ...all.filter(isClear)]).filter(isClear);
+
+  const maxNames = context.scene.ring.detail.labelsAllMessages ? Infinity : 1;
+  const byImportance = all.filter((name) => names.includes(name));
+  return keepSeparate(byImportance, taken.boxes).slice(0, maxNames);
+}
+
+export function drawMessageName({ name, centre }: PlacedName): FigureMark {
+  return labelAt(centre, name, FontSize.label, { hasHalo: true, className: 'message-name' });
+}
+
+/** Draws the names of a figure. Its frames are independent, so its pace has to say how far each name has faded in. */
+export function drawFigureNames(input: NameInput, pace: Pace | undefined): FigureMark[] {
+  if (pace === undefined) return nameRestingMessages(input).map(drawMessageName);
+
+  const { atUs } = input.moment;
+  const isReadable = ({ sentAtUs, dueAtUs }: ClusterEnvelope): boolean =>
+    dueAtUs - sentAtUs >= MIN_NAME_MS * pace((sentAtUs + dueAtUs) / 2);
+
+  return nameMovingMessages(input, isReadable).map((name) => {
+    const marginUs = Math.min(atUs - name.envelope.sentAtUs, name.envelope.dueAtUs - atUs);
+    return groupAt(ORIGIN, [drawMessageName(name)], { opacity: clamp(marginUs / pace(atUs) / FADE_MS, 0, 1) });
+  });
 }

@@ -1,12 +1,11 @@
 import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
-import { getPathBetweenHosts } from '../layout/cluster-layout.ts';
+import { getMessageLane } from '../layout/message-lane.ts';
 import { formatTravelledPath, getDirectionOnPath, getPointOnPath } from '../layout/message-path.ts';
 import { polarToPoint } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
-import { TRACE_CLEARANCE } from './connections.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import type { FigureMark } from './mark.ts';
-import { drawArrowhead } from './message-layout.ts';
+import { drawArrowhead } from './message-marks.ts';
 
 /** Arrows for messages that have already arrived, so that a stop can talk about a whole exchange. */
 
@@ -34,7 +33,7 @@ export function addMessageTrail(
   { name, envelopes, isDashed = false, thickness = 1.4 }: MessageTrail,
   { scene }: ClusterDrawContext,
 ): FigureMark[] {
-  const paths = envelopes.map(({ from, to }) => getPathBetweenHosts(scene, from, to, TRACE_CLEARANCE));
+  const paths = envelopes.map(({ from, to }) => getMessageLane(scene, from, to));
   const [longest] = [...paths].sort((a, b) => b.length - a.length);
   const [label] = buildTextAnnotationVariants(name, { ink: 'accent-text', isStrong: true });
   if (longest === undefined || label === undefined) return [];

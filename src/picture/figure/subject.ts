@@ -6,6 +6,7 @@ import {
   type Scenario,
   type StopJson,
 } from '../../run/scenario/types.ts';
+import type { Pace } from '../../run/timeline/speed-limits.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getNamerAt } from '../../texts/host-namer.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -21,6 +22,8 @@ export interface FigureInput {
   readonly step: number;
   /** The virtual time, which can be later than that step. */
   readonly atUs: number;
+  /** Set for a frame of a figure that is playing. */
+  readonly pace?: Pace | undefined;
   /** Start of the time range that leads up to the moment, for figures that show a range. */
   readonly fromUs: number;
   /**

@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/simulation/types.ts';
 import { type ClusterLayout, getHostPosition } from '../layout/cluster-layout.ts';
+import { doesLaneCross, type MessageLane } from '../layout/message-lane.ts';
 import { boxAround, ORIGIN, type Point, type Size } from '../layout/point.ts';
 import { clientBox, SERVER_RADIUS } from '../layout/ring.ts';
 import type { ColourToken, FigureMark } from './mark.ts';
@@ -22,6 +23,12 @@ const TAG_PADDING = 3;
 const CLIENT_TAG_GAP = 3;
 /** On the smallest disc, a tag keeps this far from the centre, to leave name and term free. */
 const MIN_RIM_DISTANCE = 22;
+
+/** A tag avoids lanes whether or not messages are on them, so that it does not move when one is sent. */
+export function isClearOfLanes({ middle, tag }: TagOption, lanes: readonly MessageLane[]): boolean {
+  const box = boxAround(middle, { width: tag.width / 2, height: tag.height / 2 });
+  return !lanes.some((lane) => doesLaneCross(lane, box));
+}
 
 export function frameAsTag({ width, height, marks }: Annotation, stroke: ColourToken): Annotation {
   const box = boxAround(ORIGIN, { width: width / 2 + TAG_PADDING, height: height / 2 });

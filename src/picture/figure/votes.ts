@@ -3,10 +3,11 @@ import type { World } from '../../engine/cluster/types.ts';
 import type { Server } from '../../raft/server.ts';
 import { ClusterView } from '../../run/timeline/cluster-view.ts';
 import { getPoll, tallyVotes } from '../../run/timeline/tally.ts';
+import { listLanesOfHost } from '../layout/message-lane.ts';
 import { SERVER_RADIUS } from '../layout/ring.ts';
 import { type AnnotationLayout, buildTextLines, STRONG_TEXT } from './annotations.ts';
 import type { ClusterDrawContext } from './hosts.ts';
-import { frameAsTag, listRimPositions } from './tags.ts';
+import { frameAsTag, isClearOfLanes, listRimPositions } from './tags.ts';
 
 /** A tag may be this many times as wide as its server's disc. */
 const MAX_TAG_WIDTH_RATIO = 1.4;
@@ -50,7 +51,7 @@ export function addVoteAnnotations(
     // A large ring has no need to give up words for the sake of an arrow.
     const acceptable =
       scene.ring.detail.tally === 'sentence' ? fitting.filter(({ tag }) => tag === fitting[0]?.tag) : fitting;
-    const clear = acceptable.find(({ middle, tag }) => !notes.coversArrow(middle, tag));
+    const clear = acceptable.find((option) => isClearOfLanes(option, listLanesOfHost(scene, candidate.id)));
     // The shortest tag barely leaves its server's outline, so it is never left out.
     const chosen = clear ?? fitting[0] ?? at(options, tags.length - 1);
 

@@ -1,3 +1,4 @@
+import { weakMemoize } from '../../base/memoize.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { type Address, isClient, type NetworkLink } from '../../engine/simulation/types.ts';
 import { getSceneDetail } from './detail-level.ts';
@@ -14,7 +15,15 @@ import {
   type Point,
   type Size,
 } from './point.ts';
-import { clientBox, layOutRing, listGapMiddles, OUTER_RADIUS, positionClients, type RingLayout } from './ring.ts';
+import {
+  clientBox,
+  layOutRing,
+  listGapMiddles,
+  OUTER_RADIUS,
+  positionClients,
+  type RingLayout,
+  SERVER_RADIUS,
+} from './ring.ts';
 
 /** How far from the centre towards the client an obstructed path bends, as a share of that distance. */
 const CLIENT_PATH_BEND = 0.35;
@@ -65,32 +74,31 @@ export function getHostClearance(address: Address, { scale, detail }: RingLayout
   return detail.hasCaptions ? 29 * Math.max(0.9, scale) + 2 : 22;
 }
 
-/** The space that a message needs on its path: half its length, the arrow ahead of it, and its sideways lane offset. */
+/** A path's distance from the hosts at its ends, and its offset to the right. */
 interface PathClearance {
-  readonly half: number;
-  readonly ahead: number;
+  readonly gap: number;
   readonly aside: number;
 }
 
 /** Clearance for a plain line along the centre of a link. */
-const PLAIN_LINE: PathClearance = { half: 4, ahead: 0, aside: 0 };
+const PLAIN_LINE: PathClearance = { gap: 4, aside: 0 };
 
 /**
- * Returns the path between two hosts, trimmed so that a message stays outside both. If other servers are in the way, it
+ * Returns the path between two hosts, trimmed to stay outside both. If other servers are in the way, it
  * curves around them through the centre of the ring.
  */
 export function getPathBetweenHosts(
   layout: ClusterLayout,
   from: Address,
   to: Address,
-  { half, ahead, aside }: PathClearance = PLAIN_LINE,
+  { gap, aside }: PathClearance = PLAIN_LINE,
 ): MessagePath {
   const { ring } = layout;
   const a = getHostPosition(layout, from);
   const b = getHostPosition(layout, to);
   const options = {
-    trimStart: getHostClearance(from, ring) + half,
-    trimEnd: getHostClearance(to, ring) + half + ahead,
+    trimStart: getHostClearance(from, ring) + gap,
+    trimEnd: getHostClearance(to, ring) + gap,
     aside,
   };
 
@@ -115,7 +123,6 @@ export function getPathBetweenHosts(
   };
   const client = isClient(from) ? a : b;
   const inwards = interpolatePoint(ring.center, client, CLIENT_PATH_BEND);
-  // Measured without the message's own size, so that a message and its arrow take the same way.
   const via = minBy([inwards, ...listPointsThroughGap(ring, client)], (point) =>
     measureIntrusion(
       createMessagePath(a, b, {
@@ -159,6 +166,24 @@ export function getAreasOccupiedByHosts(layout: ClusterLayout): OccupiedAreas {
   const boxes = layout.clients.map((client) => expandBox(clientBox(getHostPosition(layout, client), ring), 4));
   return { paper: { x: 0, y: 0, width: ring.width, height: ring.height }, circles, boxes, cuts: [], arrows: [] };
 }
+
+/** The words in a server's disc stay within this share of its radius. */
+const DISC_WORDS_SHARE = 0.7;
+const CLIENT_BOX_PADDING = 6;
+
+/** Returns the inner parts of the hosts, which hold their words. */
+export const getAreasOfHostWords = weakMemoize((layout: ClusterLayout): OccupiedAreas => {
+  const { ring } = layout;
+  const hosts = getAreasOccupiedByHosts(layout);
+  const radius = DISC_WORDS_SHARE * SERVER_RADIUS * ring.scale;
+  return {
+    ...hosts,
+    circles: hosts.circles.map((circle) => ({ ...circle, radius })),
+    boxes: layout.clients.map((client) =>
+      expandBox(clientBox(getHostPosition(layout, client), ring), -CLIENT_BOX_PADDING),
+    ),
+  };
+});
 
 const MIN_DISTANCE_TO_ARROW = 2;
 

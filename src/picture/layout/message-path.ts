@@ -69,33 +69,13 @@ function formatPoint({ x, y }: Point): string {
   return `${x.toFixed(1)} ${y.toFixed(1)}`;
 }
 
-/**
- * Returns SVG path data for the part already travelled. It ends at `position`, since a glyph can be shifted off its
- * path.
- */
-export function formatTravelledPath(
-  path: MessagePath,
-  progress: number,
-  position = getPointOnPath(path, progress),
-): string {
+/** Returns SVG path data for the part already travelled. */
+export function formatTravelledPath(path: MessagePath, progress: number): string {
   const { start, via } = path;
-  const here = formatPoint(position);
+  const here = formatPoint(getPointOnPath(path, progress));
   return via === null
     ? `M${formatPoint(start)}L${here}`
     : `M${formatPoint(start)}Q${formatPoint(interpolatePoint(start, via, progress))} ${here}`;
-}
-
-/** Returns SVG path data for the remaining part. It runs from the far end back to `position`. */
-export function formatRemainingPath(
-  path: MessagePath,
-  progress: number,
-  position = getPointOnPath(path, progress),
-): string {
-  const { end, via } = path;
-  const here = formatPoint(position);
-  return via === null
-    ? `M${formatPoint(end)}L${here}`
-    : `M${formatPoint(end)}Q${formatPoint(interpolatePoint(via, end, progress))} ${here}`;
 }
 
 /** Whether the straight line from `a` to `b` passes within `reach` of one of the points. */

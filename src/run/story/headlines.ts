@@ -2,6 +2,7 @@ import { createWeakCache } from '../../base/memoize.ts';
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { followersOf } from '../../raft/server.ts';
+import { isQuietStep } from '../timeline/step-index.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { getImportance, Importance } from './facts/importance.ts';
 import { getContentKey } from './facts/merge.ts';
@@ -13,7 +14,6 @@ import { canExchange } from './network.ts';
 import { isLogMismatch } from './reasons.ts';
 import { BLOCK_STEPS, listStoryRows, type StoryRow } from './rows.ts';
 import { isSignificant, isUserAction } from './significance.ts';
-import { isQuietStep } from './step-reader.ts';
 import { getReceived, getSenderChange, isWrongStep, type StoryStep } from './story-step.ts';
 
 interface Candidate {

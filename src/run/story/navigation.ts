@@ -1,9 +1,9 @@
 import { US_PER_MS } from '../../base/time.ts';
 import { getSettledUs, simulateAhead } from '../timeline/look-ahead.ts';
+import { isQuietStep } from '../timeline/step-index.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { getMainStep } from './facts/row-facts.ts';
 import { BLOCK_STEPS, getFirstStep, getLastStep, listStoryRows } from './rows.ts';
-import { isQuietStep } from './step-reader.ts';
 import { listRowsOf, listStepNumbers, type Story, type StoryItem } from './story.ts';
 
 /** Returns an item's last step before the next row begins. Null for a quiet stretch. */

@@ -4,6 +4,7 @@ import type { ClusterRun } from '../../engine/cluster/types.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { isScaffoldingStep } from '../timeline/source-map.ts';
+import { isQuietStep } from '../timeline/step-index.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import {
   type Exchange,
@@ -14,7 +15,7 @@ import {
 } from './exchanges.ts';
 import { isSplitVote } from './reasons.ts';
 import { changesServer, isCommitRefused, isSignificant, isTurningPoint } from './significance.ts';
-import { isQuietStep, StepReader } from './step-reader.ts';
+import { StepReader } from './step-reader.ts';
 import { changesLog, findFault, getLeaderCommit, getReceived, getServerStates, type StoryStep } from './story-step.ts';
 
 /**

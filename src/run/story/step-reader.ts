@@ -7,18 +7,13 @@ import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import type { MessageRef } from '../../engine/simulation/types.ts';
 import { isAgainstRaft, listDecisionsAt } from '../timeline/decisions.ts';
 import { findScriptLine, isWithinScript } from '../timeline/source-map.ts';
-import { StepMark } from '../timeline/step-index.ts';
+import { isQuietStep } from '../timeline/step-index.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { RaftTwin } from './raft-twin.ts';
 import type { StoryStep, Transit } from './story-step.ts';
 
 /** A message is late if it takes this many times as long as the slowest one on its link. */
 const LATE_FACTOR = 3;
-
-/** Returns whether the index shows that a step only carries a heartbeat, so that it need not be explained. */
-export function isQuietStep({ index }: Timeline, step: number): boolean {
-  return (index.marks(step) & (StepMark.heartbeat | StepMark.action | StepMark.violation)) === StepMark.heartbeat;
-}
 
 /** Turns consecutive steps of a replay into story steps. */
 export class StepReader {

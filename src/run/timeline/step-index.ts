@@ -132,3 +132,8 @@ export class StepIndex {
     return new StepIndex(chunks, length);
   }
 }
+
+/** Returns whether the index shows that a step only carries a heartbeat, so that it need not be explained. */
+export function isQuietStep({ index }: { readonly index: StepIndex }, step: number): boolean {
+  return (index.marks(step) & (StepMark.heartbeat | StepMark.action | StepMark.violation)) === StepMark.heartbeat;
+}

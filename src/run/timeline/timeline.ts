@@ -37,7 +37,7 @@ import { StepIndex, StepMark, type StepMarkName } from './step-index.ts';
 /** A checkpoint is taken after every step whose number is a multiple of this. */
 export const CHECKPOINT_INTERVAL_STEPS = 176;
 const MAX_CACHED_EXPLANATIONS = 256;
-const MAX_CACHED_WORLDS = 4;
+const MAX_CACHED_WORLDS = 16;
 /**
  * Spacing in steps of the extra worlds cached between checkpoints, near recently viewed steps. They shorten replays,
  * which add up because explaining a step also replays its causes.

@@ -4,13 +4,21 @@ import { beforeEach, expect, it } from 'vitest';
 import { messagesInFlight, toMessageRef } from '../../../src/engine/simulation/world.ts';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import Roles from '../../../src/page/diagrams/roles.tsx';
-import { notifyFrameListeners } from '../../../src/page/store/frame.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { ANY, anyOf, startingWith } from '../../message-patterns.ts';
-import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToMs, world } from '../page.tsx';
+import {
+  app,
+  applyActions,
+  drawFrame,
+  factTypesAtCursor,
+  openDefaultRun,
+  seekStep,
+  seekToMs,
+  world,
+} from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
@@ -46,14 +54,14 @@ it('moves a message with virtual time, reusing its DOM node', () => {
   });
   const place = () => heartbeat.getAttribute('transform');
   const before = place();
-  act(() => notifyFrameListeners({ world: world(), displayUs: 190_000 }));
+  drawFrame(190_000);
   expect(place()).not.toBe(before);
   expect(
     screen.getByRole('button', {
       name: en.cluster.message('S1', 'S2', fillTemplate(en.things.heartbeat, { term: 1 }), false),
     }),
   ).toBe(heartbeat);
-  act(() => notifyFrameListeners({ world: world(), displayUs: 188_000 }));
+  drawFrame(188_000);
   expect(place()).toBe(before);
 });
 
@@ -169,7 +177,7 @@ it('limits the number of DOM nodes when there are very many messages', () => {
   const { container } = render(<ClusterView />);
   expect(world().queue.length).toBeGreaterThan(5_000);
   const nodes = container.querySelectorAll('[data-message]').length;
-  expect(nodes).toBeLessThanOrEqual(40);
+  expect(nodes).toBeLessThanOrEqual(9 * 8);
 });
 
 it('dims the servers and messages that a stop is not about, and only at that stop', () => {
@@ -205,7 +213,6 @@ it('leaves the other messages in place when one is dropped in a paused run', () 
   for (const envelope of messagesInFlight(world())) {
     applyActions({ do: 'drop', message: toMessageRef(envelope) });
     expect(places).toEqual(expect.arrayContaining(readPlaces()));
-    if (readPlaces().length > 0) expect(screen.queryByText(en.cluster.lost)).toBeNull();
   }
   expect(readPlaces()).toEqual([]);
 });

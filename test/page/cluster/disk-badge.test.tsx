@@ -1,10 +1,9 @@
-import { act, render, screen, waitFor } from '@testing-library/react';
+import { render, screen, waitFor } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { notifyFrameListeners } from '../../../src/page/store/frame.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { openDefaultRun, seekToMs, timeline, world } from '../page.tsx';
+import { drawFrame, openDefaultRun, seekToMs, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
@@ -53,7 +52,7 @@ it('fills with virtual time, frame by frame, reusing its DOM node', () => {
   seekToMs(320);
   const node = document.querySelector('.disk-fill');
   const shown = [315, 330, 345].map((ms) => {
-    act(() => notifyFrameListeners({ world: world(), displayUs: ms * 1000 }));
+    drawFrame(ms * 1000);
     return filled();
   });
   expect(shown).toEqual([0, 6, 12]);
@@ -63,7 +62,7 @@ it('fills with virtual time, frame by frame, reusing its DOM node', () => {
 it('shows the correct fill when it mounts after the last frame', () => {
   seekToMs(310);
   timeline().extendTo({ atUs: 330_000 });
-  act(() => notifyFrameListeners({ world: timeline().worldAt(timeline().steps), displayUs: 330_000 }));
+  drawFrame(330_000, timeline().worldAt(timeline().steps));
   expect(badge('S1')).toBeNull();
   seekToMs(330);
   expect(filled()).toBe(6);

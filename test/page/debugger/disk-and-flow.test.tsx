@@ -1,9 +1,8 @@
-import { act, render, screen, within } from '@testing-library/react';
+import { render, screen, within } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
-import { notifyFrameListeners } from '../../../src/page/store/frame.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { openSceneAt, seekToMs, select, world } from '../page.tsx';
+import { drawFrame, openSceneAt, seekToMs, select } from '../page.tsx';
 
 async function open(id: string, variant: string | null, atMs: number, server: number): Promise<void> {
   await openSceneAt(id, variant, atMs);
@@ -26,9 +25,9 @@ it('lists pending writes, their completion times, and what waits for them', asyn
   expect(within(queue).getByText(en.inspector.waitsForDisk('AppendEntries', 'S2'))).toBeInTheDocument();
   expect(within(queue).getByText(en.inspector.waitsForDisk('AppendEntries', 'S3'))).toBeInTheDocument();
   const bar = queue.querySelector('progress');
-  act(() => notifyFrameListeners({ world: world(), displayUs: 330_000 }));
+  drawFrame(330_000);
   expect(bar?.value).toBe(0.5);
-  act(() => notifyFrameListeners({ world: world(), displayUs: 345_000 }));
+  drawFrame(345_000);
   expect(bar?.value).toBe(1);
   seekToMs(400);
   expect(screen.queryByRole('region', { name: en.inspector.diskQueue })).toBeNull();

@@ -38,7 +38,7 @@ export type Input =
   | { readonly kind: 'type'; readonly line: string }
   | { readonly kind: 'setServers'; readonly count: number }
   | { readonly kind: 'setSeed'; readonly seed: number }
-  | { readonly kind: 'press'; readonly key: (typeof KEYS)[number] }
+  | { readonly kind: 'press'; readonly key: (typeof KEYS | typeof STEP_KEYS)[number] }
   | { readonly kind: 'act' | 'drop' | 'override' | 'drag' | 'clickLine' | 'seek' | 'answer'; readonly pick: number }
   | { readonly kind: 'togglePreVote' | 'play' | 'present' | 'addQuestion' }
   | { readonly kind: 'reload' }
@@ -47,6 +47,9 @@ export type Input =
 
 /** Next and previous, the way back, the other what-if, undo, redo, and the script editor. */
 const KEYS = ['→', '←', 'R', 'O', 'Ctrl Z', 'Ctrl Y', 'J'] as const;
+const STEP_KEYS = ['→', '←', 'Shift →', 'Shift ←'] as const;
+
+export const STEPS = fc.constantFrom(...STEP_KEYS).map((key): Input => ({ kind: 'press', key }));
 
 const pick = fc.nat(999);
 const withPick = (kind: Extract<Input, { pick: number }>['kind']) =>

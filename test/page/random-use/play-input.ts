@@ -7,7 +7,8 @@ import { listPageCommands } from '../../../src/page/commands/page-commands.ts';
 import { getScenarioSettings, withSettings } from '../../../src/page/commands/settings-form.ts';
 import { exitPresentationMode, startPresenting } from '../../../src/page/scene/presenting.ts';
 import { getAnswerKeyHandler } from '../../../src/page/scene/quiz.ts';
-import { applyEdit, endTypedEdit, moveToLine } from '../../../src/page/script/editing.ts';
+import { applyEdit, endTypedEdit } from '../../../src/page/script/editing.ts';
+import { followCaret } from '../../../src/page/script/typing.ts';
 import { ActionEdit } from '../../../src/page/store/action-edit.ts';
 import {
   type CommandContext,
@@ -118,7 +119,7 @@ function playAWhile(): void {
 
 function clickLine(pick: number): void {
   const lineCount = (app().scriptDraft ?? '').split('\n').length;
-  if (isEditorShown(app())) moveToLine((pick % lineCount) + 1);
+  if (isEditorShown(app())) followCaret((pick % lineCount) + 1);
 }
 
 /** A presentation has no links to other pages. */

@@ -36,10 +36,6 @@ function playFor(virtualMs: number, frameMs: number): void {
   state().pause();
 }
 
-function finishGlide(): void {
-  for (let nth = 0; nth < 40; nth++) appStore.playhead.frame(16);
-}
-
 beforeEach(() => {
   localStorage.clear();
   resetAppStore(SCENARIO);
@@ -245,22 +241,16 @@ describe('breakpoints', () => {
 
   it('a jump that finds nothing reports that too', () => {
     state().jump(['violation'], 1);
-    finishGlide();
     expect(state().notice?.text).toBe(en.shell.noSuchEventAhead);
   });
 });
 
 describe('stepping', () => {
-  it('animates to the next step, and stepping back lands on the previous one', () => {
+  it('goes to the next step, and stepping back lands on the previous one', () => {
     state().stepForward();
-    appStore.playhead.frame(160);
-    expect(state().cursor.step).toBe(0);
-    expect(appStore.playhead.displayUs).toBeGreaterThan(0);
-    finishGlide();
     expect(state().cursor.step).toBe(1);
     state().stepForward();
     state().stepForward();
-    finishGlide();
     expect(state().cursor.step).toBe(3);
     state().stepBack();
     expect(state().cursor.step).toBe(2);

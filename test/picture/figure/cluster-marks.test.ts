@@ -4,7 +4,7 @@ import { buildClusterFigure } from '../../../src/picture/figure/cluster.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { layOutMessages } from '../../../src/picture/figure/message-layout.ts';
 import { listClientTagPositions } from '../../../src/picture/figure/tags.ts';
-import { getAreasOccupiedByHosts, getHostPosition, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
+import { getHostPosition, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import { boxAround, boxesOverlap, distance, expandBox, type Size } from '../../../src/picture/layout/point.ts';
 import { clientBox, OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
@@ -36,7 +36,7 @@ function layOutAt(scenario: Scenario, atMs: number, hidesCommitment = false) {
   const addresses = world.hosts.map(({ address }) => address);
   const scene = layOutCluster(addresses, world.links, LAPTOP);
   const context = { scene, spec: timeline.spec, name, text, hidesCommitment };
-  return { scene, messages: layOutMessages(world, context, atUs, getAreasOccupiedByHosts(scene)) };
+  return { scene, messages: layOutMessages({ timeline, world, step, atUs }, context) };
 }
 
 describe('servers', () => {
@@ -136,19 +136,10 @@ describe('messages', () => {
   it('have an arrow that ends at the rim of the receiver', () => {
     const { scene, messages } = layOutAt(defaultScenario, 158);
     expect(messages).toHaveLength(4);
-    for (const { arrows, envelopes } of messages) {
-      const gap = distance(arrows[0]?.path.end ?? scene.ring.center, getHostPosition(scene, envelopes[0].to));
+    for (const { lane, envelopes } of messages) {
+      const gap = distance(lane.end, getHostPosition(scene, envelopes[0].to));
       expect(gap - OUTER_RADIUS * scene.ring.scale).toBeLessThan(8);
     }
-  });
-
-  it('keep the name of their kind on one message for its whole flight', () => {
-    const carriers = [157, 158, 160, 162, 164, 165].map((atMs) =>
-      layOutAt(defaultScenario, atMs).messages.flatMap(({ name, nameLabel, envelopes }) =>
-        nameLabel === undefined ? [] : [`${name} to ${envelopes[0].to}`],
-      ),
-    );
-    expect(carriers).toEqual(Array<string[]>(6).fill(['RequestVote to 3']));
   });
 
   it('name each kind once', () => {

@@ -1,13 +1,14 @@
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { buildClusterAnnotations } from '../../../src/picture/figure/cluster.ts';
 import { buildNetworkFigure } from '../../../src/picture/figure/connections.ts';
 import { getGlyphHalfSize } from '../../../src/picture/figure/message-glyph.ts';
 import { layOutMessages } from '../../../src/picture/figure/message-layout.ts';
+import { nameRestingMessages } from '../../../src/picture/figure/message-names.ts';
 import type { FigureInput } from '../../../src/picture/figure/subject.ts';
 import { isAreaFree, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
-import { boxAround, distance, type Size } from '../../../src/picture/layout/point.ts';
-import { OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
+import { boxAround, distance, distanceToBox, expandBox, type Size } from '../../../src/picture/layout/point.ts';
+import { SERVER_RADIUS } from '../../../src/picture/layout/ring.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { getPoll } from '../../../src/run/timeline/tally.ts';
 import { sampleSize } from '../../level.ts';
@@ -37,15 +38,26 @@ function findProblems({ timeline, name, text }: FigureInput, atUs: number, size:
   if (tallies.length < candidates.length) problems.push('a candidate has no votes');
   const { places, scale } = context.scene.ring;
   for (const tally of tallies) {
-    const isOnRim = tally.kind === 'group' && places.some((server) => distance(server, tally) < OUTER_RADIUS * scale);
+    assert(tally.kind === 'group' && tally.marks[0]?.kind === 'rect');
+    const { width, height } = tally.marks[0];
+    const frame = boxAround(tally, { width: width / 2, height: height / 2 });
+    const isOnRim = places.some((server) => distanceToBox(server, frame) < SERVER_RADIUS * scale);
     if (!isOnRim) problems.push('votes float beside their candidate');
   }
-  const messages = layOutMessages(world, context, atUs, notes.taken);
+
+  const moment = { timeline, world, step, atUs };
+  const messages = layOutMessages(moment, context);
   if (messages.flatMap(({ envelopes }) => envelopes).length !== messagesInFlight(world).length)
     problems.push('a message is missing');
-  for (const { at, look } of messages) {
-    const box = boxAround(at, getGlyphHalfSize(look));
-    if (!isAreaFree(box, notes.taken)) problems.push('a message covers something');
+  for (const { at } of messages) {
+    if (places.some((server) => distance(server, at) < SERVER_RADIUS * scale))
+      problems.push('a message is on a server');
+  }
+
+  const names = nameRestingMessages({ messages, moment, context, taken: notes.taken });
+  notes.taken.boxes.push(...messages.map(({ at, look }) => boxAround(at, getGlyphHalfSize(look))));
+  for (const { name: words, box } of names) {
+    if (!isAreaFree(expandBox(box, -3), notes.taken)) problems.push(`"${words}" is covered`);
     notes.taken.boxes.push(box);
   }
   return problems.map((problem) => `${atUs} µs: ${problem}`);
@@ -61,7 +73,7 @@ describe.each([3, 4, 5, 6, 7, 8, 9])('%i servers, with a contested election, com
   ] as const;
   const raft = { electionTimeoutMs: [150, 190] } as const;
 
-  it.each(SIZES)('omit and cover nothing on $screen', (size) => {
+  it.each(SIZES)('omit no message and cover no name on $screen', (size) => {
     const run = createFigureInputAt({ ...defaultScenario, servers, seed: servers, raft, actions }, 600);
     const times = Array.from({ length: MOMENTS }, (_, nth) => 150_000 + nth * STRIDE_US);
     expect(times.flatMap((atUs) => findProblems(run, atUs, size))).toEqual([]);

@@ -3,7 +3,7 @@ import { buildClusterAnnotations } from '../../../src/picture/figure/cluster.ts'
 import { buildNetworkFigure } from '../../../src/picture/figure/connections.ts';
 import { buildHostFigure } from '../../../src/picture/figure/hosts.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
-import { type IsSubject, layOutMessages } from '../../../src/picture/figure/message-layout.ts';
+import { layOutMessages, type MessageMoment } from '../../../src/picture/figure/message-layout.ts';
 import { layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import type { Size } from '../../../src/picture/layout/point.ts';
 import { layOutRing } from '../../../src/picture/layout/ring.ts';
@@ -24,7 +24,7 @@ function listTexts(marks: readonly FigureMark[]): string[] {
   });
 }
 
-function draw(scenario: Scenario, atMs: number, size: Size, isSubject?: IsSubject) {
+function draw(scenario: Scenario, atMs: number, size: Size, isSubject: MessageMoment['isSubject'] = () => false) {
   const { timeline, step, atUs, name, text } = createFigureInputAt(scenario, atMs);
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
@@ -34,7 +34,7 @@ function draw(scenario: Scenario, atMs: number, size: Size, isSubject?: IsSubjec
   return {
     hosts: world.hosts.map((host) => listTexts(buildHostFigure(host, context).marks)),
     notes: listTexts(notes.marks),
-    messages: layOutMessages(world, context, atUs, notes.taken, isSubject),
+    messages: layOutMessages({ timeline, world, step, atUs, isSubject }, context),
   };
 }
 

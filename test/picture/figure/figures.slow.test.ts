@@ -93,19 +93,3 @@ it('draws whom the processes of a small protocol know', async () => {
   expect(await pathsOf('chord'), 'an arrow from each of three nodes to the next one').toBe(3);
   expect(await pathsOf('who-has-the-file'), 'a line from each of eight machines to the index').toBe(8);
 });
-
-it('extends the path of a message to its label, which may be offset', async () => {
-  const { marks } = buildClusterFigure(createFigureInputAt(await loadTestScene('two-proposers'), 150));
-  const ends = marks.flatMap((mark) => (mark.kind === 'path' ? [/L([^L]*)$/.exec(mark.d)?.[1]] : []));
-  const words = marks.flatMap((mark) => (mark.kind === 'group' && isLabelledMessage(mark.marks) ? [mark] : []));
-  expect(words.length).toBeGreaterThan(1);
-  const points = ends.map((end = '') => end.split(' ').map(Number));
-  // Within the smallest label, which is 22 px high and about twice as wide.
-  for (const { x, y } of words)
-    expect(points.some(([endX = 0, endY = 0]) => Math.abs(endX - x) < 22 && Math.abs(endY - y) < 11)).toBe(true);
-});
-
-/** Returns whether the marks draw a labelled message, such as `PROMISE 6`. */
-function isLabelledMessage(marks: readonly FigureMark[]): boolean {
-  return collectTexts(marks).some(({ text }) => /^[A-Z]+ \d/.test(text));
-}

@@ -1,5 +1,6 @@
 import { getSpanStartUs } from '../../../src/picture/figure/picture.ts';
 import { createFigureInput, type FigureInput } from '../../../src/picture/figure/subject.ts';
+import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
@@ -56,4 +57,10 @@ export async function loadTestScene(id: string, variant: string | null = null): 
   if (!opened.ok) throw new Error(opened.error.map(({ message }) => message).join());
   if (opened.value.lesson !== undefined) await loadLessonTexts('en');
   return opened.value;
+}
+
+/** Returns a cluster whose servers all start an election at the same time. */
+export function allTimeOutAt(atMs: number, servers: number): Scenario {
+  const timeouts = Array.from({ length: servers }, (_, nth) => [`S${nth + 1}`, [atMs]] as const);
+  return { ...defaultScenario, servers, timers: { scriptMs: Object.fromEntries(timeouts) } };
 }

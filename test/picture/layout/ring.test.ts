@@ -90,7 +90,7 @@ it.each(SIZES)('leads a client’s line past the other servers in $width x $heig
 
 it('leads the reply from the top server straight to its client in the flat ring of a phone', () => {
   const scene = layOutCluster([1, 2, 3, 4, 5, 101], [], { width: 374, height: 172 });
-  const path = getPathBetweenHosts(scene, 1, 101, { half: 3, ahead: 0, aside: 9 });
+  const path = getPathBetweenHosts(scene, 1, 101, { gap: 3, aside: 9 });
   expect(path.length).toBeLessThan(distance(getHostPosition(scene, 1), getHostPosition(scene, 101)));
 });
 

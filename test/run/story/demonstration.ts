@@ -59,8 +59,8 @@ export function demonstrate(seed: number): Measurements {
         measured.kinds.add(headline.fact.kind);
         measured.texts.push(describeHeadline(headline.fact, { timeline, name: formatAddress, texts: en }).main);
       }
-      const { usPerMs, untilUs } = pacer.getPace(timeline.steps, atUs);
-      atUs = Math.min(untilUs, atUs + FRAME_MS * usPerMs);
+      const pace = pacer.getPace(timeline.steps, atUs);
+      atUs += FRAME_MS * pace(atUs);
     }
 
     atUs = Math.ceil(atUs);

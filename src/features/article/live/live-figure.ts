@@ -1,4 +1,6 @@
+import { US_PER_MS } from '../../../base/time.ts';
 import type { Point } from '../../../picture/layout/point.ts';
+import { getAllowedSpeed, listFlightLimits, type Pace } from '../../../run/timeline/speed-limits.ts';
 import { buildRuleLink, formatValue, getControlId, getMoment, loadFigure } from '../figure-run.ts';
 import { type FigureRun, findSurvivingRule, getCaption, runFigure, tryRunFigure } from '../model/figure.ts';
 import type { DragControl, FigureFile } from '../model/figure-file.ts';
@@ -38,7 +40,7 @@ class LiveFigure implements AwakeFigure {
     this.form.addEventListener('input', () => this.update());
     this.form
       .querySelector('.figure-play')
-      ?.addEventListener('click', () => (view.isPlaying ? view.stop() : this.play()));
+      ?.addEventListener('click', () => (view.isPlaying ? this.pause() : this.play()));
     for (const example of this.listExamples()) {
       example.addEventListener('click', () => {
         (view.find('textarea') as HTMLTextAreaElement).value = example.value;
@@ -133,11 +135,20 @@ class LiveFigure implements AwakeFigure {
     const { endMs } = this.file.figure;
     const isStepwise = prefersReducedMotion();
     if (this.atMs === endMs) this.atMs = 0;
+
+    const limits = listFlightLimits(this.run.timeline, 1, this.run.timeline.steps);
+    const pace: Pace = (atUs) => Math.min(SPEED * US_PER_MS, getAllowedSpeed(limits, atUs));
     this.view.play((elapsedMs) => {
-      this.atMs += elapsedMs * SPEED;
+      this.atMs += (elapsedMs * pace(this.atMs * US_PER_MS)) / US_PER_MS;
       if (this.atMs >= endMs) return this.rest();
-      this.draw(isStepwise ? this.run.timeline.index.atUs(getMoment(this.run, this.atMs).step) / 1000 : this.atMs);
+      if (isStepwise) this.draw(this.run.timeline.index.atUs(getMoment(this.run, this.atMs).step) / US_PER_MS);
+      else this.draw(this.atMs, pace);
     });
+  }
+
+  private pause(): void {
+    this.view.stop();
+    this.draw(this.atMs);
   }
 
   private rest(): void {
@@ -146,7 +157,7 @@ class LiveFigure implements AwakeFigure {
     this.draw(this.atMs);
   }
 
-  private draw(atMs: number): void {
-    this.view.showPanels(drawPanels(this.run, { atMs, heights: this.view.heights }));
+  private draw(atMs: number, pace?: Pace): void {
+    this.view.showPanels(drawPanels(this.run, { atMs, pace, heights: this.view.heights }));
   }
 }

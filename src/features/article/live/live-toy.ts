@@ -1,3 +1,5 @@
+import { US_PER_MS } from '../../../base/time.ts';
+import { RAMP_MS } from '../../../run/timeline/speed-limits.ts';
 import { getMoment } from '../figure-run.ts';
 import { evaluate, type FigureRun, getCaption, runFigure, toggleServer } from '../model/figure.ts';
 import type { FigureFile } from '../model/figure-file.ts';
@@ -17,6 +19,7 @@ export class LiveToy {
   private atMs: number;
   private step = -1;
   private speed = SPEEDS.led;
+  private targetSpeed = SPEEDS.led;
   private isPaused = prefersReducedMotion();
 
   constructor(view: FigureView, file: FigureFile) {
@@ -28,13 +31,19 @@ export class LiveToy {
     view.find('.figure-play').addEventListener('click', () => {
       this.isPaused = view.isPlaying;
       this.setVisible(true);
+      this.advance(0);
     });
     this.advance(0);
   }
 
   setVisible(isVisible: boolean): void {
-    if (isVisible && !this.isPaused) this.view.play((elapsedMs) => this.advance(elapsedMs * this.speed));
+    if (isVisible && !this.isPaused) this.view.play((elapsedMs) => this.playFrame(elapsedMs));
     else this.view.stop();
+  }
+
+  private playFrame(elapsedMs: number): void {
+    this.speed += (this.targetSpeed - this.speed) * Math.min(1, elapsedMs / RAMP_MS);
+    this.advance(elapsedMs * this.speed);
   }
 
   private toggle(server: number): void {
@@ -48,12 +57,14 @@ export class LiveToy {
     const { run, view } = this;
     this.atMs += byMs;
     run.timeline.extendTo({ atUs: Math.round(this.atMs * 1000) });
-    view.showPanels(drawPanels(run, { atMs: this.atMs }));
+    const pace = this.isPaused ? undefined : () => SPEEDS.led * US_PER_MS;
+    view.showPanels(drawPanels(run, { atMs: this.atMs, pace }));
+
     const { step } = getMoment(run, this.atMs);
     if (step === this.step) return;
     this.step = step;
     view.showCaption(getCaption(run, step));
-    this.speed = evaluate(run, 'any(up && role != "follower")', step) === true ? SPEEDS.led : SPEEDS.leaderless;
+    this.targetSpeed = evaluate(run, 'any(up && role != "follower")', step) === true ? SPEEDS.led : SPEEDS.leaderless;
     for (const button of this.buttons) {
       const name = `S${button.value}`;
       button.setAttribute('aria-label', `${evaluate(run, `${name}.up`, step) === true ? 'Crash' : 'Restart'} ${name}`);

@@ -15,6 +15,7 @@ import { createSpaceTimeFrame } from '../../../picture/layout/space-time.ts';
 import { findMajorities } from '../../../run/majorities/majorities.ts';
 import { findTrail } from '../../../run/story/trail.ts';
 import { listMessageTransits } from '../../../run/timeline/message-transits.ts';
+import type { Pace } from '../../../run/timeline/speed-limits.ts';
 import { en } from '../../../texts/en/index.ts';
 import { getMoment } from '../figure-run.ts';
 import { evaluate, type FigureRun, findDrag, runFigure } from '../model/figure.ts';
@@ -39,14 +40,14 @@ const HEADING_HEIGHT = 28;
 const COUNTS_HEIGHT = 55;
 
 /** Draws rings, tables and bars. While the figure plays, each panel runs up to its own moment and waits there. */
-export function drawMoments(run: FigureRun, { panels }: MomentsPicture, playedMs: number): Panel[] {
+export function drawMoments(run: FigureRun, { panels }: MomentsPicture, playedMs: number, pace?: Pace): Panel[] {
   const drag = findDrag(run);
   const size = getRingSize(panels.length);
   return panels.map(({ draws, heading, atMs = Infinity, sets }, nth) => {
     const shown = sets === undefined ? run : runFigure(run.file, run.setting, sets);
     const input = getInput(shown, Math.min(atMs, playedMs));
     const painters = {
-      ring: () => drawRing(input, size),
+      ring: () => drawRing({ ...input, pace: playedMs < atMs ? pace : undefined }, size),
       table: () => drawTable(shown, input),
       bars: () => drawBars(input),
     };
@@ -142,10 +143,10 @@ function locateHandle(input: FigureInput, size: Size, { server, value }: DragCon
 const TOY_SIZE = getRingSize(1);
 
 /** Draws the opening cluster, in which each server shows the value that it has instead of its term. */
-export function drawToy(run: FigureRun, atMs: number): Panel {
+export function drawToy(run: FigureRun, atMs: number, pace?: Pace): Panel {
   const input = getInput(run, atMs);
   const layout = layOutRing(input, TOY_SIZE);
-  const ring = omitClasses(drawRing(input, TOY_SIZE), /timer-arc|timeout-word|callout/);
+  const ring = omitClasses(drawRing({ ...input, pace }, TOY_SIZE), /timer-arc|timeout-word|callout/);
   const values = layout.servers.flatMap((server) => {
     const { x, y } = getHostPosition(layout, server);
     const value = evaluate(run, `S${server}.machine["x"]`, input.step);

@@ -1,5 +1,5 @@
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import { isQuietStep } from '../../../run/story/step-reader.ts';
+import { isQuietStep } from '../../../run/timeline/step-index.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 
 /** A stop is about what has just happened or is about to, and an exchange among five servers takes about ten steps. */

@@ -1,4 +1,5 @@
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
+import { playNextEvent } from '../../../page/api/scene.ts';
 import {
   appStore,
   type ToolSlotProps,
@@ -58,11 +59,11 @@ export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event'])
   const kind = last.harm?.kind;
   const isPermanent = kind === 'standstill' || kind === 'leftOut';
   const show = (): void => {
-    const { stepForward, seekTime } = appStore.getState();
+    const { seekTime } = appStore.getState();
     // A single event cannot show a stall, so skip ahead in time.
     if (isPermanent)
       seekTime(timeline.index.atUs(last.step) + RECOVERY_LIMIT_IN_TIMEOUTS * timeline.spec.electionTimeout.highUs);
-    else stepForward();
+    else playNextEvent();
   };
 
   return (

@@ -1,0 +1,56 @@
+import fc from 'fast-check';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { scriptRuntime } from '../../../src/page/script/open.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { firstSeed, sampleSize } from '../../level.ts';
+import { app } from '../page.tsx';
+import { FIRST_ADDRESS, INPUTS, type Input, STEPS } from './inputs.ts';
+import { playInput } from './play-input.ts';
+import { observe } from './rules.tsx';
+import { Tab } from './tab.ts';
+
+const SEQUENCES = sampleSize(2, 150, 12);
+const FRAME_MS = 100;
+
+interface TimedInput {
+  readonly input: Input;
+  /** The frames that a hasty user waits afterwards. */
+  readonly frames: number;
+}
+
+beforeAll(async () => {
+  // A module that subscribes to the store as it loads must not count as a listener of one page.
+  await Promise.all([scriptRuntime.load(), import('../../../src/features/practise/state/task-attempt.ts')]);
+});
+
+it('reaches the same moments and links whether or not its steps have time to finish', { timeout: 0 }, async () => {
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  appStore.playhead.reducedMotion = () => false;
+  let interruptions = 0;
+
+  const play = async (address: string, sequence: readonly TimedInput[], isPatient: boolean) => {
+    localStorage.clear();
+    await tab.load(address);
+
+    const seen = [];
+    for (const { input, frames } of sequence) {
+      await playInput(tab, input);
+      for (let frame = 0; app().glide !== null && (isPatient || frame < frames); frame++)
+        appStore.playhead.frame(FRAME_MS);
+      if (app().glide !== null) interruptions++;
+
+      const { moment, work, text } = observe();
+      seen.push({ moment, work, text, link: location.hash, undoSteps: app().undoStack.length });
+    }
+    return seen;
+  };
+
+  const input = fc.oneof(STEPS, fc.oneof(...INPUTS));
+  const sequences = fc.array(fc.record({ input, frames: fc.nat(2) }), { minLength: 10, maxLength: 30 });
+  const property = fc.asyncProperty(FIRST_ADDRESS, sequences, async (address, sequence) => {
+    expect(await play(address, sequence, false)).toEqual(await play(address, sequence, true));
+  });
+  await fc.assert(property, { seed: firstSeed(), numRuns: SEQUENCES, plugins: [fc.unbiased()] });
+  expect(interruptions).toBeGreaterThan(0);
+});
