@@ -10,7 +10,7 @@ import { figureToSvg } from '../../picture/figure/svg.ts';
 import { hasClocks } from '../../picture/lessons/clock-chart.ts';
 import { buildStoryPages } from '../../picture/story/export.ts';
 import type { RunStop } from '../../run/questions/answer.ts';
-import { findHiddenValues, hidesServerState } from '../../run/questions/hidden-values.ts';
+import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import { findSceneEnd, simulateToLastStop } from '../../run/questions/locate-stops.ts';
 import type { QuizItem } from '../../run/questions/quiz-item.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
@@ -67,8 +67,7 @@ export async function buildPrintedStops(
     const subject = {
       ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
       stamps: getTimestampMode(state),
-      isCommitmentHidden: !isStrip && hidesCommitment(json),
-      isAsking: !isStrip && json.question !== undefined,
+      hidden: isStrip ? NOTHING_HIDDEN : findHiddenValues(json, timeline.worldAt(step)),
       ...(isStrip && { room: STRIP_PICTURE_WIDTH }),
     };
     const views = viewsAt(json, subject);
@@ -89,8 +88,7 @@ function describeStop({ text, parts, outcome = '' }: RunStop, { localize }: Text
 
 /** The premises have a table of the logs, and all that a script's picture shows. */
 function chooseHandoutFigures(stop: RunStop, subject: FigureInput, chosen: FigureName | null): readonly FigureName[] {
-  const servers = listLogRows(subject.timeline.worldAt(subject.step)).map(({ address }) => address);
-  if (stop.question === undefined || hidesServerState(findHiddenValues(stop, servers))) return [];
+  if (stop.question === undefined || hidesServerState(subject.hidden)) return [];
   if (chosen !== null) return [chosen];
   if (stop.parts !== undefined) return [];
 
@@ -107,10 +105,6 @@ export function buildPrintedStory(state: AppState, { text }: TextContext): reado
   const end = findSceneEnd(simulateToLastStop(timeline, getRunStops(scene)));
   const input = { ...createFigureInput(scene.scenario, timeline, end, 0, text), room: STORY_WIDTH };
   return buildStoryPages(input).map((figure) => figureToSvg(figure, 'light'));
-}
-
-function hidesCommitment({ question, focus }: StopJson): boolean {
-  return question !== undefined && (focus?.hides ?? 'commitment') === 'commitment';
 }
 
 /** A logs figure wider than this many pixels leaves no space for the cluster next to it. */

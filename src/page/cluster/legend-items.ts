@@ -55,7 +55,7 @@ export interface LegendView {
   readonly hasForkMark: boolean;
   /** Whether the picture has an element that matches a CSS selector. */
   readonly hasMark: (selector: string) => boolean;
-  readonly hidesCommitment: boolean;
+  readonly hasNeutralCells: boolean;
   /** False if a rule is broken or changed, so that a committed entry can be lost. */
   readonly isCommitFinal: boolean;
 }
@@ -210,13 +210,13 @@ function listMessageItems(view: LegendView, term: number): LegendItem[] {
 }
 
 function listTableItems(view: LegendView, term: number): LegendItem[] {
-  const { world, spec, text, hidesCommitment, isCommitFinal } = view;
+  const { world, spec, text, hasNeutralCells, isCommitFinal } = view;
   const box = boxAround(ORIGIN, { width: 24, height: 13 });
   const drawCell = (look: EntryLook, command = 'x=7', isConfiguration = false): FigureMark[] => [
     groupAt(box, drawEntryCell({ ...box, term, command, look, isConfiguration })),
   ];
 
-  const plainLook = hidesCommitment ? 'neutral' : 'committed';
+  const plainLook = hasNeutralCells ? 'neutral' : 'committed';
   const optional = [
     ...includeIf(hasSnapshot(world), ['compacted', drawSnapshotSymbol(box, text.logs.snapshotShort(4))]),
     ...includeIf(spec.raft.membership !== 'off', ['configuration', drawCell(plainLook, '+S4', true)]),
@@ -225,7 +225,7 @@ function listTableItems(view: LegendView, term: number): LegendItem[] {
     ...includeIf(view.hasMark('.focused-index'), ['focusedIndex', [{ kind: 'rect', ...box, radius: 5, fill: 'lit' }]]),
   ];
 
-  if (hidesCommitment) return [['neutral', drawCell('neutral')], ...optional];
+  if (hasNeutralCells) return [['neutral', drawCell('neutral')], ...optional];
   return [
     ['committed', drawCell('committed')],
     ['uncommitted', drawCell('uncommitted')],

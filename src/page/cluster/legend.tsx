@@ -2,7 +2,7 @@ import { isCommitGuaranteed, listNotRaftReasons } from '../../picture/figure/not
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { findScriptLine } from '../../run/timeline/source-map.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
-import { areCellsNeutral, isCommitmentHidden } from '../scene/focus.ts';
+import { areCellsNeutral, getHiddenValues } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useText } from '../store/text.ts';
 import { listLegendSections } from './legend-items.ts';
@@ -38,7 +38,7 @@ export default function Legend() {
     hasForkMark: isDrawn('.scrub-fork'),
     hasMark: (selector) =>
       isDrawn(`:is(.cluster-drawing, .log-table, .st-view, .counterexample-picture) :is(${selector})`),
-    hidesCommitment: useAppState((state) => isCommitmentHidden(state) || areCellsNeutral(state)),
+    hasNeutralCells: useAppState((state) => getHiddenValues(state).commitment || areCellsNeutral(state)),
     isCommitFinal: isCommitGuaranteed(timeline, listNotRaftReasons(scenario, timeline, step, text)),
   });
 

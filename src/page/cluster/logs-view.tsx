@@ -6,7 +6,6 @@ import { formatRole } from '../../picture/figure/log-columns.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import {
   drawLogs,
-  isLogHidden,
   type LogsDrawing,
   type LogViewOptions,
   omitColumns,
@@ -33,16 +32,8 @@ import {
 import { useElementSize } from '../controls/use-size.ts';
 import type { Layout } from '../layout/layout.ts';
 import { getLayout, useLayout } from '../layout/use-layout.ts';
-import {
-  areCellsNeutral,
-  getHiddenByQuestion,
-  getStopFocus,
-  getTablePlacement,
-  isCommitmentHidden,
-  listSceneColumns,
-} from '../scene/focus.ts';
+import { areCellsNeutral, getHiddenValues, getStopFocus, getTablePlacement, listSceneColumns } from '../scene/focus.ts';
 import { narrator } from '../scene/narration.ts';
-import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
 import { isPictureMoving } from '../store/drawn-moment.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
@@ -113,10 +104,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     tallies: useAppState(getShownTallies),
     selected,
     isWhole: hasStopList(scenario) || isAloneWithScript || isPresented,
-    isAsking: useAppState(isAwaitingAnswer),
-    isCommitmentHidden: useAppState(isCommitmentHidden),
-    isVoteHidden: useAppState(getHiddenByQuestion) === 'votedFor',
-    areLogsHidden: useAppState(getHiddenByQuestion) === 'logs',
+    hidden: useAppState(getHiddenValues),
     isNeutral: useAppState(areCellsNeutral) && !isDebugging,
     isCommitFinal: isCommitGuaranteed(timeline, listNotRaftReasons(scenario, timeline, step, text)),
     focus: useAppState(getStopFocus),
@@ -179,8 +167,8 @@ function Logs({ width, height }: Size) {
   // The table is centred without its toolbar, so that it stays in place when that appears.
   const spareHeight = height - grid.height * zoom;
   const marginTop = Math.max(0, Math.min(spareHeight / 2, spareHeight - toolbarHeight));
-  const { step, isAsking = false } = options;
-  const frame = useTableMotion({ picture, step, isAsking, zoom, marginTop: marginTop / zoom, box: { width, height } });
+  const { step, hidden } = options;
+  const frame = useTableMotion({ picture, step, hidden, zoom, marginTop: marginTop / zoom, box: { width, height } });
 
   const text = options.text.logs;
   const lastFrom = lastIndex - (grid.last - grid.first);
@@ -262,10 +250,12 @@ function Row({
   const { address, member, cells } = rowData;
   const { currentTerm, log, commitIndex, lastApplied } = member.raft;
   const { logs: text, common } = options.text;
-  if (isLogHidden(options, address)) return null;
+  if (options.hidden.log.includes(address)) return null;
 
-  const labelParts = [text.row(options.name(address), formatRole(rowData, options.text), currentTerm, log.lastIndex)];
-  if (!options.isCommitmentHidden) labelParts.push(text.short(commitIndex, lastApplied));
+  const name = options.name(address);
+  const isMasked = options.hidden.term.includes(address);
+  const labelParts = [isMasked ? name : text.row(name, formatRole(rowData, options.text), currentTerm, log.lastIndex)];
+  if (!options.hidden.commitment) labelParts.push(text.short(commitIndex, lastApplied));
   return (
     <g {...ariaRoleProps('row', labelParts.join(common.signs.part))}>
       {cells.map(({ x, y, ...cell }, nth) => (
@@ -299,9 +289,11 @@ function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
   const text = useText();
   const { common, cluster } = text;
   const role = formatRole(props.rowData, text);
+  const isMasked = useAppState(getHiddenValues).term.includes(address);
+  const details = isMasked ? [] : [role, cluster.term(member.raft.currentTerm)];
   const selectableProps = useSelectableProps({
     item: { kind: 'server', id: address },
-    label: [useHostNamer()(address), role, cluster.term(member.raft.currentTerm)].join(common.signs.part),
+    label: [useHostNamer()(address), ...details].join(common.signs.part),
     classes: ['row-label', useCausalConeClassName(address)],
     isTabStop: true,
   });

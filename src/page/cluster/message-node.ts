@@ -60,10 +60,10 @@ export class MessageNode {
     updateAttribute(this.trail, 'stroke-opacity', roundToTenth(opacity));
   }
 
-  private redraw(placed: PlacedMessage, { name, text, hidesCommitment }: ClusterDrawContext): void {
+  private redraw(placed: PlacedMessage, { name, text, hidden }: ClusterDrawContext): void {
     const { envelopes, look } = placed;
     const describe = (message: WireMessage): string =>
-      hidesCommitment && message.type === 'ClientResponse'
+      hidden.commitment && message.type === 'ClientResponse'
         ? text.marks.names.reply
         : describeWireMessage(message, text);
     const names = envelopes

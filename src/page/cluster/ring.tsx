@@ -11,7 +11,7 @@ import type { Size } from '../../picture/layout/point.ts';
 import type { RenderedStep } from '../controls/displayed-step.ts';
 import { lazyComponent } from '../controls/lazy-component.ts';
 import { findSelectionForElement } from '../controls/pointing.ts';
-import { isCommitmentHidden, type StopFocus } from '../scene/focus.ts';
+import { getHiddenValues, type StopFocus } from '../scene/focus.ts';
 import { getSceneSurvey, listIdleClients } from '../scene/survey.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
@@ -54,10 +54,10 @@ export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = n
   const text = useText();
   const name = useHostNamer();
   const { spec } = drawn.timeline;
-  const hidesCommitment = useAppState(isCommitmentHidden);
+  const hidden = useAppState(getHiddenValues);
   const setting = useMemo(
-    (): ClusterDrawContext => ({ scene, spec, name, text, hidesCommitment }),
-    [scene, spec, name, text, hidesCommitment],
+    (): ClusterDrawContext => ({ scene, spec, name, text, hidden }),
+    [scene, spec, name, text, hidden],
   );
 
   const ring = useRegroupingMotion(scene, isDragging);

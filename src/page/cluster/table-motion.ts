@@ -1,5 +1,6 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { Size } from '../../picture/layout/point.ts';
+import type { HiddenValues } from '../../run/questions/hidden-values.ts';
 import { DURATIONS, type Easer, shouldEase, useEaser } from '../controls/motion.ts';
 import { appStore } from '../store/store.ts';
 import type { ScenarioOrigin } from '../store/types.ts';
@@ -9,7 +10,7 @@ import { glideTable, type PlacedTable } from './table-glide.ts';
 interface TableMoment extends PlacedTable {
   readonly step: number;
   readonly box: Size;
-  readonly isAsking: boolean;
+  readonly hidden: HiddenValues;
 }
 
 interface RenderedTable extends TableMoment {
@@ -64,7 +65,7 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
     else glideTable(frame, before, after, moves);
 
     // That a cell or a seat is changing could give away the answer.
-    if (isCut || after.isAsking) {
+    if (isCut || after.hidden.outcomes) {
       changes.finish();
     } else if (after.step !== before.step) {
       easeCells(frame, before.picture, after.picture, after.step > before.step, changes);

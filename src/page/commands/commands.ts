@@ -7,7 +7,7 @@ import { StepMark } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessageNoun } from '../../texts/describe/phrases.ts';
 import { askWhyNot, openPane } from '../layout/panes.ts';
-import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { scriptRuntime } from '../script/open.ts';
 import { type CommandContext, createCommand, isEnabled, type UiCommand, withOptions } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
@@ -108,7 +108,7 @@ function describeStep(step: number, { store, text, name }: CommandContext): stri
   const received = step <= timeline.steps ? findReceivedAt(timeline, step) : undefined;
   if (received === undefined) return text.menus.event(step);
 
-  const kind = getMessageName(received.message, text, isAwaitingAnswer(store));
+  const kind = getMessageName(received.message, text, getHiddenValues(store));
   return text.workbench.receives(name(received.to), kind, name(received.from));
 }
 

@@ -7,7 +7,7 @@ import { getMessageName } from '../../picture/figure/message-appearance.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { getLayout } from '../layout/use-layout.ts';
-import { isCommitmentHidden } from '../scene/focus.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { type CommandContext, createCommandContext, hasKey, isEnabled, type UiCommand } from '../store/command.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { cancelMenu, closeMenu, pinPreview } from '../store/open-menu.ts';
@@ -48,9 +48,9 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
   if (envelope === undefined) return null;
 
   const { message, from, to } = envelope;
-  const hidesCommitment = isCommitmentHidden(store);
+  const hidden = getHiddenValues(store);
   const labels = text.messageCard;
-  const title = labels.title(getMessageName(message, text, hidesCommitment), name(from), name(to));
+  const title = labels.title(getMessageName(message, text, hidden), name(from), name(to));
   const commands = listCommands({ kind: 'message', ref: toMessageRef(envelope) }, context);
   const shown = isExpanded ? commands : commands.filter(({ contextMenu }) => contextMenu === 'compact');
   const reasons = new Set(shown.flatMap(({ reasonIfNot }) => reasonIfNot ?? []));
@@ -95,7 +95,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
         </div>
       )}
       <dl>
-        {listMessageFields(message, text, name, hidesCommitment).map(([field, value]) => (
+        {listMessageFields(message, text, name, hidden).map(([field, value]) => (
           <div key={field} className={value.length > MAX_SHORT_VALUE_LENGTH ? 'wide' : undefined}>
             <dt>{field}</dt>
             <dd>{value}</dd>

@@ -4,6 +4,7 @@ import { MESSAGE_FIELDS } from '../../engine/cluster/message-fields.ts';
 import type { WireMessage } from '../../engine/cluster/types.ts';
 import type { SnapshotPart } from '../../raft/extensions/state.ts';
 import { type EntryRange, entriesOf } from '../../raft/log.ts';
+import type { HiddenValues } from '../../run/questions/hidden-values.ts';
 import { getLessonFormatters } from '../../texts/describe/lesson-formatters.ts';
 import { formatCommandResult } from '../../texts/describe/message.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -22,12 +23,12 @@ function revealsCommitment({ type }: WireMessage, field: string): boolean {
   return type === 'ClientResponse' ? field !== 'request' : field === 'leaderCommit' || field === 'readIndex';
 }
 
-/** Lists a message's fields under their names in Figure 2 of the paper. `hidesCommitment` masks those that answer a question. */
+/** Lists a message's fields under their names in Figure 2 of the paper. Those that answer an open question are masked. */
 export function listMessageFields(
   message: WireMessage,
   text: Messages,
   name: HostNamer,
-  hidesCommitment: boolean,
+  hidden: HiddenValues,
 ): readonly Field[] {
   if (message.type === 'Telling')
     return getLessonFormatters().formatProcessFields(message.values, { name, texts: text });
@@ -49,7 +50,7 @@ export function listMessageFields(
     const value = values[field];
     if (value === undefined) continue;
 
-    const isHidden = hidesCommitment && revealsCommitment(message, field);
+    const isHidden = hidden.commitment && revealsCommitment(message, field);
     // The other fields of a reply depend on its status, so even their names would give it away.
     if (isHidden && message.type === 'ClientResponse' && field !== 'status') continue;
     fields.push([field, isHidden ? '?' : format(field, value)]);

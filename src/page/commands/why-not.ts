@@ -9,7 +9,7 @@ import { type EntryId, hasEntry, isCommitted } from '../../run/logs/entry-copies
 import type { PanelQuestion } from '../../run/why-not/why-not.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { askWhyNot } from '../layout/panes.ts';
-import { isCommitmentHidden } from '../scene/focus.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { type CommandContext, createCommandContext } from '../store/command.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppStore } from '../store/types.ts';
@@ -89,7 +89,7 @@ function askAboutCommit(entry: EntryId, label: string, { store, world, text, nam
   const { spec, commitments } = currentTimeline(store);
   const moment = { spec, world, committed: commitments.getActualCommitPoint(spec, world) };
   const leader = findCurrentLeader(world);
-  const isKnownToNobody = leader !== null && !isCommitmentHidden(store) && isCommitted(moment, entry);
+  const isKnownToNobody = leader !== null && !getHiddenValues(store).commitment && isCommitted(moment, entry);
   const shown = isKnownToNobody ? text.whyNot.questions.knowsCommit(name(leader.raft.id), entry.index) : label;
   return option('whyCommit', shown, { kind: 'commit', ...entry });
 }

@@ -11,7 +11,7 @@ import { getElementCentre } from '../controls/pointing.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
 import { showRuleInSummary, showStoryAbout } from '../layout/panes.ts';
 import { useLayout } from '../layout/use-layout.ts';
-import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { type TextContext, useTextContext } from '../store/text.ts';
@@ -35,7 +35,7 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
   const { text, name } = useTextContext();
   const { workbench, inspector } = text;
   const { hasHeadline } = useLayout();
-  const hidesAnswer = useAppState(isAwaitingAnswer);
+  const hidden = useAppState(getHiddenValues);
 
   const event = findShownEvent(timeline.eventsOf(step), step, i);
   if (event === null)
@@ -50,9 +50,9 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
   const received = findReceivedAt(timeline, step);
   const about =
     received !== undefined &&
-    workbench.receives(name(received.to), getMessageName(received.message, text, hidesAnswer), name(received.from));
+    workbench.receives(name(received.to), getMessageName(received.message, text, hidden), name(received.from));
   // The checks of a handler have their own links to their rules.
-  const showsChecks = !hidesAnswer && (ruling !== null || received !== undefined);
+  const showsChecks = !hidden.outcomes && (ruling !== null || received !== undefined);
   const rule = name.isLesson === true || showsChecks ? null : getCitedRule(event.fact);
   const stale = timeline.staleReads.find((read) => read.step === step);
 
@@ -65,8 +65,8 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
         sentence={ruling?.why ?? sentence}
         isSentenceWanted={i !== null || received === undefined}
       />
-      {hidesAnswer && <p className="insp-note">{inspector.withheld}</p>}
-      {stale !== undefined && !hidesAnswer && (
+      {hidden.outcomes && <p className="insp-note">{inspector.withheld}</p>}
+      {stale !== undefined && !hidden.outcomes && (
         <InspectorSection title={inspector.stale}>
           <ConsistencyViolationNote found={stale} />
         </InspectorSection>
@@ -77,7 +77,7 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
             {text.ruleAndSource(rule)}
           </Button>
         )}
-        {!hidesAnswer && <Button onClick={() => showStoryAbout(step)}>{text.menus.ledTo}</Button>}
+        {!hidden.outcomes && <Button onClick={() => showStoryAbout(step)}>{text.menus.ledTo}</Button>}
         {!hasHeadline && <ToolSlot at="event" timeline={timeline} step={step} />}
         <Button
           aria-haspopup="menu"

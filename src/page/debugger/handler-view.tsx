@@ -13,7 +13,7 @@ import { Button } from '../controls/button.tsx';
 import type { TimelineStep } from '../controls/displayed-step.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
 import { showRuleInSummary } from '../layout/panes.ts';
-import { isCommitmentHidden } from '../scene/focus.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useHostNamer, useText } from '../store/text.ts';
@@ -96,7 +96,7 @@ const ADDED_FIELDS: { readonly [T in WireMessage['type']]?: { figure: number; fi
 
 function MessageFields({ envelope: { message } }: { readonly envelope: ClusterEnvelope }) {
   const text = useText();
-  const fields = listMessageFields(message, text, useHostNamer(), useAppState(isCommitmentHidden));
+  const fields = listMessageFields(message, text, useHostNamer(), useAppState(getHiddenValues));
   if (fields.length === 0) return null;
 
   const added = ADDED_FIELDS[message.type];

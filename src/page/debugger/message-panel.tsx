@@ -8,7 +8,7 @@ import type { HostNamer } from '../../texts/types.ts';
 import { findMessageInFlight } from '../commands/message-commands.ts';
 import { type Field, listMessageFields } from '../commands/message-fields.ts';
 import { findLink } from '../commands/topology.ts';
-import { isCommitmentHidden } from '../scene/focus.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
@@ -18,7 +18,7 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
   const text = useText();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
-  const hidesCommitment = useAppState(isCommitmentHidden);
+  const hidden = useAppState(getHiddenValues);
   const { inspector } = text;
 
   const envelope = findMessageInFlight(world, messageRef);
@@ -38,7 +38,7 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
         title={text.menus.message(getMessageNoun(message, text), name(from), name(to)).replace(/^the /, '')}
         about={formatMessageName(envelope, name)}
       />
-      <NameValueSection title={message.type} rows={listMessageFields(message, text, name, hidesCommitment)} />
+      <NameValueSection title={message.type} rows={listMessageFields(message, text, name, hidden)} />
       <NameValueSection title={inspector.progress} rows={listDeliveryFields(envelope, world, text, name)} />
     </>
   );

@@ -1,5 +1,6 @@
 import '../controls/controls.css';
 import { useMemo, useState } from 'react';
+import { hidesServerState } from '../../run/questions/hidden-values.ts';
 import { createItemLocator } from '../../run/story/navigation.ts';
 import { buildStory, listStepNumbers, type Story, type StoryItem } from '../../run/story/story.ts';
 import { isScaffoldingStep } from '../../run/timeline/source-map.ts';
@@ -7,7 +8,7 @@ import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { lazyComponent } from '../controls/lazy-component.ts';
 import { useLayout } from '../layout/use-layout.ts';
-import { getHiddenByQuestion } from '../scene/focus.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { findOtherVersion } from '../store/branching.ts';
 import { compareWith } from '../store/comparison.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -26,7 +27,8 @@ const ChoicesPanel = lazyComponent(() => import('./choices-panel.tsx'));
 /** The story of the current run. Any of its rows might answer a question that hides something in the picture. */
 export default function StoryPane() {
   const { hidden } = useText().workbench;
-  return useAppState(getHiddenByQuestion) === 'nothing' ? <OpenStory /> : <p className="story-hidden">{hidden}</p>;
+  const values = useAppState(getHiddenValues);
+  return values.commitment || hidesServerState(values) ? <p className="story-hidden">{hidden}</p> : <OpenStory />;
 }
 
 /** Identifies an item while the run grows. */

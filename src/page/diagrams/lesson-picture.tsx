@@ -10,7 +10,7 @@ import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { ariaRoleProps } from '../controls/pointing.ts';
 import { useElementSize } from '../controls/use-size.ts';
 import { getLessonPanes } from '../layout/lesson-panes.ts';
-import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { getDrawnCursor } from '../store/drawn-moment.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -55,10 +55,10 @@ function RecentStory({ size }: { readonly size: Size }) {
   const { timeline, step } = useDisplayedStep('picture');
   const name = useHostNamer();
   const text = useText();
-  const isCommitmentHidden = useAppState(isAwaitingAnswer);
+  const hidden = useAppState(getHiddenValues);
   const figure = useMemo(
-    () => buildRecentStory({ timeline, step, name, text, isCommitmentHidden }, size),
-    [timeline, step, name, text, isCommitmentHidden, size],
+    () => buildRecentStory({ timeline, step, name, text, hidden }, size),
+    [timeline, step, name, text, hidden, size],
   );
   return <FigureCanvas figure={figure} role="group" label={figure.title} />;
 }

@@ -35,6 +35,7 @@ import {
 } from '../../picture/layout/space-time.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+import { type HiddenValues, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import type { LogicalClockKind } from '../../run/scenario/types.ts';
 import { dependsOnDurations } from '../../run/timeline/periods.ts';
 import { findLastScriptedStep } from '../../run/timeline/source-map.ts';
@@ -56,7 +57,7 @@ import { findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../c
 import { useElementSize } from '../controls/use-size.ts';
 import { getLayout, useLayout } from '../layout/use-layout.ts';
 import { getTimestampMode } from '../scene/diagram-options.ts';
-import { getRequestedView, getStopFocus, isCommitmentHidden } from '../scene/focus.ts';
+import { getHiddenValues, getRequestedView, getStopFocus } from '../scene/focus.ts';
 import { isAwaitingAnswer, isQuestionAhead } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
@@ -113,6 +114,8 @@ function getVeilOpacity(state: AppState): number {
   return isAboutBars(state) ? 0 : 0.62;
 }
 
+const FUTURE_HIDDEN: HiddenValues = { ...NOTHING_HIDDEN, outcomes: true };
+
 function hidesFuture(state: AppState): boolean {
   return !getLayout(state).showsFuture || isAwaitingAnswer(state) || isQuestionAhead(state) || isAboutBars(state);
 }
@@ -149,8 +152,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
   // Paused only: during playback, a drawing that depended on the cursor would be redone at every step.
   const keptStep = useAppState((state) => (hidesIdle && !state.playing ? step : -1));
   const focus = useAppStateShallow((state) => ({
-    isAsking: isAwaitingAnswer(state) || (state.playing && hidesFuture(state)),
-    isCommitmentHidden: isCommitmentHidden(state),
+    hidden: state.playing && hidesFuture(state) ? FUTURE_HIDDEN : getHiddenValues(state),
     keptMessages: isAboutBars(state) ? getStopFocus(state).messages : undefined,
   }));
   const drawn = useMemo(() => {

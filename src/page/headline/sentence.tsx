@@ -2,7 +2,7 @@ import './sentence.css';
 import { getTermCssVariables, isPaleTerm } from '../../picture/figure/term-pattern.ts';
 import { listMentions, type Mention, splitMentions } from '../../picture/layout/mentions.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
-import { isCommitmentHidden } from '../scene/focus.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer } from '../store/text.ts';
@@ -14,7 +14,7 @@ import type { Selection } from '../store/view-types.ts';
  */
 export function Sentence({ children }: { readonly children: string }) {
   const { world } = useDisplayedStep('picture');
-  const mentions = listMentions(world, useHostNamer(), useAppState(isCommitmentHidden));
+  const mentions = listMentions(world, useHostNamer(), useAppState(getHiddenValues));
   const { setHover } = appStore.getState();
 
   return splitMentions(children, mentions).map((part, position) =>

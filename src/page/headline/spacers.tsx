@@ -3,6 +3,7 @@ import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { listMentions, splitMentions } from '../../picture/layout/mentions.ts';
 import type { RunStop } from '../../run/questions/answer.ts';
+import { NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import { getChoiceText } from '../../run/scenario/types.ts';
 import { narrator } from '../scene/narration.ts';
 import { REVEALED_WITHOUT_GUESS } from '../scene/quiz.ts';
@@ -36,7 +37,7 @@ function renderHeadline(content: HeadlineContent, world: World, { text, name }: 
   const { kind, above = '', main, below = '' } = content;
   const { large, small, isLong } = splitMainText(main);
   const tag = kind === 'answer' ? text.quiz.wrong : content.tag;
-  const mentions = listMentions(world, name, false);
+  const mentions = listMentions(world, name, NOTHING_HIDDEN);
   const renderSentence = (sentence: string): ReactNode =>
     join(
       splitMentions(sentence, mentions).map((part) =>

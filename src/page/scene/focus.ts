@@ -1,7 +1,10 @@
-import { weakMemoize } from '../../base/memoize.ts';
+import { createWeakCache, weakMemoize } from '../../base/memoize.ts';
 import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
+import type { RunStop } from '../../run/questions/answer.ts';
+import { findHiddenValues, type HiddenValues, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import type { FocusJson, TableColumn, TranslatedTextJson } from '../../run/scenario/types.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
 import { getLastReachedStop, getRunStops, getStopAtCursor } from '../store/scene-stops.ts';
 import type { AppState } from '../store/types.ts';
 import { findOpenQuestion } from './quiz.ts';
@@ -33,16 +36,15 @@ export function getStopFocus(state: AppState): StopFocus {
   return focus === undefined ? NO_FOCUS : parseFocus(focus);
 }
 
-/** Returns what the picture hides because it would give away the open question. */
-export function getHiddenByQuestion(state: AppState): NonNullable<FocusJson['hides']> {
-  const stopIndex = findOpenQuestion(state);
-  if (stopIndex === null) return 'nothing';
-  return getRunStops(state)[stopIndex]?.focus?.hides ?? 'commitment';
-}
+const cacheHidden = createWeakCache<RunStop, HiddenValues>();
 
-/** Returns whether a question is open that commit indexes, locks, state machines or replies would give away. */
-export function isCommitmentHidden(state: AppState): boolean {
-  return ['commitment', 'logs'].includes(getHiddenByQuestion(state));
+/** Returns what the page hides because it would give away the open question, as a stable object. */
+export function getHiddenValues(state: AppState): HiddenValues {
+  const stop = getRunStops(state)[findOpenQuestion(state) ?? -1];
+  if (stop === undefined) return NOTHING_HIDDEN;
+
+  const world = getWorldAtCursor(state);
+  return cacheHidden(stop, [world.hosts.length], () => findHiddenValues(stop, world));
 }
 
 /** Returns where the scene wants the server table. Like columns and cells, a stop's choice lasts until the next stop. */

@@ -89,7 +89,7 @@ function listStateColumns(servers: readonly LogRowData[], input: TableInput): Co
     columns.push({ heading: text.premises.members, reveals: 'log', read });
   }
 
-  if (hidden.commitment.length > 0) return columns;
+  if (hidden.commitment) return columns;
   if (states.some(({ commitIndex }) => commitIndex > 0))
     columns.push({
       heading: 'commitIndex',

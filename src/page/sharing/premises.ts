@@ -43,7 +43,7 @@ export function buildPremises(question: AskedQuestion, texts: TextContext): Pick
   }
 
   const view = new ClusterView(timeline.spec, timeline.worldAt(askedStep));
-  const hidden = findHiddenValues(stop, view.serverIds);
+  const hidden = findHiddenValues(stop, view.world);
   const columns = [...(scenario.view?.columns ?? []), ...(stop.focus?.columns ?? [])];
   const now = buildPremiseTable(labels.now, { ...texts, view, hidden, columns });
   const hasActed = [...question.earlierStops, stop].some(({ parts }) => Boolean(parts?.action));

@@ -224,12 +224,12 @@ interface ClientStatus {
 }
 
 /** Describes what a client is waiting for, or else its most recent result. */
-function describeClientStatus(client: ClientMember, { text, hidesCommitment }: ClusterDrawContext): ClientStatus {
+function describeClientStatus(client: ClientMember, { text, hidden }: ClusterDrawContext): ClientStatus {
   const waits = describePendingOperations(client, text.cluster);
   if (waits !== '') return { whole: waits, short: text.marks.waiting };
 
   const last = client.finished.get(client.finished.length - 1);
-  if (last === undefined || hidesCommitment === true) return { whole: '', short: '' };
+  if (last === undefined || hidden.commitment) return { whole: '', short: '' };
 
   const { operation, outcome, result } = last;
   const isSet = operation.kind === 'set';
@@ -273,10 +273,10 @@ export function addFrozenAnnotation(
  */
 export function buildConfigurationBadge(
   { configuration, configurationIndex, commitIndex }: Server,
-  { name, hidesCommitment }: ClusterDrawContext,
+  { name, hidden }: ClusterDrawContext,
 ): Annotation {
   const label = formatConfigurationLabel(configuration, name).replace('C ', '');
-  if (hidesCommitment === true) return drawConfigurationBadge(label, 'neutral');
+  if (hidden.commitment) return drawConfigurationBadge(label, 'neutral');
   return drawConfigurationBadge(label, configurationIndex <= commitIndex ? 'committed' : 'uncommitted');
 }
 

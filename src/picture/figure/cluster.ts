@@ -63,7 +63,7 @@ const DEFAULT_SIZE = { width: 520, height: 476 };
  * Draws the cluster at a moment. The live view draws the same layers in the same order, updating each as it changes.
  */
 export function buildClusterFigure(
-  { timeline, step, atUs, pace, name, text, isCommitmentHidden = false, omits }: FigureInput,
+  { timeline, step, atUs, pace, name, text, hidden, omits }: FigureInput,
   size: Size = DEFAULT_SIZE,
   addMarks?: ClusterOverlay,
 ): Figure {
@@ -71,7 +71,7 @@ export function buildClusterFigure(
   const { spec } = timeline;
   const addresses = world.hosts.map(({ address }) => address);
   const scene = layOutCluster(addresses, world.links, size);
-  const setting = { scene, spec, name, text, hidesCommitment: isCommitmentHidden, omits };
+  const setting = { scene, spec, name, text, hidden, omits };
 
   const network = buildNetworkFigure(world.links, setting);
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {

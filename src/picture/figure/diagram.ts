@@ -132,9 +132,9 @@ const MAX_DRAWN_EVENTS = 1500;
 
 /** Bars that still last at the moment get up to half of the width. */
 function findFigureEndUs(subject: FigureInput): number {
-  const { recording, isAsking, name, atUs, fromUs } = subject;
+  const { recording, hidden, name, atUs, fromUs } = subject;
   if (recording !== undefined) return recording.last.atUs;
-  if (isAsking || name.script !== undefined) return atUs;
+  if (hidden.outcomes || name.script !== undefined) return atUs;
   return Math.min(findBarsEndUs(subject), atUs + (atUs - fromUs));
 }
 

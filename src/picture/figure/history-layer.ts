@@ -19,14 +19,14 @@ import { drawCatchUp, drawSearch, getCardGrid } from './table-trail.ts';
 
 /** Puts the trail and the sessions together as a layer of the server table. */
 
-type Moment = Pick<FigureInput, 'timeline' | 'step' | 'isCommitmentHidden'>;
+type Moment = Pick<FigureInput, 'timeline' | 'step' | 'hidden'>;
 
 const CAPTION_INSET = 5;
 
 /** Returns the trail of a picture at rest. An open question and the frames of a recording have none. */
-export function findFigureTrail(subject: Moment & Pick<FigureInput, 'stops' | 'isAsking' | 'recording'>): Trail {
-  const { timeline, stops, step, isAsking, isCommitmentHidden, recording } = subject;
-  if (isAsking || isCommitmentHidden || recording !== undefined) return NO_TRAIL;
+export function findFigureTrail(subject: Moment & Pick<FigureInput, 'stops' | 'recording'>): Trail {
+  const { timeline, stops, step, hidden, recording } = subject;
+  if (hidden.outcomes || recording !== undefined) return NO_TRAIL;
 
   const { sinceStep, stop } = findRecentSteps(timeline, stops, step);
   const trail = findTrail(timeline, sinceStep, step);

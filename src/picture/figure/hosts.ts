@@ -10,6 +10,7 @@ import {
 } from '../../engine/cluster/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
+import type { HiddenValues } from '../../run/questions/hidden-values.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -46,8 +47,7 @@ export interface ClusterDrawContext {
   readonly spec: Timeline['spec'];
   readonly name: HostNamer;
   readonly text: Messages;
-  /** True while a question is open that a reply to a client would give away. */
-  readonly hidesCommitment?: boolean;
+  readonly hidden: HiddenValues;
   readonly omits?: FigureInput['omits'];
 }
 
@@ -120,6 +120,8 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
     };
   }
 
+  if (context.hidden.term.includes(address)) return buildMaskedServer(host, state.raft, context);
+
   const { currentTerm: term } = state.raft;
   const disc = up ? getDiscStyle(state.raft) : 'down';
   const role = describeRole(state.raft, up, text);
@@ -144,6 +146,17 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
     getElectionTimerRemainingUs(world, index, atUs) / spec.electionTimeout.highUs;
   const style = getTimerArcStyle(scale);
   return { ...figure, timer: createArcGauge(ORIGIN, TIMER_ARC_RADIUS * scale, style, fractionAt) };
+}
+
+/** Draws a server whose term, and perhaps role, is the open question. Its colour and its timer would give them away. */
+function buildMaskedServer({ address, up }: ClusterHost, raft: Server, context: ClusterDrawContext): HostFigure {
+  const { scene, text, hidden } = context;
+  const name = context.name(address);
+  const disc = up ? 'plain' : 'down';
+  const role = up && hidden.role.includes(address) ? '?' : describeRole(raft, up, text);
+
+  const marks = drawServerDisc({ disc, term: 0, name, role, below: [] }, scene.ring.scale);
+  return { label: name + text.common.signs.part + role, disc, marks, beside: '' };
 }
 
 /** Draws a client's box, centred on (0, 0). */

@@ -20,7 +20,7 @@ export function buildLogAnswerFigure({
   text,
   room,
   recording,
-  isCommitmentHidden,
+  hidden,
 }: FigureInput): Figure | null {
   const { script } = timeline.spec;
   if (script === undefined || recording !== undefined || findScriptEnd(timeline.spec) === null) return null;
@@ -31,7 +31,7 @@ export function buildLogAnswerFigure({
 
   const moment = observeMoment(timeline, step);
   const table = runToCompletion(buildLogTableAt(moment, moment.violations.length > 0));
-  const isHidden = compiled.value.hidesAnswers || isCommitmentHidden === true;
+  const isHidden = compiled.value.hidesAnswers || hidden.commitment;
   const figure = buildVerdictTable(table, {
     timeline,
     step,

@@ -1,5 +1,6 @@
 import type { Leader } from '../../raft/server.ts';
 import { followersOf } from '../../raft/server.ts';
+import type { HiddenValues } from '../../run/questions/hidden-values.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -28,8 +29,7 @@ export interface ColumnContext {
   readonly name: HostNamer;
   readonly text: Messages;
   readonly width: number;
-  readonly isCommitmentHidden: boolean;
-  readonly isVoteHidden: boolean;
+  readonly hidden: HiddenValues;
   /** Whether the disk column shows the vote instead of the log's length. */
   readonly showsDiskVote: boolean;
   /** 0 in a run without sessions. */
@@ -108,7 +108,10 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     heading: null,
     measure: measureRoles,
     growsWithValues: true,
-    draw: drawRole,
+    draw: (cell, context) =>
+      cell.row.isUp && context.hidden.role.includes(cell.row.address)
+        ? drawCentred(cell, '?')
+        : drawRole(cell, context),
   },
   term: {
     side: 'left',
@@ -117,7 +120,8 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     isShownByDefault: true,
     heading: { anchor: 'middle', getText: ({ text }) => text.table.columns.term },
     measure: ({ headingWidth }) => headingWidth,
-    draw: (cell) => drawCentred(cell, cell.row.member.raft.currentTerm),
+    draw: (cell, { hidden }) =>
+      drawCentred(cell, hidden.term.includes(cell.row.address) ? '?' : cell.row.member.raft.currentTerm),
   },
   votedFor: {
     side: 'left',
@@ -126,7 +130,7 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     isShownByDefault: true,
     heading: { anchor: 'middle', getText: ({ text }) => text.table.columns.votedFor },
     measure: (context) => Math.max(context.headingWidth, measureNames(context, context.fontSize) + PADDING.votedFor),
-    draw: (cell, context) => drawCentred(cell, formatVote(cell.row.member.raft.votedFor, context)),
+    draw: (cell, context) => drawCentred(cell, formatVote(cell.row.address, cell.row.member.raft.votedFor, context)),
   },
   commitIndex: {
     side: 'right',
@@ -150,8 +154,7 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
         width < NARROW_TABLE_WIDTH ? text.table.appliedShort : text.table.columns.lastApplied,
     },
     measure: ({ headingWidth }) => headingWidth,
-    draw: (cell, { isCommitmentHidden }) =>
-      drawCentred(cell, isCommitmentHidden ? '?' : cell.row.member.raft.lastApplied),
+    draw: (cell, { hidden }) => drawCentred(cell, hidden.commitment ? '?' : cell.row.member.raft.lastApplied),
   },
   state: {
     side: 'right',
@@ -224,9 +227,9 @@ function defineProgressColumn(field: 'nextIndex' | 'matchIndex'): ColumnDefiniti
 }
 
 /** A crash erases commitIndex. A bare 0 would look as if the entries were no longer committed. */
-function drawCommitIndex(cell: SideCell, { isCommitmentHidden, text }: ColumnContext): TextMark {
+function drawCommitIndex(cell: SideCell, { hidden, text }: ColumnContext): TextMark {
   const emphasis = getEmphasis(cell.style.size);
-  if (isCommitmentHidden) return drawCentred(cell, '?', emphasis);
+  if (hidden.commitment) return drawCentred(cell, '?', emphasis);
   if (!cell.row.isUp) return drawCentred(cell, text.table.forgotten, { size: FontSize.caption });
   return drawCentred(cell, cell.row.member.raft.commitIndex, emphasis);
 }
@@ -284,14 +287,17 @@ function measureDisks(context: MeasureContext): number {
   return Math.max(context.headingWidth, Math.max(...widths) + PADDING.disk);
 }
 
-function formatVote(votedFor: number | null, { name, isVoteHidden }: ColumnContext): string {
-  if (isVoteHidden) return '?';
+function formatVote(voter: number, votedFor: number | null, { name, hidden }: ColumnContext): string {
+  if (hidden.votedFor.includes(voter)) return '?';
   return votedFor === null ? '–' : name(votedFor);
 }
 
-function formatDisk({ disk, diskTerm, diskVote }: LogRowData, context: ColumnContext): string {
+function formatDisk({ address, disk, diskTerm, diskVote }: LogRowData, context: ColumnContext): string {
+  if (context.hidden.term.includes(address) || context.hidden.log.includes(address)) return '?';
   const { onDisk, voteOnDisk } = context.text.table;
-  return context.showsDiskVote ? voteOnDisk(diskTerm, formatVote(diskVote, context)) : onDisk(diskTerm, disk.lastIndex);
+  return context.showsDiskVote
+    ? voteOnDisk(diskTerm, formatVote(address, diskVote, context))
+    : onDisk(diskTerm, disk.lastIndex);
 }
 
 /** Draws a server's values in the columns beside its log. Each text has the class `column-<id>`. */
@@ -337,8 +343,8 @@ function drawRole({ row, x, y, style }: SideCell, { text }: ColumnContext): Text
   return captionAt(x, y, formatRole(row, text), isLeader ? { ...style, isStrong: true } : { ...style, ink: 'text-2' });
 }
 
-function drawState(cell: SideCell, { isCommitmentHidden }: ColumnContext): TextMark {
-  const contents = isCommitmentHidden ? '?' : formatStateMachine(cell.row.member.machine);
+function drawState(cell: SideCell, { hidden }: ColumnContext): TextMark {
+  const contents = hidden.commitment ? '?' : formatStateMachine(cell.row.member.machine);
   const maxLetters = (cell.width - PADDING.state / 2) / MONO_LETTER_WIDTH;
   return drawSmall(cell, truncateWithEllipsis(contents, maxLetters), { isCode: true });
 }

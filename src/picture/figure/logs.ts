@@ -88,7 +88,7 @@ export interface TallyLayer extends TallyNeeds {
 
 /** The moment that the server table shows, and what to show besides the entries. */
 export interface LogViewOptions
-  extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'recording' | 'isCommitmentHidden'> {
+  extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'recording' | 'hidden'> {
   readonly world: World;
   /** Other worlds that must be drawn at the same scale. */
   readonly twins?: readonly World[];
@@ -103,12 +103,6 @@ export interface LogViewOptions
   readonly selected?: number | null;
   readonly from?: number | null;
   readonly isWhole?: boolean;
-  /** Hides the outcome of comparisons, because a question is open. */
-  readonly isAsking?: boolean;
-  /** Hides votedFor, because the open question is about it. */
-  readonly isVoteHidden?: boolean;
-  /** Covers the logs of the servers outside the focus, because the open question is about them. */
-  readonly areLogsHidden?: boolean;
   /** Draws neutral cells and no counts, for scenes that only compare terms. */
   readonly isNeutral?: boolean;
   /** Lets the key say that a committed entry is never lost. Only for runs of correct Raft. */
@@ -150,26 +144,26 @@ const NO_TALLIES: TallyNeeds = { shown: 0, reserved: 0, minimum: 1 };
 
 /** Draws the server table: a row for each server, with the logs aligned by index. Reads only the indexes that fit. */
 export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
-  const { timeline, world, text, isCommitmentHidden = false } = options;
+  const { timeline, world, text, hidden } = options;
   const rows = listLogRows(world);
-  const committed = isCommitmentHidden ? null : timeline.commitments.getActualCommitPoint(timeline.spec, world);
+  const committed = hidden.commitment ? null : timeline.commitments.getActualCommitPoint(timeline.spec, world);
   const context = createColumnContext(options, rows, size.width);
   const needs = computeGridRequirements(options, rows, committed, context);
   const grid = layOutLogGrid(size, needs);
   const indexes = Array.from({ length: grid.last - grid.first + 1 }, (_, nth) => grid.first + nth);
   const tallies = options.tallies?.draw(grid) ?? null;
-  const counts = isCommitmentHidden || options.isNeutral ? [] : countStoredEntries(options, committed, indexes);
+  const counts = hidden.commitment || options.isNeutral ? [] : countStoredEntries(options, committed, indexes);
   const table = { ...options, grid, rows, counts, leader: context.leader, tallyDrawing: tallies, width: size.width };
   const drawn = rows.map((rowData, row) => ({
     ...rowData,
     head: drawSideCells(grid, rowData, row, isRowDimmed(options, rowData), context),
-    cells: isLogHidden(options, rowData.address) ? [] : listCells(table, rowData, row, indexes, needs.letters),
+    cells: hidden.log.includes(rowData.address) ? [] : listCells(table, rowData, row, indexes, needs.letters),
   }));
 
   const history = drawHistory(table);
   const footer = drawFooter(table, drawn, history);
   const cards = rows.flatMap(({ address, member }, row) =>
-    isLogHidden(options, address)
+    hidden.log.includes(address)
       ? drawHiddenLog(grid, row)
       : drawLogSummaryCards(options.history?.getCardGrid(grid, address) ?? grid, row, member.raft, text),
   );
@@ -183,7 +177,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     groupAt(ORIGIN, history.marks, { key: 'history' }),
     alignWith('entries', drawViolations(table)),
   ];
-  const hasCommitBars = !isCommitmentHidden && options.columns?.commitIndex !== false && indexes.length > 0;
+  const hasCommitBars = !hidden.commitment && options.columns?.commitIndex !== false && indexes.length > 0;
   return {
     grid,
     lastIndex: needs.lastIndex,
@@ -197,17 +191,16 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
 }
 
 function createColumnContext(options: LogViewOptions, rows: readonly LogRowData[], width: number): ColumnContext {
-  const { timeline, name, text, isCommitmentHidden = false, isVoteHidden = false, selected = null } = options;
+  const { timeline, name, text, hidden, selected = null } = options;
   // Configurations need wide cells, and a scene's headings must not change as its logs grow.
   const hasLongLogs =
     options.fullestWorld !== undefined ||
     rows.some(({ member: { raft } }) => raft.log.lastIndex > 6 || raft.configurationIndex > 0);
   const hasPreVote = timeline.spec.raft.preVote;
   const showsDiskVote = options.columns?.votedFor === true;
-  const shown = { isCommitmentHidden, isVoteHidden, showsDiskVote };
   const leader = options.columns?.progress === true ? pickDisplayedLeader(rows, selected) : null;
   const sessionsWidth = options.history?.measureSessions(width) ?? 0;
-  return { name, text, width, sessionsWidth, ...shown, hasPreVote, hasLongLogs, leader };
+  return { name, text, width, sessionsWidth, hidden, showsDiskVote, hasPreVote, hasLongLogs, leader };
 }
 
 /** Draws the counts below the logs, and the event's comparison or else the key. */
@@ -219,7 +212,7 @@ function drawFooter(
   const { grid, counts, world, text, tallyDrawing: tallies } = table;
   const isCountLineTaken = tallies?.pairLine === 'counts' || history.hasFoot;
   const comparison =
-    table.isAsking || history.hasFoot ? null : findLogComparison(table.events ?? [], world, text.logs.verdicts);
+    table.hidden.outcomes || history.hasFoot ? null : findLogComparison(table.events ?? [], world, text.logs.verdicts);
   const placed = comparison && placeRelation(comparison, grid, drawn, table.focus?.entries ?? []);
   const relation = placed?.isBelowLogs === true && isCountLineTaken ? null : placed;
   const countOptions = {
@@ -249,10 +242,6 @@ function drawHistory(table: Table): HistoryDrawing {
   return history?.draw(grid, rows, space) ?? { marks: [], hasFoot: false, hasCaption: false };
 }
 
-export function isLogHidden({ areLogsHidden, focus }: LogViewOptions, address: number): boolean {
-  return areLogsHidden === true && focus?.servers.includes(address) !== true;
-}
-
 function isRowDimmed({ focus }: LogViewOptions, { address }: LogRowData): boolean {
   return focus !== undefined && focus.servers.length > 0 && !focus.servers.includes(address);
 }
@@ -280,7 +269,7 @@ function listCells(
   indexes: readonly number[],
   letters: number,
 ): LogCell[] {
-  const { grid, isCommitmentHidden, isNeutral } = table;
+  const { grid, hidden, isNeutral } = table;
   const { disk } = rowData;
   const { raft } = rowData.member;
   const { log, commitIndex } = raft;
@@ -294,7 +283,7 @@ function listCells(
 
   const getLook = (index: number): EntryLook => {
     if (index > log.lastIndex) return 'removed';
-    if (isCommitmentHidden || isNeutral) return 'neutral';
+    if (hidden.commitment || isNeutral) return 'neutral';
     return index <= commitIndex ? 'committed' : 'uncommitted';
   };
 
@@ -437,7 +426,7 @@ function computeGridRequirements(
     ...commands,
     hasProgress: columns.progress === true,
     hasTallies: tallies.reserved > 0,
-    needsCountLine: tallies.shown + tallies.reserved > 0 || (isFixed ? lastIndex > 0 : !context.isCommitmentHidden),
+    needsCountLine: tallies.shown + tallies.reserved > 0 || (isFixed ? lastIndex > 0 : !context.hidden.commitment),
     maxCaptionLines: options.omitsKey ? 2 : 3,
     measureColumns: (fontSize) => measureSideColumns([...allRows, ...reservedRows], chosen, fontSize, context),
     addTallies: (measured) => {

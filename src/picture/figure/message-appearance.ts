@@ -5,6 +5,7 @@ import type { ClientResponse, ClusterSpec, WireMessage } from '../../engine/clus
 import type { DirectRead } from '../../raft/command.ts';
 import { entriesOf } from '../../raft/log.ts';
 import type { AppendEntriesRequest } from '../../raft/messages.ts';
+import { type HiddenValues, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import { getLessonFormatters } from '../../texts/describe/lesson-formatters.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -60,20 +61,20 @@ interface PayloadContext {
   readonly spec: ClusterSpec;
   readonly text: Messages;
   readonly name: HostNamer;
-  readonly hidesCommitment?: boolean;
+  readonly hidden: HiddenValues;
 }
 
 /** Returns the appearance in the cluster, where several entries are counted and a reply to a client may be hidden. */
 export function getPayloadAppearance(
   message: WireMessage,
-  { spec, text, name, hidesCommitment = false }: PayloadContext,
+  { spec, text, name, hidden }: PayloadContext,
 ): MessageAppearance {
   const appearance = getMessageAppearance(message);
   if (message.type === 'Telling' && !message.isQuiet) {
     const isCell = /^(?:PART \d|FILE)$/.test(message.name);
     return { ...appearance, label: getLessonFormatters().describePayload(message, { name, texts: text }), isCell };
   }
-  if (message.type === 'ClientResponse' && hidesCommitment) return { ...appearance, answer: null, label: '' };
+  if (message.type === 'ClientResponse' && hidden.commitment) return { ...appearance, answer: null, label: '' };
   const count = message.type === 'AppendEntriesRequest' ? message.entries.count : 0;
   if (count > 1) return { ...appearance, label: text.marks.entries(count) };
 
@@ -88,7 +89,7 @@ export function getPayloadAppearance(
 }
 
 /** Returns the name that labels a message in the cluster. Messages with the same name count as one kind. */
-export function getMessageName(message: WireMessage, { marks: { names } }: Messages, hidesCommitment = false): string {
+export function getMessageName(message: WireMessage, { marks: { names } }: Messages, hidden = NOTHING_HIDDEN): string {
   switch (message.type) {
     case 'RequestVoteResponse':
       return message.voteGranted ? names.voteGranted : names.voteRefused;
@@ -101,7 +102,7 @@ export function getMessageName(message: WireMessage, { marks: { names } }: Messa
     case 'ClientRequest':
       return names.request;
     case 'ClientResponse':
-      return message.status === 'redirect' && !hidesCommitment ? names.redirect : names.reply;
+      return message.status === 'redirect' && !hidden.commitment ? names.redirect : names.reply;
     case 'InstallSnapshotResponse':
     case 'ReadIndexResponse':
       return names.reply;

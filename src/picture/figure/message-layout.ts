@@ -77,15 +77,17 @@ const cacheMessages = createWeakCache<World, readonly ClusterEnvelope[]>();
 
 export function listDrawnMessages(
   world: World,
-  { scene, spec, omits }: ClusterDrawContext,
+  { scene, spec, omits, hidden }: ClusterDrawContext,
 ): readonly ClusterEnvelope[] {
   const omitsVotes = omits?.includes('votes') === true;
   const isDrawn = (envelope: ClusterEnvelope): boolean => {
     const { from, to, message } = envelope;
+    // A message has the colour of its sender's term.
+    if (hidden.term.includes(from)) return false;
     if (isScaffoldingMessage(spec, envelope) || isLeftoverVoteRequest(spec, world, envelope)) return false;
     return scene.places.has(from) && scene.places.has(to) && !(omitsVotes && message.type.startsWith('RequestVote'));
   };
-  return cacheMessages(world, [scene, spec, omitsVotes], () => messagesInFlight(world).filter(isDrawn));
+  return cacheMessages(world, [scene, spec, omitsVotes, hidden], () => messagesInFlight(world).filter(isDrawn));
 }
 
 export function isCrowd(messages: readonly ClusterEnvelope[]): boolean {

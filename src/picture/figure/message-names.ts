@@ -43,7 +43,7 @@ function getNamedLane(envelope: ClusterEnvelope, context: ClusterDrawContext): N
   const { label, reply } = getMessageAppearance(message);
   // A command that is too long for its glyph says more than the word "request".
   const isLongCommand = message.type === 'ClientRequest' && getAppearanceOnLane(envelope, context).label === '';
-  const name = isLongCommand ? label : getMessageName(message, context.text, context.hidesCommitment);
+  const name = isLongCommand ? label : getMessageName(message, context.text, context.hidden);
   return { name, from, to, hub: reply ? to : from };
 }
 

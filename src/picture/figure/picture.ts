@@ -64,7 +64,7 @@ const RECORDED_TALLY_COLUMNS = 2;
 
 function buildTallyLayer(subject: FigureInput): TallyLayer {
   const { timeline, step, stops, table, recording, name, text } = subject;
-  const isAsking = subject.isAsking === true || subject.isCommitmentHidden === true;
+  const isAsking = subject.hidden.outcomes;
   const { sinceStep, stop } = findRecentSteps(timeline, stops, step);
   const options = { sinceStep, isAsking, requested: stop?.focus?.tally, omitsCopies: table?.cells === 'neutral' };
 

@@ -1,4 +1,5 @@
 import { isClient, type MessageRef } from '../../engine/simulation/types.ts';
+import { type HiddenValues, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import {
   type FocusJson,
   getStops,
@@ -35,16 +36,13 @@ export interface FigureInput {
    * Maximum width in px of the logs, a story, or a diagram's time axis. Less gives larger text when printed small.
    */
   readonly room?: number;
-  /** True while a question is open, in which case the logs do not reveal which entries are committed. */
-  readonly isCommitmentHidden?: boolean;
+  readonly hidden: HiddenValues;
   /** What the cluster leaves out, for readers who have not met it yet: terms, or the messages of an election. */
   readonly omits?: readonly ('terms' | 'votes')[];
   /** The columns and the look of cells that the scene asks for. */
   readonly table?: Pick<FocusJson, 'columns' | 'cells'>;
   /** The scene's stops. The picture keeps what has happened since the previous one. */
   readonly stops: readonly StopJson[];
-  /** True while any question is open, also one that leaves the commitment visible. */
-  readonly isAsking?: boolean;
   /** If set, a diagram is about its bars, and fades all messages but these. */
   readonly keptMessages?: readonly MessageRef[] | undefined;
   readonly name: HostNamer;
@@ -80,6 +78,7 @@ export function createFigureInput(
     step: moment.step,
     atUs: moment.atUs,
     fromUs,
+    hidden: NOTHING_HIDDEN,
     name,
     stamps,
     notRaft,

@@ -15,7 +15,7 @@ import { describeMarks, isIndexShown, outlineCells, type TableNote } from './tab
 
 /** Draws what sessions add to the server table: their column, the numbers of commands, and the skipped entries. */
 
-export interface SessionView extends Pick<FigureInput, 'name' | 'text' | 'isCommitmentHidden'> {
+export interface SessionView extends Pick<FigureInput, 'name' | 'text' | 'hidden'> {
   readonly spec: ClusterSpec;
   readonly history: SessionHistory;
 }
@@ -125,14 +125,14 @@ function drawSessionItems(
 }
 
 export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
-  const { name, text, isCommitmentHidden } = view;
+  const { name, text, hidden } = view;
   const column = grid.sideColumns.find(({ id }) => id === 'sessions');
   if (column === undefined) return { marks: [] };
   const x = column.x + INSET;
 
   const marks = rows.flatMap((rowData, row): FigureMark[] => {
     const y = getRowMiddleY(grid, row);
-    if (isCommitmentHidden) return [captionAt(x, y, '?')];
+    if (hidden.commitment) return [captionAt(x, y, '?')];
     const items = listSessionItems(rowData, view);
     if (items.length === 0) return [];
 
@@ -157,12 +157,12 @@ export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], vi
 
 /** Points at the last use of the session that the newest entry has displaced. With a timeout, the reason may be another. */
 export function drawEviction(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
-  const { spec, history, text, isCommitmentHidden } = view;
+  const { spec, history, text, hidden } = view;
   const expired = history.expired.at(-1);
   const row = rows.findIndex(({ address }) => address === expired?.address);
   const member = rows[row]?.member;
   const hasJustOpened = member?.machine.sessions.has(member.raft.lastApplied) === true;
-  if (expired === undefined || !hasJustOpened || isCommitmentHidden || spec.raft.sessionTimeoutMs > 0)
+  if (expired === undefined || !hasJustOpened || hidden.commitment || spec.raft.sessionTimeoutMs > 0)
     return { marks: [] };
 
   const owner = nameSession(expired.id, view);
@@ -187,7 +187,7 @@ export function drawSkippedEntries(grid: LogGrid, rows: readonly LogRowData[], v
   const marks: FigureMark[] = [];
   const lastApplied = Math.max(...rows.map(({ member }) => member.raft.lastApplied));
   let latest: SkippedEntry | undefined;
-  for (const skipped of view.isCommitmentHidden ? [] : history.skipped) {
+  for (const skipped of view.hidden.commitment ? [] : history.skipped) {
     const row = rows.findIndex(({ address }) => address === skipped.address);
     if (!isIndexShown(grid, skipped.index) || rows[row]?.member.raft.log.entryAt(skipped.index) === undefined) continue;
 

@@ -1,6 +1,7 @@
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import { findMajorities } from '../../run/majorities/majorities.ts';
 import type { Majorities } from '../../run/majorities/types.ts';
+import { NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import { simulateToLastStop } from '../../run/questions/locate-stops.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getStops, type Scenario, type StopJson } from '../../run/scenario/types.ts';
@@ -103,7 +104,15 @@ function drawTable({ input, majorities }: Moment): FigureMark[] {
   const world = input.timeline.worldAt(input.step);
   const tallies = createTallyLayer(majorities, { ...input, isAsking: false, reserved: 0, isLimited: false });
   const columns = omitColumns(['role', 'term', 'votedFor', 'commitIndex', 'state']);
-  const options = { ...input, world, fullestWorld: world, tallies, columns, isWhole: true, isCommitmentHidden: true };
+  const options = {
+    ...input,
+    world,
+    fullestWorld: world,
+    tallies,
+    columns,
+    isWhole: true,
+    hidden: { ...NOTHING_HIDDEN, commitment: true },
+  };
   return omitFinePrint(flattenLogsDrawing(drawLogs(options, TABLE_SIZE)));
 }
 

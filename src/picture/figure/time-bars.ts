@@ -43,10 +43,7 @@ const LABEL_PADDING = 4;
 const TICK_LENGTH = 6;
 const MIN_TICK_GAP = 3;
 
-export type TimeBarsInput = Pick<
-  FigureInput,
-  'timeline' | 'step' | 'atUs' | 'name' | 'text' | 'isAsking' | 'isCommitmentHidden'
->;
+export type TimeBarsInput = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'text' | 'hidden'>;
 
 export interface TimeBars {
   /** Drawn below the lanes. */
@@ -115,7 +112,7 @@ class BarPainter implements TimeBars {
   private getBox(address: number, fromUs: number, untilUs: number, isBelow = false): Box | null {
     const { frame, source, height } = this;
     const startUs = Math.max(fromUs, getTimeAtFraction(frame, 0));
-    const endUs = Math.min(untilUs, getTimeAtFraction(frame, 1), source.isAsking ? source.atUs : Infinity);
+    const endUs = Math.min(untilUs, getTimeAtFraction(frame, 1), source.hidden.outcomes ? source.atUs : Infinity);
     if (endUs < startUs || !frame.addresses.includes(address)) return null;
 
     const x = timeToX(frame, startUs);
@@ -174,7 +171,7 @@ class BarPainter implements TimeBars {
 
   private drawPeriod(period: Period, labelFromUs = period.fromUs): void {
     const { kind, address, term, fromUs, untilUs, countedFromUs = fromUs } = period;
-    const { text, isAsking, atUs } = this.source;
+    const { text, hidden, atUs } = this.source;
     const isBelow = this.hasTwoTracks && !isAboutVotes(period);
     const box = this.getBox(address, fromUs, untilUs, isBelow);
     if (box === null) return;
@@ -182,7 +179,7 @@ class BarPainter implements TimeBars {
     const title = text.bars.kinds[kind];
     const windowEndUs = getTimeAtFraction(this.frame, 1);
     // In a window of the past, the steps that may have renewed or ended the bar have not been read.
-    const knownUntilUs = isAsking || windowEndUs < atUs ? Math.min(atUs, windowEndUs) : Number.MAX_SAFE_INTEGER;
+    const knownUntilUs = hidden.outcomes || windowEndUs < atUs ? Math.min(atUs, windowEndUs) : Number.MAX_SAFE_INTEGER;
     const isEndKnown = untilUs <= knownUntilUs;
     const hasTimeAxis = this.frame.scale.lineStarts === undefined;
     const labels = [title, text.bars.shortKinds[kind]];
@@ -191,7 +188,7 @@ class BarPainter implements TimeBars {
     else if (isEndKnown)
       labels.unshift(...labels.map((label) => text.bars.lasts(label, formatRoundedMs(untilUs - countedFromUs))));
     this.addBar(box, getBarStyle(kind, term), address, labels[0] ?? title);
-    if (!isAsking && untilUs > windowEndUs) this.bars.push(drawOpenEnd(box));
+    if (!hidden.outcomes && untilUs > windowEndUs) this.bars.push(drawOpenEnd(box));
 
     const uncovered = this.getBox(address, labelFromUs, untilUs, isBelow);
     const style = kind === 'lease' ? ({ ink: `on-term-${term}`, isStrong: true } as const) : {};
@@ -199,14 +196,14 @@ class BarPainter implements TimeBars {
   }
 
   drawOperations(operations: readonly OperationPeriod[]): void {
-    const { atUs, isCommitmentHidden } = this.source;
+    const { atUs, hidden } = this.source;
     const placed = new Map<string, { period: OperationPeriod; box: Box }>();
     for (const period of operations) {
       const box = this.getBox(period.address, period.fromUs, period.finished?.finishedAtUs ?? atUs);
       if (box === null) continue;
       // Thousands of operations can wait at once. Those that would look alike share a bar.
       const key = [box.x, box.y, box.width, period.anomaly?.step ?? 0].map(Math.round).join();
-      placed.set(key, { period: isCommitmentHidden ? { ...period, anomaly: undefined } : period, box });
+      placed.set(key, { period: hidden.commitment ? { ...period, anomaly: undefined } : period, box });
     }
 
     // Anomalies and the latest operations get their labels first.
@@ -322,14 +319,11 @@ function formatRoundedMs(us: number): string {
   return formatMs(us < 10_000 ? us : Math.round(us / 1000) * 1000);
 }
 
-function describeOperation(
-  { operation, finished, anomaly }: OperationPeriod,
-  { text, isCommitmentHidden }: TimeBarsInput,
-): string {
+function describeOperation({ operation, finished, anomaly }: OperationPeriod, { text, hidden }: TimeBarsInput): string {
   const { bars, common, notes } = text;
   const command = formatCommandLabel({ kind: 'client', operation });
   if (finished === null) return bars.waits(command);
-  if (isCommitmentHidden) return command;
+  if (hidden.commitment) return command;
 
   const { outcome, result, read } = finished;
   if (outcome !== 'ok' || result === null) return command + common.signs.colon + notes.outcomes[outcome];

@@ -26,7 +26,7 @@ export function addVoteAnnotations(
   context: ClusterDrawContext,
 ): void {
   const poll = getPoll(candidate);
-  if (poll === null) return;
+  if (poll === null || context.hidden.term.includes(candidate.id)) return;
 
   const { scene, name, text } = context;
   const { cluster, common, marks } = text;

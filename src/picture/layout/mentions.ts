@@ -4,6 +4,7 @@ import type { World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { entriesOf } from '../../raft/log.ts';
 import type { Server } from '../../raft/server.ts';
+import type { HiddenValues } from '../../run/questions/hidden-values.ts';
 import type { HostNamer } from '../../texts/types.ts';
 
 /** A word of a sentence that names something in the picture. */
@@ -18,26 +19,25 @@ const SEARCHED_ENTRIES = 32;
 const ORDINARY_WORDS = ['a', 'A', 'I', 'add'];
 
 /** Returns the servers and entries of a world by the words that name them. A word that names two entries is left out. */
-export function listMentions(
-  { hosts }: World,
-  name: HostNamer,
-  isCommitmentHidden: boolean,
-): ReadonlyMap<string, Mention> {
+export function listMentions({ hosts }: World, name: HostNamer, hidden: HiddenValues): ReadonlyMap<string, Mention> {
   const servers = hosts.filter(isServerHost).map(({ state, up }) => ({ server: state.raft, up }));
   const mentions = new Map<string, Mention>();
   const ambiguous = new Set(ORDINARY_WORDS);
 
-  for (const entry of servers.flatMap(({ server }) => listRecentEntries(server))) {
+  for (const entry of servers.flatMap(({ server }) =>
+    hidden.log.includes(server.id) ? [] : listRecentEntries(server),
+  )) {
     const known = mentions.get(entry.text);
     if (known?.kind === 'entry' && (known.index !== entry.index || known.term !== entry.term))
       ambiguous.add(entry.text);
     // An entry is solid as soon as one server knows that it is committed.
     if (known?.look !== 'committed')
-      mentions.set(entry.text, isCommitmentHidden ? { ...entry, look: 'neutral' } : entry);
+      mentions.set(entry.text, hidden.commitment ? { ...entry, look: 'neutral' } : entry);
   }
 
   for (const { server, up } of servers) {
     const { id, role, currentTerm: term } = server;
+    if (hidden.term.includes(id)) continue;
     const look = !up ? 'down' : role === 'pre-candidate' ? 'candidate' : role;
     mentions.set(name(id), { kind: 'server', text: name(id), id, term, look });
   }

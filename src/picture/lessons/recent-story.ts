@@ -14,7 +14,7 @@ import { MARGIN } from '../story/layout.ts';
 import { drawParagraph } from '../story/painter.ts';
 import { drawStory } from '../story/story-figure.ts';
 
-type StoryInput = Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'isCommitmentHidden'>;
+type StoryInput = Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'hidden'>;
 
 /** No picture has room for the rows of more steps. */
 const MAX_STEPS = 200;
@@ -66,12 +66,12 @@ function describeMessagesInFlight({ timeline, step, name, text }: StoryInput): s
 }
 
 /** What Paxos has chosen is a fact that no single server may know yet, and that a question may ask for. */
-function listChosenValues({ timeline, step, text, isCommitmentHidden }: StoryInput) {
+function listChosenValues({ timeline, step, text, hidden }: StoryInput) {
   const { hosts } = timeline.worldAt(step);
   const servers = hosts.flatMap(({ state }) =>
     state.kind === 'process' && 'accepted' in state.values ? [state.values] : [],
   );
-  if (servers.length === 0 || isCommitmentHidden === true) return [];
+  if (servers.length === 0 || hidden.outcomes) return [];
   const chosen = listPaxosChosenValues(servers);
   return [{ text: getLessonFormatters().describePaxosChosenValues(chosen, text), isWarning: chosen.length > 1 }];
 }

@@ -1,14 +1,27 @@
 import { parseAddressOrThrow } from '../../engine/cluster/names.ts';
-import { type Address, LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
+import type { World } from '../../engine/cluster/types.ts';
+import { type Address, isClient, LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
 import type { InstructionKind } from '../driver/instructions.ts';
 import type { RunStop } from './answer.ts';
 
-export type ServerValue = 'role' | 'term' | 'votedFor' | 'log' | 'commitment';
+export type ServerValue = 'role' | 'term' | 'votedFor' | 'log';
 
-/** The servers for which each value would give an answer away. */
-export type HiddenValues = Readonly<Record<ServerValue, readonly Address[]>>;
+/** What would give an open question's answer away. The values of servers are hidden for the listed ones. */
+export interface HiddenValues extends Readonly<Record<ServerValue, readonly Address[]>> {
+  /** The results of counts and comparisons, the trail and the future. Every question hides these. */
+  readonly outcomes: boolean;
+  /** Commit indexes, locks, state machines and the answers to clients. */
+  readonly commitment: boolean;
+}
 
-export const NOTHING_HIDDEN: HiddenValues = { role: [], term: [], votedFor: [], log: [], commitment: [] };
+export const NOTHING_HIDDEN: HiddenValues = {
+  outcomes: false,
+  commitment: false,
+  role: [],
+  term: [],
+  votedFor: [],
+  log: [],
+};
 
 /** The questions of a script whose answer could simply be read off the table of servers. */
 const ASKED_VALUES: Partial<Record<InstructionKind, readonly ServerValue[]>> = {
@@ -20,13 +33,16 @@ const ASKED_VALUES: Partial<Record<InstructionKind, readonly ServerValue[]>> = {
   showLog: ['log'],
 };
 
-/** Returns what an exported question leaves out: what its stop hides on the page, and what its line asks for. */
-export function findHiddenValues({ focus, parts }: RunStop, servers: readonly Address[]): HiddenValues {
-  const hidden = { ...NOTHING_HIDDEN };
+/** Returns what a stop's question hides, on the page and on paper: what its focus says, and what its line asks for. */
+export function findHiddenValues({ question, focus, parts }: RunStop, { hosts }: World): HiddenValues {
+  if (question === undefined) return NOTHING_HIDDEN;
+
+  const servers = hosts.map(({ address }) => address).filter((address) => !isClient(address));
+  const hidden = { ...NOTHING_HIDDEN, outcomes: true };
   const hides = focus?.hides ?? 'commitment';
 
   if (hides === 'votedFor') hidden.votedFor = servers;
-  else if (hides !== 'nothing') hidden.commitment = servers;
+  else if (hides !== 'nothing') hidden.commitment = true;
   if (hides === 'logs') {
     const focused = (focus?.servers ?? []).map(parseAddressOrThrow);
     hidden.log = servers.filter((server) => !focused.includes(server));
@@ -40,7 +56,7 @@ export function findHiddenValues({ focus, parts }: RunStop, servers: readonly Ad
   return hidden;
 }
 
-/** Whether more is hidden than the commitment, which is all that a picture or a list of messages can leave out. */
+/** Whether more is hidden than the commitment, which is all that a diagram or a list of messages can leave out. */
 export function hidesServerState({ role, term, votedFor, log }: HiddenValues): boolean {
   return [role, term, votedFor, log].some((servers) => servers.length > 0);
 }

@@ -10,6 +10,7 @@ import { openMenu } from '../../../src/page/store/open-menu.ts';
 import { changeOrigin } from '../../../src/page/store/scene-actions.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { Log } from '../../../src/raft/log.ts';
+import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { app, factTypesAtCursor, openDefaultRun, seekToMs, timeline, world } from '../page.tsx';
@@ -117,8 +118,11 @@ it('masks leaderCommit and the reply to a client while a question is open', () =
     index: 1,
     term: 1,
   } as const;
-  expect(listMessageFields(request ?? reply, en, String, true)).toContainEqual(['leaderCommit', '?']);
-  expect(listMessageFields(reply, en, String, true)).toEqual([
+  expect(listMessageFields(request ?? reply, en, String, { ...NOTHING_HIDDEN, commitment: true })).toContainEqual([
+    'leaderCommit',
+    '?',
+  ]);
+  expect(listMessageFields(reply, en, String, { ...NOTHING_HIDDEN, commitment: true })).toEqual([
     ['request', '1'],
     ['status', '?'],
   ]);
@@ -132,5 +136,5 @@ it('numbers entries from prevLogIndex, also in a message that a scenario starts 
 
   const log = Log.of([{ term: 1, command: { kind: 'client', operation: { kind: 'set', key: 'x', value: 7 } } }]);
   const message = { ...request, prevLogIndex: 3, entries: { log, first: 1, count: 1 } };
-  expect(listMessageFields(message, en, String, false)).toContainEqual(['entries[]', '4: set x 7 (term 1)']);
+  expect(listMessageFields(message, en, String, NOTHING_HIDDEN)).toContainEqual(['entries[]', '4: set x 7 (term 1)']);
 });

@@ -4,7 +4,7 @@ import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { navigateByArrowKey } from '../../../src/page/commands/arrow-keys.ts';
 import { Headline } from '../../../src/page/headline/headline.tsx';
-import { isCommitmentHidden } from '../../../src/page/scene/focus.ts';
+import { getHiddenValues } from '../../../src/page/scene/focus.ts';
 import { playNextEvent } from '../../../src/page/scene/played-step.ts';
 import { goToAdjacentRow } from '../../../src/page/scene/row-stepping.ts';
 import { openText } from '../../../src/page/script/editing.ts';
@@ -152,8 +152,8 @@ describe('in a scene', () => {
   it('the way back from an open question hides what it hides', () => {
     seekToMs(170);
     navigateByArrowKey(-1);
-    expect([playhead.isMoving, isCommitmentHidden(app())]).toEqual([true, true]);
+    expect([playhead.isMoving, getHiddenValues(app()).commitment]).toEqual([true, true]);
     film(() => undefined);
-    expect(isCommitmentHidden(app())).toBe(false);
+    expect(getHiddenValues(app()).commitment).toBe(false);
   });
 });

@@ -7,6 +7,7 @@ import { listClientTagPositions } from '../../../src/picture/figure/tags.ts';
 import { getHostPosition, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import { boxAround, boxesOverlap, distance, expandBox, type Size } from '../../../src/picture/layout/point.ts';
 import { clientBox, OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
+import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -35,7 +36,13 @@ function layOutAt(scenario: Scenario, atMs: number, hidesCommitment = false) {
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
   const scene = layOutCluster(addresses, world.links, LAPTOP);
-  const context = { scene, spec: timeline.spec, name, text, hidesCommitment };
+  const context = {
+    scene,
+    spec: timeline.spec,
+    name,
+    text,
+    hidden: { ...NOTHING_HIDDEN, commitment: hidesCommitment },
+  };
   return { scene, messages: layOutMessages({ timeline, world, step, atUs }, context) };
 }
 

@@ -9,6 +9,7 @@ import type { FigureInput } from '../../../src/picture/figure/subject.ts';
 import { isAreaFree, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import { boxAround, distance, distanceToBox, expandBox, type Size } from '../../../src/picture/layout/point.ts';
 import { SERVER_RADIUS } from '../../../src/picture/layout/ring.ts';
+import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { getPoll } from '../../../src/run/timeline/tally.ts';
 import { sampleSize } from '../../level.ts';
@@ -29,7 +30,13 @@ function findProblems({ timeline, name, text }: FigureInput, atUs: number, size:
   const step = timeline.index.stepAt(atUs);
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
-  const context = { scene: layOutCluster(addresses, world.links, size), spec: timeline.spec, name, text };
+  const context = {
+    scene: layOutCluster(addresses, world.links, size),
+    spec: timeline.spec,
+    name,
+    text,
+    hidden: NOTHING_HIDDEN,
+  };
   const network = buildNetworkFigure(world.links, context);
   const { notes } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
   const problems: string[] = [];

@@ -7,6 +7,7 @@ import { layOutMessages, type MessageMoment } from '../../../src/picture/figure/
 import { layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import type { Size } from '../../../src/picture/layout/point.ts';
 import { layOutRing } from '../../../src/picture/layout/ring.ts';
+import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -28,7 +29,13 @@ function draw(scenario: Scenario, atMs: number, size: Size, isSubject: MessageMo
   const { timeline, step, atUs, name, text } = createFigureInputAt(scenario, atMs);
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
-  const context = { scene: layOutCluster(addresses, world.links, size, true), spec: timeline.spec, name, text };
+  const context = {
+    scene: layOutCluster(addresses, world.links, size, true),
+    spec: timeline.spec,
+    name,
+    text,
+    hidden: NOTHING_HIDDEN,
+  };
   const network = buildNetworkFigure(world.links, context);
   const { notes } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
   return {

@@ -5,6 +5,7 @@ import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { createFigureInput } from '../../../src/picture/figure/subject.ts';
 import { type Box, boxesOverlap, isBoxInside, type Size } from '../../../src/picture/layout/point.ts';
 import { estimateMaxTextWidth } from '../../../src/picture/layout/text-metrics.ts';
+import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 import { sampleCases } from '../../level.ts';
@@ -101,7 +102,7 @@ function listGrids(commands: readonly string[], box: Size, tallyColumns = 0) {
   const options = { timeline, tallies, name: (address: number) => `S${address}`, text: en };
   return Array.from(
     { length: timeline.steps },
-    (_, step) => drawLogs({ ...options, step, world: timeline.worldAt(step) }, box).grid,
+    (_, step) => drawLogs({ hidden: NOTHING_HIDDEN, ...options, step, world: timeline.worldAt(step) }, box).grid,
   );
 }
 

@@ -5,6 +5,7 @@ import { nameMovingMessages, nameRestingMessages } from '../../../src/picture/fi
 import type { FigureInput } from '../../../src/picture/figure/subject.ts';
 import { getAreasOccupiedByHosts, getHostPosition, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import { distance } from '../../../src/picture/layout/point.ts';
+import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { type Frame, listBackwardMoves, listJumps } from '../../browser/motion/jumps.ts';
@@ -19,7 +20,13 @@ function layOut({ timeline, name, text }: FigureInput, atMs: number, usPerMs?: n
   const step = timeline.index.stepAt(atUs);
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
-  const context = { scene: layOutCluster(addresses, world.links, size, true), spec: timeline.spec, name, text };
+  const context = {
+    scene: layOutCluster(addresses, world.links, size, true),
+    spec: timeline.spec,
+    name,
+    text,
+    hidden: NOTHING_HIDDEN,
+  };
   const moment = { timeline, world, step, atUs, usPerMs };
   return { moment, context, messages: layOutMessages(moment, context), taken: getAreasOccupiedByHosts(context.scene) };
 }

@@ -1,5 +1,6 @@
 import { getSpanStartUs } from '../../../src/picture/figure/picture.ts';
 import { createFigureInput, type FigureInput } from '../../../src/picture/figure/subject.ts';
+import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
@@ -64,3 +65,6 @@ export function allTimeOutAt(atMs: number, servers: number): Scenario {
   const timeouts = Array.from({ length: servers }, (_, nth) => [`S${nth + 1}`, [atMs]] as const);
   return { ...defaultScenario, servers, timers: { scriptMs: Object.fromEntries(timeouts) } };
 }
+
+/** What a question hides by default. */
+export const HIDDEN_BY_QUESTION = { ...NOTHING_HIDDEN, outcomes: true, commitment: true };

@@ -11,6 +11,7 @@ import { createFigureInput } from '../../../src/picture/figure/subject.ts';
 import type { Size } from '../../../src/picture/layout/point.ts';
 import type { Configuration } from '../../../src/raft/configuration.ts';
 import { type Log, latestConfiguration } from '../../../src/raft/log.ts';
+import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { createMessyLogsScenario } from '../../../src/run/scenario/messy-logs.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
@@ -24,7 +25,10 @@ const WIDE = { width: 1600, height: 700 };
 
 function drawAt(timeline: Timeline, step: number, more: Partial<LogViewOptions> = {}, size: Size = WIDE): LogsDrawing {
   const world = timeline.worldAt(step);
-  return drawLogs({ timeline, step, world, name: (address) => `S${address}`, text: en, ...more }, size);
+  return drawLogs(
+    { hidden: NOTHING_HIDDEN, timeline, step, world, name: (address) => `S${address}`, text: en, ...more },
+    size,
+  );
 }
 
 function flatten(marks: readonly FigureMark[]): FigureMark[] {

@@ -4,6 +4,7 @@ import type { FigureInput } from '../../../src/picture/figure/subject.ts';
 import { DEMONSTRATIONS } from '../../../src/run/scenario/demonstrations.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { afterScript, atStop, flatten, getMoment, readTexts } from './figure-inputs.ts';
+import { HIDDEN_BY_QUESTION } from './moments.ts';
 
 /** Reads the exported server table. */
 function readTable(input: FigureInput) {
@@ -48,10 +49,10 @@ describe('a tally', () => {
   });
 
   it('shows only the voters while a question is open', async () => {
-    const joint = readTable({ ...(await atStop('joint-consensus', 3)), isAsking: true });
+    const joint = readTable({ ...(await atStop('joint-consensus', 3)), hidden: HIDDEN_BY_QUESTION });
     expect(joint.seats.flat()).toEqual(Array(6).fill('hidden'));
     expect(joint.spoken.join()).not.toMatch(/\d of|counted|enough|needs/);
-    expect(readTable({ ...(await atStop('old-term-trap', 7)), isAsking: true }).tallies).toEqual([]);
+    expect(readTable({ ...(await atStop('old-term-trap', 7)), hidden: HIDDEN_BY_QUESTION }).tallies).toEqual([]);
   });
 
   it('takes the place of its entry’s count, and of the heading of a line without counts', () => {

@@ -6,6 +6,7 @@ import { drawTimeBars } from '../../../src/picture/figure/time-bars.ts';
 import { createSpaceTimeFrame } from '../../../src/picture/layout/space-time.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { afterScript, atStop, flatten, readTexts } from './figure-inputs.ts';
+import { HIDDEN_BY_QUESTION } from './moments.ts';
 
 const { bars, memory, trail } = en;
 
@@ -24,7 +25,9 @@ describe('bars', () => {
     expect(speak('diagram', input, 'bar-lease')).toEqual([`S1: ${bars.until(bars.kinds.lease, '285')}`]);
     expect(speak('diagram', input, 'bar-promise')).toContain(`S2: ${bars.until(bars.kinds.promise, '290')}`);
     expect(speak('diagram', input, 'bar-clock')).toContain(`S2: ${bars.clock('2')}`);
-    expect(speak('diagram', { ...input, isAsking: true }, 'bar-lease')).toEqual([`S1: ${bars.kinds.lease}`]);
+    expect(speak('diagram', { ...input, hidden: HIDDEN_BY_QUESTION }, 'bar-lease')).toEqual([
+      `S1: ${bars.kinds.lease}`,
+    ]);
   });
 
   it('marks an overlap and a stale read that the settings allow, without red', async () => {
@@ -86,7 +89,7 @@ describe('sessions', () => {
     expect(speak('logs', input, 'column-sessions')).toContain(memory.sessionsOf('S2', memory.gave('C1 #2', 'C1')));
     expect(speak('logs', input, 'skipped-entry')).toEqual([memory.repeats('S2', 6, 4)]);
     expect(select('logs', input, 'repeat-tie')).toHaveLength(1);
-    expect(select('logs', { ...input, isCommitmentHidden: true }, 'column-sessions')).toEqual([]);
+    expect(select('logs', { ...input, hidden: HIDDEN_BY_QUESTION }, 'column-sessions')).toEqual([]);
   });
 
   it('strikes out a session only on the server that has forgotten it', async () => {
@@ -110,7 +113,7 @@ it.each([
     const input = await atStop(scene, stop);
     expect(speak(view, input, 'trail-')).toContain(label);
     expect(/<desc>[^<]*/.exec(FIGURE_EXPORTERS.svg(input, { view, theme: 'light' }))?.[0]).toContain(label);
-    expect(speak(view, { ...input, isAsking: true }, 'trail-')).toEqual([]);
+    expect(speak(view, { ...input, hidden: HIDDEN_BY_QUESTION }, 'trail-')).toEqual([]);
     expect(speak(view, await atStop(scene, stop + 1), 'trail-')).not.toContain(label);
   },
 );

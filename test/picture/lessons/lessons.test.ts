@@ -7,7 +7,7 @@ import { addLessonMarks } from '../../../src/picture/lessons/cluster-marks.ts';
 import { buildRecentStory } from '../../../src/picture/lessons/recent-story.ts';
 import { lessonTexts } from '../../../src/texts/en/lesson-texts.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
-import { createFigureInputAt, loadTestScene } from '../figure/moments.ts';
+import { createFigureInputAt, HIDDEN_BY_QUESTION, loadTestScene } from '../figure/moments.ts';
 
 const LAPTOP = { width: 760, height: 470 };
 const PHONE = { width: 358, height: 350 };
@@ -118,7 +118,7 @@ it('shows promises and accepted values on the lanes of Paxos, and what is chosen
   const chosen = fillTemplate(lessonTexts.oneChosen, { value: 'x=1' });
   expect(findTexts(buildRecentStory(input, LAPTOP).marks)).toContain(chosen);
   expect(findTexts(buildRecentStory(input, LAPTOP).marks).join(' | ')).toMatchSnapshot();
-  expect(findTexts(buildRecentStory({ ...input, isCommitmentHidden: true }, LAPTOP).marks)).not.toContain(chosen);
+  expect(findTexts(buildRecentStory({ ...input, hidden: HIDDEN_BY_QUESTION }, LAPTOP).marks)).not.toContain(chosen);
 });
 
 it('labels payments and records in the diagram of a snapshot', async () => {

@@ -6,6 +6,7 @@ import { createFigureInput, type FigureInput } from '../../../picture/figure/sub
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { buildStoryFigure } from '../../../picture/story/export.ts';
 import { type CorrectAnswer, evaluateQuestion, type RunStop } from '../../../run/questions/answer.ts';
+import { findHiddenValues, NOTHING_HIDDEN } from '../../../run/questions/hidden-values.ts';
 import { findSceneEnd, type StopPositions, simulateToLastStop } from '../../../run/questions/locate-stops.ts';
 import { parseQuestionOfStop } from '../../../run/scenario/question.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
@@ -61,7 +62,7 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
   const shown = stops.find(({ question }) => question !== undefined) ?? stops.at(-1);
   const input = {
     ...createFigureInput(parsed.value, timeline, shown?.asked ?? { step: 0, atUs: 0 }, 0, en),
-    isCommitmentHidden: shown?.question !== undefined,
+    hidden: shown === undefined ? NOTHING_HIDDEN : findHiddenValues(shown, timeline.worldAt(shown.asked?.step ?? 0)),
   };
   const panels = drawScene(input);
 
