@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { getSceneDiagram, getTimestampMode } from '../../page/api/scene.ts';
+import { getHiddenValues, getSceneDiagram, getTimestampMode, getTopic } from '../../page/api/scene.ts';
 import { appStore, currentTimeline, useToolTexts } from '../../page/api/state.ts';
 import { SelectField } from '../../page/api/ui.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
@@ -123,5 +123,5 @@ export function getCurrentFigureSubject({ spanUs }: PictureExportSettings): Figu
   const { scenario, language, cursor } = state;
   const fromUs = getSpanStartUs(cursor.atUs, spanUs);
   const subject = createFigureInput(scenario, currentTimeline(state), cursor, fromUs, getMessages(language));
-  return { ...subject, stamps: getTimestampMode(state) };
+  return { ...subject, stamps: getTimestampMode(state), topic: getTopic(state), hidden: getHiddenValues(state) };
 }

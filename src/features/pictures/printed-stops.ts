@@ -67,6 +67,7 @@ export async function buildPrintedStops(
     const subject = {
       ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
       stamps: getTimestampMode(state),
+      topic: { kind: 'stop', stop: json } as const,
       hidden: isStrip ? NOTHING_HIDDEN : findHiddenValues(json, timeline.worldAt(step)),
       ...(isStrip && { room: STRIP_PICTURE_WIDTH }),
     };

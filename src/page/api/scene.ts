@@ -5,7 +5,9 @@ export { hasSceneMovedOn } from '../headline/headline-content.ts';
 export { getSceneAnswerKey, persistedAnswers } from '../scene/answers.ts';
 export { openAudienceWindow, syncPresentationWindows, takeWindowSyncLead } from '../scene/audience.ts';
 export { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
+export { getHiddenValues } from '../scene/focus.ts';
 export { useFollowUp } from '../scene/follow-up.ts';
+export { getTopic } from '../scene/narration.ts';
 export { playNextEvent } from '../scene/played-step.ts';
 export {
   activatePlaylist,

@@ -47,6 +47,7 @@ export class ClusterAnimator {
   private readonly gauges = new Map<SVGElement, TimeGauge>();
   private setting: ClusterDrawContext | null = null;
   private taken: OccupiedAreas | null = null;
+  private subjectStep: number | undefined;
   private moment: AnimationFrameState | null = null;
   private focus: StopFocus | null = null;
   /** Names fade while the picture moves and when it comes to rest, but not after a cut. */
@@ -66,11 +67,12 @@ export class ClusterAnimator {
     };
   }
 
-  /** Sets the layout, and the occupied areas that hide a name. */
-  setLayout(setting: ClusterDrawContext, taken?: OccupiedAreas): void {
+  /** Sets the layout, the occupied areas that hide a name, and the step whose messages are on top. */
+  setLayout(setting: ClusterDrawContext, taken?: OccupiedAreas, subjectStep?: number): void {
     const isSameSetting = setting === this.setting;
     if (taken === undefined && isSameSetting) return;
     this.setting = setting;
+    this.subjectStep = subjectStep;
     this.taken = taken ?? getAreasOccupiedByHosts(setting.scene);
     // In motion, the next frame is early enough for the names.
     if (!isSameSetting || this.moment?.motion === null) this.showMessages();
@@ -127,7 +129,7 @@ export class ClusterAnimator {
     const { step } = world;
     const hasFocus = focus !== null && focus.messages.length + focus.servers.length > 0;
     const isSubject = (envelope: ClusterEnvelope): boolean =>
-      hasFocus ? isMessageInFocus(envelope, focus) : motion === null && envelope.sentStep === step;
+      hasFocus ? isMessageInFocus(envelope, focus) : envelope.sentStep === this.subjectStep;
     const moment: MessageMoment = {
       timeline,
       world,

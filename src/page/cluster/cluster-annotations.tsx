@@ -13,13 +13,12 @@ import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import type { RenderedStep } from '../controls/displayed-step.ts';
 import { useSelectableProps } from '../controls/pointing.ts';
 import type { StopFocus } from '../scene/focus.ts';
-import { narrator } from '../scene/narration.ts';
-import { isPictureMoving } from '../store/drawn-moment.ts';
+import { getTopic, narrator } from '../scene/narration.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useSceneTextLocalizer } from '../store/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { GaugeNode, HostNode } from './host-node.tsx';
-import { showsVotersAsSeats } from './shown-tallies.ts';
+import { showsVotersAsSeats } from './table-layers.ts';
 
 interface Props {
   readonly drawn: RenderedStep;
@@ -37,21 +36,20 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
   const { world, timeline, step } = drawn;
   const network = useMemo(() => buildNetworkFigure(world.links, setting), [world.links, setting]);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
-  const events = useAppState(isPictureMoving) ? [] : timeline.eventsOf(step);
-  const addTrail = useAppState((state) => narrator.peek()?.getRingTrail(state, drawn));
+  const layer = useAppState((state) => narrator.peek()?.getRingLayer(state, getTopic(state)));
   const localize = useSceneTextLocalizer();
 
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
     timeline,
     step,
-    addMarks: addMarks ?? addTrail,
+    addMarks,
     atFault: listViolatingServers(drawn),
-    events,
+    layer,
     selected,
     omitsConfigurations: useAppState(showsVotersAsSeats),
     majorities: focus?.majorities.map(({ servers, label }) => ({ servers, label: localize(label) })) ?? [],
   });
-  useLayoutEffect(() => parts.setLayout(setting, notes.taken));
+  useLayoutEffect(() => parts.setLayout(setting, notes.taken, layer?.subjectStep));
 
   const processes = world.hosts.filter(({ state }) => state.kind === 'process');
   return (

@@ -59,6 +59,7 @@ export function listPassingMarks(term: number): Record<'time' | 'memory' | 'trai
       ['timerReset', [timer, drawTimerTick(ORIGIN, TIMER_RADIUS, 0.1)], '.trail-timer'],
       ['compared', [{ kind: 'rect', ...CELL, radius: 5, stroke: 'accent', thickness: 2.5 }], '.compared-cell'],
       ['received', [{ kind: 'line', points, hasArrow: true, stroke: 'accent', thickness: 1.4 }], '.road-arrived'],
+      ['subject', [{ kind: 'circle', x: 0, y: 0, radius: 13, fill: 'lit', stroke: 'accent' }], '.subject-host'],
       ['arrived', [{ kind: 'line', points, hasArrow: true, stroke: 'accent', thickness: TRAIL_THICKNESS }], '.trail'],
     ],
   };

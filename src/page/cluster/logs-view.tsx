@@ -1,5 +1,5 @@
 import './logs.css';
-import { type KeyboardEvent, type MouseEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react';
 import { clamp } from '../../base/clamp.ts';
 import { drawLogCell, type LogCell } from '../../picture/figure/log-cell.ts';
 import { formatRole } from '../../picture/figure/log-columns.ts';
@@ -33,9 +33,7 @@ import { useElementSize } from '../controls/use-size.ts';
 import type { Layout } from '../layout/layout.ts';
 import { getLayout, useLayout } from '../layout/use-layout.ts';
 import { areCellsNeutral, getHiddenValues, getStopFocus, getTablePlacement, listSceneColumns } from '../scene/focus.ts';
-import { narrator } from '../scene/narration.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
-import { isPictureMoving } from '../store/drawn-moment.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { isScriptPresented } from '../store/script.ts';
@@ -43,7 +41,7 @@ import { hasStopList } from '../store/stop-list.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { ColumnsMenu } from './columns-menu.tsx';
-import { getShownTallies } from './shown-tallies.ts';
+import { getShownTableLayers } from './table-layers.ts';
 import { useTableMotion } from './table-motion.ts';
 
 /** Height of the toolbar below the logs, in px. */
@@ -73,7 +71,6 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const { timeline, step } = drawn;
   const text = useText();
   const scenario = useAppState((state) => state.scenario);
-  const isMoving = useAppState(isPictureMoving);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   const isAlone = useAppState((state) => getTablePlacement(state) === 'alone');
   const isAloneWithScript = useAppState(
@@ -98,10 +95,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     prefersRoles: isDebugging && isFirstRun,
     name: useHostNamer(),
     text,
-    events: useMemo(() => (isMoving ? [] : timeline.eventsOf(step)), [isMoving, timeline, step]),
-    history: useAppState((state) => narrator.peek()?.getHistoryLayer(state, drawn)),
-    broken: timeline.violations.filter((violation) => violation.step === step),
-    tallies: useAppState(getShownTallies),
+    ...useAppState(getShownTableLayers),
     selected,
     isWhole: hasStopList(scenario) || isAloneWithScript || isPresented,
     hidden: useAppState(getHiddenValues),

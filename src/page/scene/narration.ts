@@ -1,25 +1,29 @@
+import type { Topic } from '../../run/moment/subject.ts';
 import { loadMessages } from '../../texts/index.ts';
 import { lazyModule } from '../controls/lazy-module.ts';
-import { getCurrentRun, hasStops } from '../store/current-run.ts';
+import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
+import { isPictureMoving } from '../store/drawn-moment.ts';
 import { getFixedSpeed } from '../store/playback-speed.ts';
-import { appStore } from '../store/store.ts';
+import { getStopAtCursor } from '../store/scene-stops.ts';
+import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
+import { FIRST_MOMENT_US } from './first-run.ts';
 import { isAtSceneEnd } from './presenting.ts';
+import { getDisplayedQuestion } from './quiz.ts';
 
 /** Until this has loaded, the headline describes the cluster's state, and the automatic pace is constant. */
 export const narrator = lazyModule(async () => {
   const [module] = await Promise.all([import('./narrator.ts'), loadMessages('en')]);
   appStore.playhead.getAutomaticPace = module.getAutomaticPace;
-  const { describeCurrentFact, describeRunEvent, describeViolationDetails, getHistoryLayer, getRingTrail } = module;
-  const { countSceneTallyColumns, getTallyLayer } = module;
+  const { describeCurrentFact, describeRunEvent, describeViolationDetails } = module;
+  const { countSceneTallyColumns, getRingLayer, getTableLayers } = module;
   return {
     describeCurrentFact,
     describeRunEvent,
     describeViolationDetails,
-    getHistoryLayer,
-    getRingTrail,
     countSceneTallyColumns,
-    getTallyLayer,
+    getRingLayer,
+    getTableLayers,
   };
 });
 
@@ -38,4 +42,28 @@ export function isNarrated(state: AppState): boolean {
 /** Returns whether the user has asked for the event at the cursor, by stepping to it, choosing it or selecting it. */
 export function isEventRequested({ playing, hasStepped, isChoosing, selection, cursor }: AppState): boolean {
   return !playing && (hasStepped || isChoosing || (selection?.kind === 'event' && selection.step === cursor.step));
+}
+
+/** Returns what the headline tells of, which the picture then stresses. The debugger is about the current event. */
+export function getTopic(state: AppState): Topic {
+  const story: Topic = { kind: isNarrated(state) && !isAtFirstScreen(state) ? 'story' : 'nothing' };
+  if (isPictureMoving(state)) return story;
+  if ((state.panes ?? state.savedPanes).isDebuggerOpen) return { kind: 'event' };
+
+  const { headline } = getRunRules(state);
+  if (headline === 'stop') {
+    const question = getDisplayedQuestion(state);
+    if (question?.stage === 'resolved') return { kind: 'answer', stop: question.json };
+    const stop = getStopAtCursor(state);
+    if (stop !== null) return { kind: 'stop', stop };
+  }
+
+  if (isEventRequested(state) || headline === 'event' || state.scenario.lesson !== undefined) return { kind: 'event' };
+  return story;
+}
+
+/** The first screen shows before the story has loaded, and must not change when it has. */
+function isAtFirstScreen(state: AppState): boolean {
+  const { step, atUs } = state.cursor;
+  return state.firstVisit && atUs >= FIRST_MOMENT_US && currentTimeline(state).index.atUs(step) < FIRST_MOMENT_US;
 }

@@ -1,7 +1,8 @@
 import { createWeakCache, weakMemoize } from '../../base/memoize.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
-import { findHeadline, type Headline } from '../../run/story/headlines.ts';
+import type { StoryFact } from '../../run/story/facts/types.ts';
 import { Pacer } from '../../run/story/pace.ts';
+import { findToldFact } from '../../run/story/told-fact.ts';
 import type { Pace } from '../../run/timeline/speed-limits.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
@@ -15,15 +16,14 @@ import type { RunCursor } from '../store/types.ts';
 /** The story, the tallies, the trail and the sentences about events. They are large, so narration.ts loads them after the first render. */
 
 export { describeViolationDetails } from '../../texts/describe/violations.ts';
-export { getHistoryLayer, getRingTrail } from './history.ts';
-export { countSceneTallyColumns, getTallyLayer } from './tallies.ts';
+export { countSceneTallyColumns, getRingLayer, getTableLayers } from './moment-view.ts';
 
 export function describeRunEvent(timeline: Timeline, event: TraceEvent, texts: Messages, name: HostNamer): string {
   return describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event)).sentence;
 }
 
 /** Store selectors ask on every change. The namer is a dependency, since one of them can hold the previous run's. */
-const cacheText = createWeakCache<Headline, HeadlineText>();
+const cacheText = createWeakCache<StoryFact, HeadlineText>();
 
 /** Describes the fact that is the headline at a moment. Null if none has appeared after `sinceUs`. */
 export function describeCurrentFact(
@@ -32,9 +32,9 @@ export function describeCurrentFact(
   name: HostNamer,
   sinceUs: number,
 ): HeadlineText | null {
-  const headline = findHeadline(timeline, step);
+  const headline = findToldFact(timeline, step);
   if (headline === null || headline.atUs <= sinceUs) return null;
-  return cacheText(headline, [texts, name], () => describeHeadline(headline.fact, { timeline, name, texts }));
+  return cacheText(headline.fact, [texts, name], () => describeHeadline(headline.fact, { timeline, name, texts }));
 }
 
 const getPacer = weakMemoize((timeline: Timeline) => new Pacer(timeline));

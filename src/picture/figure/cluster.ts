@@ -1,6 +1,6 @@
 import { formatConfigurationLabel } from '../../engine/cluster/command-text.ts';
 import { isServerHost, listServerHosts } from '../../engine/cluster/hosts.ts';
-import type { ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
+import type { ClusterEnvelope, ClusterHost, World } from '../../engine/cluster/types.ts';
 import { formsRing, isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
@@ -28,14 +28,7 @@ import {
   STRONG_TEXT,
   VIOLATION_OCTAGON,
 } from './annotations.ts';
-import {
-  buildNetworkFigure,
-  drawHostPointers,
-  drawMessageTrace,
-  drawRing,
-  listArrowPoints,
-  type NetworkFigure,
-} from './connections.ts';
+import { buildNetworkFigure, drawHostPointers, drawRing, listArrowPoints, type NetworkFigure } from './connections.ts';
 import {
   buildHostFigure,
   type ClusterDrawContext,
@@ -65,7 +58,7 @@ const DEFAULT_SIZE = { width: 520, height: 476 };
 export function buildClusterFigure(
   { timeline, step, atUs, pace, name, text, hidden, omits }: FigureInput,
   size: Size = DEFAULT_SIZE,
-  addMarks?: ClusterOverlay,
+  overlays: Pick<Highlights, 'addMarks' | 'layer'> = {},
 ): Figure {
   const world = timeline.worldAt(step);
   const { spec } = timeline;
@@ -77,10 +70,11 @@ export function buildClusterFigure(
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
     timeline,
     step,
-    addMarks,
+    ...overlays,
     atFault: listViolatingServers({ timeline, step }),
   });
-  const moment = { timeline, world, step, atUs, usPerMs: pace?.(atUs) };
+  const isSubject = ({ sentStep }: ClusterEnvelope): boolean => sentStep === overlays.layer?.subjectStep;
+  const moment = { timeline, world, step, atUs, isSubject, usPerMs: pace?.(atUs) };
   const messages = layOutMessages(moment, setting);
 
   const filled = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
@@ -125,12 +119,20 @@ export type ClusterOverlay = (
   setting: ClusterDrawContext,
 ) => readonly FigureMark[];
 
+/** What a moment at rest adds to the ring: its subject and its trail. */
+export interface RingLayer {
+  /** The delivered messages that get an arrow. */
+  readonly accented: readonly ClusterEnvelope[];
+  /** The messages that this step has sent are on top. */
+  readonly subjectStep: number | undefined;
+  readonly addMarks: ClusterOverlay;
+}
+
 /** What to emphasize in addition to the cluster's state. */
 interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly addMarks?: ClusterOverlay | undefined;
   readonly atFault: readonly Address[];
-  /** Events whose messages are drawn as traces. */
-  readonly events?: readonly TraceEvent[];
+  readonly layer?: RingLayer | undefined;
   readonly selected?: Address | null;
   readonly majorities?: readonly LabelledMajority[];
   /** Leaves out each server's list of members, because tallies beside the cluster show the voters. */
@@ -146,10 +148,11 @@ export function buildClusterAnnotations(
 ): { readonly lines: readonly FigureMark[]; readonly notes: AnnotationLayout } {
   const { scene, spec } = setting;
   const { detail } = scene.ring;
-  const { events = [] } = highlights;
+  const { layer } = highlights;
   const notes = new AnnotationLayout(scene, {
     ...getOccupiedAreas(world, network, setting),
-    arrows: listArrowPoints(world, events, setting),
+    // In motion, labels that made way for each message would jump about.
+    arrows: layer === undefined ? [] : listArrowPoints(world, layer.accented, setting),
   });
   const servers = listServerHosts(world).map(({ up, state }) => ({ up, raft: state.raft }));
 
@@ -175,7 +178,9 @@ export function buildClusterAnnotations(
     const forms = buildTextAnnotationVariants(buildHostFigure(host, setting).beside, STRONG_TEXT);
     notes.add(host.address, 'role-word', forms);
   }
-  const addedLines = highlights.addMarks?.(notes, { ...highlights, world }, setting) ?? [];
+  const addedLines = [highlights.addMarks, layer?.addMarks].flatMap(
+    (addMarks) => addMarks?.(notes, { ...highlights, world }, setting) ?? [],
+  );
   if (detail.hasCaptions) addPartitionLabels(notes, network, setting);
 
   addStatusAnnotations(notes, world, setting);
@@ -185,7 +190,6 @@ export function buildClusterAnnotations(
     ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(scene)] : []),
     ...world.hosts.flatMap((host) => drawHostPointers(host, scene, host.address === highlights.selected)),
     ...addedLines,
-    ...events.flatMap((event) => drawMessageTrace(event, notes, setting, highlights.timeline)),
   ];
   if (labelsTimers && detail.hasCaptions) addTimeoutLabel(notes, world, highlights.timeline, setting);
   return { lines, notes };

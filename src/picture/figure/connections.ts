@@ -1,5 +1,5 @@
 import { clamp } from '../../base/clamp.ts';
-import type { ClientMember, ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
+import type { ClientMember, ClusterEnvelope, ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { ChordNode } from '../../engine/protocols/chord-ring.ts';
 import type { ProcessValues } from '../../engine/protocols/process.ts';
 import type { Address } from '../../engine/simulation/types.ts';
@@ -30,7 +30,6 @@ import { type AnnotationLayout, buildTextAnnotationVariants } from './annotation
 import type { ClusterDrawContext } from './hosts.ts';
 import { type ColourToken, circleMark, type FigureMark, groupAt, roundToTenth, strokedPathMark } from './mark.ts';
 import { getFractionOfLane, isCrowd, listDrawnMessages } from './message-layout.ts';
-import { drawArrowhead } from './message-marks.ts';
 
 const LOSS_CROSS_RADIUS = 7;
 const SELF_POINTER_RADIUS = 12;
@@ -138,40 +137,26 @@ function placeCutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAr
   });
 }
 
-/** Returns closely spaced points along the arrows of the messages that are in flight or that the events have ended. */
-export function listArrowPoints(world: World, events: readonly TraceEvent[], context: ClusterDrawContext): Point[] {
-  // During playback there are no events, and labels that made way for each message would jump about.
-  if (events.length === 0) return [];
-
-  const ended = events.flatMap(({ fact }) =>
-    fact.type === 'MessageReceived' || fact.type === 'MessageLost' ? fact.envelope : [],
-  );
+/** Returns closely spaced points along the arrows of the messages in flight, and of some that have ended. */
+export function listArrowPoints(world: World, ended: readonly ClusterEnvelope[], context: ClusterDrawContext): Point[] {
   const inFlight = listDrawnMessages(world, context);
   const envelopes = isCrowd(inFlight) ? ended : [...ended, ...inFlight];
 
   return envelopes.flatMap(({ from, to }) => getMessageLane(context.scene, from, to).points);
 }
 
-/** Draws what an event did to a message: the path by which it arrived, or the path up to a cross where it was lost. */
-export function drawMessageTrace(
+/** Draws the path of a message that an event has lost, up to a cross. */
+export function drawLostMessage(
   { fact, step, atUs }: TraceEvent,
   notes: AnnotationLayout,
   context: ClusterDrawContext,
   timeline: Timeline,
 ): FigureMark[] {
   const { scene, spec, text } = context;
-  if (fact.type !== 'MessageReceived' && fact.type !== 'MessageLost') return [];
+  if (fact.type !== 'MessageLost') return [];
   if (isScaffoldingMessage(spec, fact.envelope)) return [];
-  const { from, to, message } = fact.envelope;
+  const { from, to } = fact.envelope;
   const route = getMessageLane(scene, from, to);
-
-  if (fact.type === 'MessageReceived') {
-    // A lookup's hops have their own arrows.
-    if (message.type === 'Telling' && 'isHolder' in message.values && message.values['ask'] !== 'FINGER') return [];
-    const d = formatTravelledPath(route, 1);
-    const head = drawArrowhead(route, { stroke: 'accent' });
-    return [{ kind: 'path', d, stroke: 'accent', thickness: 1.4, className: 'road-arrived' }, head];
-  }
 
   const reached =
     fact.reason === 'down' ? 1 : getFractionOfLane(fact.envelope, { timeline, step: step - 1, atUs }, context);

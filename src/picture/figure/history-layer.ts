@@ -1,6 +1,4 @@
-import { parseAddressOrThrow } from '../../engine/cluster/names.ts';
-import { findRecentSteps } from '../../run/story/recent-steps.ts';
-import { findTrail, NO_TRAIL, type Trail } from '../../run/story/trail.ts';
+import type { Trail } from '../../run/story/trail.ts';
 import { findSessionHistory, readSessionOwners } from '../../run/timeline/session-history.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
@@ -22,18 +20,6 @@ import { drawCatchUp, drawSearch, getCardGrid } from './table-trail.ts';
 type Moment = Pick<FigureInput, 'timeline' | 'step' | 'hidden'>;
 
 const CAPTION_INSET = 5;
-
-/** Returns the trail of a picture at rest. An open question and the frames of a recording have none. */
-export function findFigureTrail(subject: Moment & Pick<FigureInput, 'stops' | 'recording'>): Trail {
-  const { timeline, stops, step, hidden, recording } = subject;
-  if (hidden.outcomes || recording !== undefined) return NO_TRAIL;
-
-  const { sinceStep, stop } = findRecentSteps(timeline, stops, step);
-  const trail = findTrail(timeline, sinceStep, step);
-  const focused = stop?.focus?.servers?.map(parseAddressOrThrow) ?? [];
-  if (focused.length === 0) return trail;
-  return { ...trail, searches: trail.searches.filter(({ follower }) => focused.includes(follower)) };
-}
 
 /** With `isHurried`, the sessions are drawn from the state alone, since reading the trace would slow fast playback. */
 export function createHistoryLayer(

@@ -1,5 +1,5 @@
 import { weakMemoize } from '../../base/memoize.ts';
-import type { TraceEvent, World } from '../../engine/cluster/types.ts';
+import type { World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Entry, Log } from '../../raft/log.ts';
 import type { Leader, Server } from '../../raft/server.ts';
@@ -41,7 +41,6 @@ import {
 import {
   type CommittedPrefix,
   findFirstConflictIndex,
-  findLogComparison,
   formatStateMachine,
   getReplicationFlow,
   type LogComparison,
@@ -86,19 +85,25 @@ export interface TallyLayer extends TallyNeeds {
   readonly draw: (grid: LogGrid) => TallyDrawing | null;
 }
 
+/** What a moment adds to the table's state. */
+export interface TableLayers {
+  readonly tallies?: TallyLayer | undefined;
+  readonly history?: HistoryLayer | undefined;
+  readonly comparison?: LogComparison | undefined;
+  /** The entry that the headline is about. */
+  readonly subjectIndex?: number | undefined;
+  readonly broken?: readonly Violation[];
+}
+
 /** The moment that the server table shows, and what to show besides the entries. */
 export interface LogViewOptions
-  extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'recording' | 'hidden'> {
+  extends TableLayers,
+    Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'recording' | 'hidden'> {
   readonly world: World;
   /** Other worlds that must be drawn at the same scale. */
   readonly twins?: readonly World[];
   /** The moment of a scene at which its logs are longest. The table has room for that throughout, and for no more. */
   readonly fullestWorld?: World | undefined;
-  /** The events of the current step, which may have compared entries. */
-  readonly events?: readonly TraceEvent[];
-  readonly history?: HistoryLayer | undefined;
-  readonly broken?: readonly Violation[];
-  readonly tallies?: TallyLayer | undefined;
   /** The selected server. If there are two leaders, the selected one's `nextIndex` and `matchIndex` are shown. */
   readonly selected?: number | null;
   readonly from?: number | null;
@@ -209,10 +214,9 @@ function drawFooter(
   drawn: LogsDrawing['rows'],
   history: HistoryDrawing,
 ): Record<'counts' | 'explanation', FigureMark[]> {
-  const { grid, counts, world, text, tallyDrawing: tallies } = table;
+  const { grid, counts, text, tallyDrawing: tallies } = table;
   const isCountLineTaken = tallies?.pairLine === 'counts' || history.hasFoot;
-  const comparison =
-    table.hidden.outcomes || history.hasFoot ? null : findLogComparison(table.events ?? [], world, text.logs.verdicts);
+  const comparison = history.hasFoot ? null : (table.comparison ?? null);
   const placed = comparison && placeRelation(comparison, grid, drawn, table.focus?.entries ?? []);
   const relation = placed?.isBelowLogs === true && isCountLineTaken ? null : placed;
   const countOptions = {
@@ -509,12 +513,12 @@ function drawCellFrame({ grid, rows }: Table, address: number, index: number, lo
   return [{ kind: 'rect', ...expandBox(getLogCellBox(grid, row, index), 1.5), radius: 5, thickness: 2.5, ...look }];
 }
 
-/** Draws a band behind each index that the stop, or else a tally, is about. A frame would obscure whether a cell is dashed. */
-function drawFocusBands({ grid, focus, tallyDrawing }: Table): FigureMark[] {
+/** Draws a band behind each index that the stop, or else a tally or the headline, is about. A frame would obscure whether a cell is dashed. */
+function drawFocusBands({ grid, focus, tallyDrawing, subjectIndex }: Table): FigureMark[] {
   const { first, last, columnWidth: width, top, bottom } = grid;
   const y = Math.max(0, top - 19);
   const focused = focus?.entries.map(({ index }) => index) ?? [];
-  return (focused.length > 0 ? focused : [tallyDrawing?.index ?? 0])
+  return (focused.length > 0 ? focused : [tallyDrawing?.index ?? subjectIndex ?? 0])
     .filter((index) => index >= first && index <= last)
     .map((index) => {
       const box = { x: getColumnEndX(grid, index) - width, y, width, height: bottom - y };
@@ -628,7 +632,7 @@ const MARGIN = 14;
 const SIDE_COLUMNS_WIDTH = 310;
 
 /** Builds a standalone figure of the server table. Keeps role and term, since no cluster is shown beside it. */
-export function buildLogsFigure(subject: FigureInput & Pick<LogViewOptions, 'history' | 'tallies'>): Figure {
+export function buildLogsFigure(subject: FigureInput & TableLayers): Figure {
   const { timeline, step, text, room = 660, table = {}, tallies = NO_TALLIES } = subject;
   const twins = Object.values(subject.recording ?? {}).map((moment) => timeline.worldAt(moment.step));
   const world = timeline.worldAt(step);

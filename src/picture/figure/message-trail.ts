@@ -1,6 +1,6 @@
 import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
 import { getMessageLane } from '../layout/message-lane.ts';
-import { formatTravelledPath, getDirectionOnPath, getPointOnPath } from '../layout/message-path.ts';
+import { formatTravelledPath, getDirectionOnPath, getPointOnPath, type MessagePath } from '../layout/message-path.ts';
 import { polarToPoint } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
 import type { ClusterDrawContext } from './hosts.ts';
@@ -8,6 +8,8 @@ import type { FigureMark } from './mark.ts';
 import { drawArrowhead } from './message-marks.ts';
 
 /** Arrows for messages that have already arrived, so that a stop can talk about a whole exchange. */
+
+export const TRAIL_TEXT = { ink: 'accent-text', isStrong: true } as const;
 
 /** Candidate positions of an arrow's name as fractions of its path, best first. */
 const NAME_FRACTIONS = [0.5, 0.35, 0.65];
@@ -25,31 +27,41 @@ interface MessageTrail {
   readonly envelopes: readonly ClusterEnvelope[];
   readonly isDashed?: boolean;
   readonly thickness?: number;
+  readonly className?: string;
 }
 
-/** Returns the arrows of messages of one kind, and writes their name once, on the longest. */
+/** Returns the arrows of messages of one kind, and writes their name once, beside the longest that has space. */
 export function addMessageTrail(
   notes: AnnotationLayout,
-  { name, envelopes, isDashed = false, thickness = 1.4 }: MessageTrail,
+  { name, envelopes, isDashed = false, thickness = 1.4, className = 'trail' }: MessageTrail,
   { scene }: ClusterDrawContext,
 ): FigureMark[] {
   const paths = envelopes.map(({ from, to }) => getMessageLane(scene, from, to));
-  const [longest] = [...paths].sort((a, b) => b.length - a.length);
-  const [label] = buildTextAnnotationVariants(name, { ink: 'accent-text', isStrong: true });
-  if (longest === undefined || label === undefined) return [];
+  addName(
+    notes,
+    name,
+    paths.toSorted((a, b) => b.length - a.length),
+  );
 
-  // Messages keep to the right, so a name on that side cannot be taken for that of an arrow in the other direction.
-  const points = NAME_FRACTIONS.map((fraction) => {
-    const right = ((getDirectionOnPath(longest, fraction) + 90) * Math.PI) / 180;
-    const reach = (Math.abs(Math.cos(right)) * label.width + Math.abs(Math.sin(right)) * label.height) / 2;
-    return polarToPoint(getPointOnPath(longest, fraction), reach + 3, right);
-  });
-  if (!points.some((point) => notes.addAt(point, 'trail-name', label)))
-    notes.add(getPointOnPath(longest, 0.5), 'trail-name', [label]);
-
-  const style = { stroke: 'accent', thickness, className: 'trail', ...(isDashed && { dash: [4, 4] }) } as const;
+  const style = { stroke: 'accent', thickness, className, ...(isDashed && { dash: [4, 4] }) } as const;
   return paths.flatMap((path): FigureMark[] => [
     { kind: 'path', d: formatTravelledPath(path, 1), ...style },
     drawArrowhead(path, { stroke: 'accent', thickness }),
   ]);
+}
+
+function addName(notes: AnnotationLayout, name: string, paths: readonly MessagePath[]): void {
+  const labels = buildTextAnnotationVariants(name, TRAIL_TEXT).slice(0, 2);
+
+  for (const label of labels) {
+    for (const path of paths) {
+      // Messages keep to the right, so a name on that side cannot be taken for that of an arrow in the other direction.
+      for (const fraction of NAME_FRACTIONS) {
+        const right = ((getDirectionOnPath(path, fraction) + 90) * Math.PI) / 180;
+        const reach = (Math.abs(Math.cos(right)) * label.width + Math.abs(Math.sin(right)) * label.height) / 2;
+        if (notes.addAt(polarToPoint(getPointOnPath(path, fraction), reach + 3, right), 'trail-name', label)) return;
+      }
+    }
+  }
+  if (paths[0] !== undefined) notes.add(getPointOnPath(paths[0], 0.5), 'trail-name', labels);
 }

@@ -1,5 +1,5 @@
 import { parseMessageRef } from '../../engine/cluster/names.ts';
-import { findMajorities } from '../../run/majorities/majorities.ts';
+import { deriveMomentView, type MomentView } from '../../run/moment/moment-view.ts';
 import { findRecentSteps } from '../../run/story/recent-steps.ts';
 import { dependsOnDurations } from '../../run/timeline/periods.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -10,17 +10,15 @@ import { buildStoryFigure } from '../story/export.ts';
 import { buildClusterFigure } from './cluster.ts';
 import { describeHistory } from './describe-history.ts';
 import { buildSpaceTimeFigure } from './diagram.ts';
-import { createHistoryLayer, findFigureTrail } from './history-layer.ts';
 import { buildLogAnswerFigure } from './log-answer.ts';
-import { buildLogsFigure, type TallyLayer } from './logs.ts';
+import { buildLogsFigure, type TableLayers } from './logs.ts';
 import { type Figure, type FigureTheme, groupAt } from './mark.ts';
+import { createRingLayer, createTableLayers } from './moment-layers.ts';
 import { formatNotRaftWarning } from './not-raft.ts';
 import { buildProcessTableFigure } from './processes.ts';
-import { createRingTrail } from './ring-trail.ts';
 import { toMarkdownEventTable, toMermaidSequenceDiagram } from './sequence.ts';
 import type { FigureInput } from './subject.ts';
 import { figureToSvg } from './svg.ts';
-import { createTallyLayer } from './tallies.ts';
 import { figureToTikz } from './tikz.ts';
 
 const NOTE_MARGIN = 16;
@@ -28,19 +26,15 @@ const NOTE_MARGIN = 16;
 /** The builder for each figure of a moment. */
 export const FIGURE_BUILDERS = {
   cluster: withNotRaftWarning((subject) => {
-    const addMarks = subject.name.isLesson === true ? addLessonMarks : createRingTrail(findFigureTrail(subject));
-    return withMargins(buildClusterFigure(subject, undefined, addMarks));
+    const addMarks = subject.name.isLesson === true ? addLessonMarks : undefined;
+    const layer = createRingLayer(deriveFigureView(subject));
+    return withMargins(buildClusterFigure(subject, undefined, { addMarks, layer }));
   }),
   /** Lessons have no logs, so the state of their processes is shown instead. */
   logs: withNotRaftWarning((subject) =>
     subject.name.isLesson === true
       ? buildProcessesFigure(subject)
-      : (buildLogAnswerFigure(subject) ??
-        buildLogsFigure({
-          ...subject,
-          history: createHistoryLayer(subject, findFigureTrail(subject)),
-          tallies: buildTallyLayer(subject),
-        })),
+      : (buildLogAnswerFigure(subject) ?? buildLogsFigure({ ...subject, ...buildTableLayers(subject) })),
   ),
   diagram: withNotRaftWarning((subject) =>
     buildSpaceTimeFigure({ keptMessages: listKeptMessages(subject), ...subject }),
@@ -62,15 +56,15 @@ function listKeptMessages({ timeline, stops, step }: FigureInput): FigureInput['
 /** The frames of a recording must have one size, so each has space for a pair and shows no more. */
 const RECORDED_TALLY_COLUMNS = 2;
 
-function buildTallyLayer(subject: FigureInput): TallyLayer {
-  const { timeline, step, stops, table, recording, name, text } = subject;
-  const isAsking = subject.hidden.outcomes;
-  const { sinceStep, stop } = findRecentSteps(timeline, stops, step);
-  const options = { sinceStep, isAsking, requested: stop?.focus?.tally, omitsCopies: table?.cells === 'neutral' };
+function buildTableLayers(input: FigureInput): TableLayers {
+  const isLimited = input.recording !== undefined;
+  const reservedColumns = isLimited ? RECORDED_TALLY_COLUMNS : 0;
+  return createTableLayers(deriveFigureView(input), { ...input, reservedColumns, isLimited });
+}
 
-  const reserved = recording === undefined ? 0 : RECORDED_TALLY_COLUMNS;
-  const isLimited = recording !== undefined;
-  return createTallyLayer(findMajorities(timeline, step, options), { name, text, isAsking, reserved, isLimited });
+/** Each frame of a recording has its own topic. */
+function deriveFigureView(input: FigureInput): MomentView {
+  return deriveMomentView(input.recording === undefined ? input : { ...input, topic: undefined, isMoving: true });
 }
 
 const CLOCK_CHART_SIZE = { width: 560, height: 300 };

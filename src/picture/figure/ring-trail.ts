@@ -7,12 +7,11 @@ import { type AnnotationLayout, buildTextAnnotationVariants, buildTextLines } fr
 import type { ClusterOverlay } from './cluster.ts';
 import { type ClusterDrawContext, TIMER_ARC_RADIUS } from './hosts.ts';
 import type { FigureMark } from './mark.ts';
-import { addMessageTrail } from './message-trail.ts';
+import { addMessageTrail, TRAIL_TEXT } from './message-trail.ts';
 import { describeMarks } from './table-note.ts';
 
 /** Draws the trail in the cluster: the way of a term that deposed a leader, a snapshot's way, and restarted timers. */
 
-const TRAIL_TEXT = { ink: 'accent-text', isStrong: true } as const;
 export const TRAIL_THICKNESS = 3;
 const TICK_REACH = 4;
 /** A reset is spelled out if less than this share of the shortest election timeout was left. */

@@ -1,4 +1,5 @@
 import { isClient, type MessageRef } from '../../engine/simulation/types.ts';
+import type { Topic } from '../../run/moment/subject.ts';
 import { type HiddenValues, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import {
   type FocusJson,
@@ -37,6 +38,7 @@ export interface FigureInput {
    */
   readonly room?: number;
   readonly hidden: HiddenValues;
+  readonly topic?: Topic | undefined;
   /** What the cluster leaves out, for readers who have not met it yet: terms, or the messages of an election. */
   readonly omits?: readonly ('terms' | 'votes')[];
   /** The columns and the look of cells that the scene asks for. */

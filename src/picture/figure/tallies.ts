@@ -30,9 +30,7 @@ const RING_GAP = 3;
 const TRACK_PADDING = 5;
 const MAX_NAME_LETTERS = 8;
 
-interface TallyOptions extends Pick<FigureInput, 'name' | 'text'> {
-  /** Shows who is a voter, and not who is counted. */
-  readonly isAsking: boolean;
+interface TallyOptions extends Pick<FigureInput, 'name' | 'text' | 'hidden'> {
   /** The number of columns for which the table keeps space. */
   readonly reserved: number;
   /** Whether the tallies must make do with that space. */
@@ -72,13 +70,14 @@ export function createTallyLayer(majorities: Majorities, options: TallyOptions):
   };
 }
 
-/** Where not all fit, the election of a pair stays, and of rivals the winner. */
+/** Where not all fit, the subject's election stays, then a winner's, and then the election of a pair. */
 function fitTallies(majorities: Majorities, maxColumns: number): Majorities {
-  const { tallies } = majorities;
+  const { tallies, candidate } = majorities;
   if (countColumns(tallies) <= maxColumns) return majorities;
 
-  const dropped = tallies.find(({ of, status }) => of !== 'votes' || status !== 'succeeded') ?? tallies[0];
-  return fitTallies({ tallies: tallies.filter((tally) => tally !== dropped), pair: null }, maxColumns);
+  const others = tallies.filter(({ server, of }) => server !== candidate || of === 'copies');
+  const dropped = others.find(({ of, status }) => of !== 'votes' || status !== 'succeeded') ?? others[0] ?? tallies[0];
+  return fitTallies({ candidate, tallies: tallies.filter((tally) => tally !== dropped), pair: null }, maxColumns);
 }
 
 function drawTallies(majorities: Majorities, grid: LogGrid, options: TallyOptions): TallyDrawing | null {
@@ -138,8 +137,8 @@ function drawTies([left = [], right = []]: readonly Column[][], { pair, grid, ra
   });
 }
 
-function getSeatState({ tally, counted }: Column, id: ServerId, { isAsking, pair }: Context): SeatState {
-  if (isAsking) return 'hidden';
+function getSeatState({ tally, counted }: Column, id: ServerId, { hidden, pair }: Context): SeatState {
+  if (hidden.outcomes) return 'hidden';
   if (counted.includes(id)) {
     if (counted.indexOf(id) !== counted.lastIndexOf(id)) return 'repeated';
     const isUnfounded = pair?.kind === 'noMajority' && pair.tally === tally && pair.servers.includes(id);
@@ -151,8 +150,8 @@ function getSeatState({ tally, counted }: Column, id: ServerId, { isAsking, pair
 }
 
 /** Under a broken rule, a server that is no voter can be counted. Its seat stands outside the band. */
-function listSeated({ voters, counted }: Column, { isAsking }: Context): readonly ServerId[] {
-  return isAsking ? voters : [...new Set([...voters, ...counted])];
+function listSeated({ voters, counted }: Column, { hidden }: Context): readonly ServerId[] {
+  return hidden.outcomes ? voters : [...new Set([...voters, ...counted])];
 }
 
 /** `position` is the tally's place in its pair. */
@@ -199,18 +198,18 @@ function getFooterY({ bottom, notes }: LogGrid, line: number): number {
 }
 
 function drawTally(columns: readonly Column[], position: number, context: Context): FigureMark {
-  const { grid, pair, isAsking, name, text } = context;
+  const { grid, pair, hidden, name, text } = context;
   const { tally } = at(columns, 0);
   const middle = columns.reduce((sum, { x }) => sum + x, 0) / columns.length;
 
   const countStyle = pair?.kind === 'noMajority' && pair.tally === tally ? RED : STRONG;
   const counts = columns.map(({ side, counted, voters, x }) => {
-    const count = text.table.counts[side](isAsking ? '?' : counted.length, voters.length);
+    const count = text.table.counts[side](hidden.outcomes ? '?' : counted.length, voters.length);
     return captionAt(x, getFooterY(grid, 0), count, countStyle);
   });
 
   const resultStyle = pair?.kind === 'olderTerm' && position === 0 ? RED : ({ anchor: 'middle' } as const);
-  const words = isAsking ? [] : describeTallyResult(tally, text);
+  const words = hidden.outcomes ? [] : describeTallyResult(tally, text);
   const results = words.map((word, nth) =>
     captionAt(words.length > 1 ? at(columns, nth).x : middle, getFooterY(grid, 1), word, resultStyle),
   );

@@ -102,7 +102,7 @@ function drawCluster(input: FigureInput): FigureMark[] {
 
 function drawTable({ input, majorities }: Moment): FigureMark[] {
   const world = input.timeline.worldAt(input.step);
-  const tallies = createTallyLayer(majorities, { ...input, isAsking: false, reserved: 0, isLimited: false });
+  const tallies = createTallyLayer(majorities, { ...input, reserved: 0, isLimited: false });
   const columns = omitColumns(['role', 'term', 'votedFor', 'commitIndex', 'state']);
   const options = {
     ...input,

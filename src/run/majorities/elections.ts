@@ -70,10 +70,10 @@ function listRecentResults({ timeline, step, sinceStep }: TallyMoment): Election
 }
 
 /**
- * Lists the elections of one term that are open or have just ended, with the winner of that term. It is the newest
- * term, unless an older one has been won since that began.
+ * Lists the elections of one term that are open or have just ended, with the winner of that term. It is the term of
+ * `candidate`'s open election, or else the newest, unless an older one has been won since that began.
  */
-export function listCurrentElections(moment: TallyMoment): Election[] {
+export function listCurrentElections(moment: TallyMoment, candidate?: ServerId): Election[] {
   const { timeline, view, step } = moment;
   const open = listOpenElections(moment);
   const ended = listRecentResults(moment);
@@ -85,7 +85,8 @@ export function listCurrentElections(moment: TallyMoment): Election[] {
     win !== undefined &&
     isLeader(view.server(win.candidate.id)) &&
     !timeline.termChanges.some((change) => change.step > win.step && change.step <= step);
-  const term = isWinLatest ? win.term : Math.max(...terms);
+  const latestTerm = isWinLatest ? win.term : Math.max(...terms);
+  const term = open.find(({ server }) => server === candidate)?.term ?? latestTerm;
   const lost = ended.filter((result) => result.term === term && !result.isWon);
   const inTerm = [
     ...listWonElections(moment, term),

@@ -1,5 +1,6 @@
 import { getRaftState, listRaftStates } from '../../engine/cluster/hosts.ts';
 import { parseAddressOrThrow } from '../../engine/cluster/names.ts';
+import type { ServerId } from '../../raft/configuration.ts';
 import type { Leader } from '../../raft/server.ts';
 import type { FocusJson } from '../scenario/types.ts';
 import { ClusterView, isLeader } from '../timeline/cluster-view.ts';
@@ -20,7 +21,9 @@ export interface MajorityOptions {
   /** What the stop at this moment asks for. */
   readonly requested?: FocusJson['tally'];
   /** While a question is open, the mere presence of a result or a pair could give the answer away. */
-  readonly isAsking?: boolean;
+  readonly hidden?: { readonly outcomes: boolean };
+  /** The server whose election the moment is about. Its tally comes before all that the run would choose. */
+  readonly candidate?: ServerId | undefined;
   /** Leaves out the copies of entries, for a picture that does not show what is committed. */
   readonly omitsCopies?: boolean;
   /** Leaves out elections that are only possible, which a scene may be about to ask for. */
@@ -34,14 +37,19 @@ export function findMajorities(timeline: Timeline, step: number, options: Majori
   // The logs of a real cluster do not say whom each server has counted.
   if (spec.lesson !== undefined || spec.recorded !== undefined) return NO_MAJORITIES;
 
-  const { sinceStep, requested, isAsking = false, omitsCopies = false, omitsPossible = false } = options;
+  const { sinceStep, requested, hidden, candidate, omitsCopies = false, omitsPossible = false } = options;
   const moment = { timeline, step, sinceStep, view: new ClusterView(spec, timeline.worldAt(step)) };
-  if (isAsking) return { tallies: listQuestionTallies(moment), pair: null };
+  if (hidden?.outcomes === true) return { tallies: listQuestionTallies(moment), pair: null };
 
-  const main = findBrokenProof(moment) ?? (requested ? findRequested(moment, requested) : findRead(moment));
+  const main = findBrokenProof(moment) ?? (requested ? findRequested(moment, requested) : null);
   if (main !== null) return main;
 
-  const elections = findElections(moment, omitsCopies);
+  const elections = findElections(moment, omitsCopies, candidate);
+  if (elections?.tallies.some(({ server, of }) => server === candidate && of !== 'copies') === true)
+    return { ...elections, candidate };
+
+  const read = findRead(moment);
+  if (read !== null) return read;
   if (omitsCopies) return elections ?? NO_MAJORITIES;
   if (elections !== null && !isOvertaken(moment, elections)) return elections;
 
@@ -138,8 +146,8 @@ function hasJustConfirmedRead({ timeline, view, sinceStep }: TallyMoment, leader
   return !isLeader(was) || was.currentTerm < currentTerm || was.rounds.confirmed < rounds.confirmed;
 }
 
-function findElections(moment: TallyMoment, omitsCopies: boolean): Majorities | null {
-  const elections = listCurrentElections(moment);
+function findElections(moment: TallyMoment, omitsCopies: boolean, candidate?: ServerId): Majorities | null {
+  const elections = listCurrentElections(moment, candidate);
   const [election, rival] = elections;
   if (election === undefined) return null;
   if (rival !== undefined || omitsCopies) return pairRivals(moment, elections);

@@ -69,4 +69,6 @@ export type Pair = { readonly tied: readonly ServerId[] } & (
 export interface Majorities {
   readonly tallies: readonly ShownTally[];
   readonly pair: Pair | null;
+  /** The server whose election the moment is about. Its tally stays where not all fit. */
+  readonly candidate?: ServerId | undefined;
 }

@@ -260,6 +260,7 @@ function checkStops(scenario: Scenario, known: KnownNames, problems: ProblemColl
     const path = ['beats', index];
     checkTrigger(stop, path, known, problems);
     if (stop.reveal !== undefined) checkTrigger(stop.reveal, [...path, 'reveal'], known, problems);
+    if (stop.focus?.event !== undefined) checkTrigger(stop.focus.event, [...path, 'focus', 'event'], known, problems);
     checkQuestion(stop, path, problems);
     checkFocus(stop, path, known, problems);
     if (stop.at === undefined) return;

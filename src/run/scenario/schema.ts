@@ -157,6 +157,8 @@ const stopSchema = objectSchema({
         ),
       ),
       messages: optionalSchema(listSchema(16, messageNameSchema)),
+      /** The event that has decided what the stop or its answer tells, if the stop does not wait for it. */
+      event: optionalSchema(objectSchema(triggerFields)),
       /** Two sets of servers that are outlined in the cluster, so that their overlap shows. */
       majorities: optionalSchema(
         listSchema(2, objectSchema({ servers: listSchema(9, serverRefSchema, 1), label: translated })),

@@ -27,6 +27,8 @@ export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProbl
   stops.forEach((stop, index) => {
     checkWhen(stop, ['beats', index], scenario, problems);
     if (stop.reveal !== undefined) checkWhen(stop.reveal, ['beats', index, 'reveal'], scenario, problems);
+    if (stop.focus?.event !== undefined)
+      checkWhen(stop.focus.event, ['beats', index, 'focus', 'event'], scenario, problems);
   });
   return [...findRuleWarnings(scenario), ...problems.list];
 }

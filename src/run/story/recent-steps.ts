@@ -11,7 +11,8 @@ export interface RecentSteps {
   /** The last step before that part. */
   readonly sinceStep: number;
   /** The stop that is at this step, or whose question is answered at it. */
-  readonly stop: StopJson | undefined;
+  readonly stop?: StopJson | undefined;
+  readonly isAnswer?: boolean;
 }
 
 const cacheFinder = createWeakCache<Timeline, StopFinder>();
@@ -29,18 +30,21 @@ function getFinder(timeline: Timeline, stops: readonly StopJson[]): StopFinder {
 export function findRecentSteps(timeline: Timeline, stops: readonly StopJson[], step: number): RecentSteps {
   const { spec } = timeline;
   const positions = stops.length === 0 ? [] : getFinder(timeline, stops).all();
-  const here = positions.filter((position) => position.step === step).map(({ stopIndex }) => stopIndex % stops.length);
-  const stop = stops[Math.max(-1, ...here)];
+  const here = positions.filter((position) => position.step === step).map(({ stopIndex }) => stopIndex);
+  const stopIndex = Math.max(-1, ...here.map((nth) => nth % stops.length));
+  const stop = stops[stopIndex];
+  const isAnswer = stop?.question !== undefined && here.includes(stops.length + stopIndex);
 
   if (spec.script !== undefined && isWithinScript(spec, step)) {
     const previousLine = listScriptLines(spec).findLast(({ lastStep }) => lastStep < step);
-    return { sinceStep: previousLine?.lastStep ?? 0, stop };
+    return { sinceStep: previousLine?.lastStep ?? 0, stop, isAnswer };
   }
 
   const passed = positions.filter((position) => position.step < step && position.stopIndex < stops.length);
-  if (stop !== undefined || passed.length < stops.length) return { sinceStep: passed.at(-1)?.step ?? 0, stop };
+  if (stop !== undefined || passed.length < stops.length)
+    return { sinceStep: passed.at(-1)?.step ?? 0, stop, isAnswer };
 
   const isTold = spec.lesson === undefined && spec.recorded === undefined;
   const headline = isTold ? findHeadline(timeline, step) : null;
-  return { sinceStep: headline === null ? step : headline.fact.steps[0].step - 1, stop };
+  return { sinceStep: headline === null ? step : headline.fact.steps[0].step - 1 };
 }

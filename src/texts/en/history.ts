@@ -8,6 +8,10 @@ export const trail = {
   deleted: 'deleted',
   replies: (follower: string) => `${follower}’s replies`,
   snapshot: 'snapshot',
+  refused: (message: string) => `${message} refused`,
+  earlier: (message: string) => `earlier: ${message}`,
+  hasSeen: (client: string, index: number) => `${client} has seen index ${index}`,
+  hasApplied: (index: number) => `applied up to ${index}`,
   steppedDown: 'was leader, stepped down',
   deposed: (leader: string, term: number, senders: string) =>
     `${leader} stepped down when term ${term} reached it by way of ${senders}`,

@@ -112,8 +112,9 @@ export const legend = {
     matched: 'The follower accepted the request that named this entry.',
     timerReset: 'Where the election timer stood when a vote or a new leader restarted it.',
     arrived: 'A message that has arrived, with what it carried.',
-    compared: 'A server has just compared the framed entries. A label such as “2 ≠ 3” gives their terms or indexes.',
-    received: 'The last message to arrive took this path.',
+    compared: 'A server has compared the framed entries. A label such as “2 ≠ 3” gives their terms or indexes.',
+    received: 'A message that has arrived, and has decided what the headline says.',
+    subject: 'The headline is about this server or client.',
 
     terms: 'The terms over time. The pale part is still to come.',
     scriptLine: 'This run follows a script of numbered lines, and has reached this one.',

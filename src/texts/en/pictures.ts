@@ -88,7 +88,7 @@ export const logs = {
     sameTerm: (theirs: number, own: number, verdict: string) =>
       `last index ${theirs} ${theirs >= own ? '≥' : '<'} ${own}, ${verdict}`,
     termThere: (theirs: number, own: number, verdict: string) =>
-      `entry’s term ${theirs} ${theirs === own ? '=' : '≠'} ${own}, ${verdict}`,
+      `prevLogTerm ${theirs} ${theirs === own ? '=' : '≠'} ${own}, ${verdict}`,
     nothingThere: (index: number) => `it has no entry ${index}, so it rejects`,
     overruled: 'but the rule is off',
   },

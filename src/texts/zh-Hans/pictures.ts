@@ -69,7 +69,7 @@ export const logs: Messages['logs'] = {
     replaced: (theirs, own) => `原条目的任期是 ${own}，新条目是 ${theirs}`,
     newerTerm: (theirs, own, verdict) => `最后条目的任期 ${theirs} ${theirs > own ? '>' : '<'} ${own}，${verdict}`,
     sameTerm: (theirs, own, verdict) => `最后条目的索引 ${theirs} ${theirs >= own ? '≥' : '<'} ${own}，${verdict}`,
-    termThere: (theirs, own, verdict) => `条目的任期 ${theirs} ${theirs === own ? '=' : '≠'} ${own}，${verdict}`,
+    termThere: (theirs, own, verdict) => `prevLogTerm ${theirs} ${theirs === own ? '=' : '≠'} ${own}，${verdict}`,
     nothingThere: (index) => `${index} 处为空：拒绝`,
     overruled: '规则已关',
   },

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { getTallyLayer } from '../../../src/page/scene/tallies.ts';
+import { getTableLayers } from '../../../src/page/scene/moment-view.ts';
 import { app, openDefaultRun, openSceneAt } from '../page.tsx';
 
-const countColumns = () => getTallyLayer(app(), null, true).shown;
+const countColumns = () => getTableLayers(app(), { kind: 'story' }, null).tallies?.shown;
 
 it('does not show who would win at the opening of a scene that is going to ask', async () => {
   const scene = await openSceneAt('last-trap');

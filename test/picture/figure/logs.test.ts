@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { findLogComparison } from '../../../src/picture/figure/log-facts.ts';
 import { drawLogs, flattenLogsDrawing, type LogViewOptions, requestColumns } from '../../../src/picture/figure/logs.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { createFigureInput } from '../../../src/picture/figure/subject.ts';
@@ -50,7 +51,9 @@ it('fits every label at every stop of every scene, down to the smallest box', as
   for (const file of sampleCases(files, 12)) {
     const { scenario, timeline, stops } = await simulateSceneToLastStop(file.replace('.json', ''));
     for (const stop of scenario.lesson === undefined ? stops : []) {
-      const moment = { world: timeline.worldAt(stop.step), events: timeline.eventsOf(stop.step), isWhole: true };
+      const world = timeline.worldAt(stop.step);
+      const comparison = findLogComparison(timeline.eventsOf(stop.step), world, en.logs.verdicts) ?? undefined;
+      const moment = { world, comparison, isWhole: true };
       const options = { ...createFigureInput(scenario, timeline, stop, 0, en), ...moment };
       const found = BOXES.flatMap((box) => [
         ...findLayoutProblems(options, box),

@@ -106,7 +106,7 @@ it.each([
   ['too-far-behind', 2, 'logs', trail.catchUp('S3', 4, 'S1')],
   ['connected-majority', 2, 'cluster', trail.deposed('S3', 2, 'S4, S2')],
   ['removed-but-running', 2, 'cluster', trail.deposed('S1', 2, 'S4')],
-  ['first-election', 3, 'cluster', `S3, ${trail.resetByVote}, ${trail.timeLeft('25')}`],
+  ['figure-9-4', 1, 'cluster', `S3, ${trail.resetByVote}, ${trail.timeLeft('25')}`],
 ] as const)(
   'keeps the trail of %s at stop %i, but not at a question or the next stop',
   async (scene, stop, view, label) => {

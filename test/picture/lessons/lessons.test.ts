@@ -27,7 +27,7 @@ async function openAt(id: string, atMs: number, variant: string | null = null) {
 
 describe.each([LAPTOP, PHONE])('at a width of $width px', (size) => {
   const read = async (className: string, ...moment: Parameters<typeof openAt>) =>
-    findTexts(buildClusterFigure(await openAt(...moment), size, addLessonMarks).marks, className);
+    findTexts(buildClusterFigure(await openAt(...moment), size, { addMarks: addLessonMarks }).marks, className);
 
   it('shows the queue of the coordinator, until it crashes', async () => {
     expect(await read('lock-queue', 'coordinator', 66)).toMatchSnapshot();
@@ -75,7 +75,9 @@ describe.each([LAPTOP, PHONE])('at a width of $width px', (size) => {
 
   it('shows whom the tracker knows, and which machines know each other', async () => {
     expect(await read('tracker-list', 'who-has-the-file', 11, 'tracker')).toEqual(['P8', lessonTexts.tracker]);
-    const { marks } = buildClusterFigure(await openAt('who-has-the-file', 101, 'tracker'), size, addLessonMarks);
+    const { marks } = buildClusterFigure(await openAt('who-has-the-file', 101, 'tracker'), size, {
+      addMarks: addLessonMarks,
+    });
     const count = (name: string): number => marks.filter(({ className }) => className?.endsWith(name)).length;
     expect(count('knows'), 'pairs of P1, P2, P3 and P8').toBe(6);
     expect(count('file-parts'), 'rows of cells, also empty ones').toBe(4);

@@ -2,18 +2,16 @@ import type { Address } from '../../../engine/simulation/types.ts';
 import { buildClusterFigure } from '../../../picture/figure/cluster.ts';
 import { describeHistory } from '../../../picture/figure/describe-history.ts';
 import { drawLaneLabel, drawSpaceTimeDiagram } from '../../../picture/figure/diagram.ts';
-import { createHistoryLayer } from '../../../picture/figure/history-layer.ts';
 import { getElectionTimerRemainingUs, TIMER_ARC_RADIUS } from '../../../picture/figure/hosts.ts';
-import { drawLogs, flattenLogsDrawing, type LogViewOptions, type TallyLayer } from '../../../picture/figure/logs.ts';
+import { drawLogs, flattenLogsDrawing, type LogViewOptions } from '../../../picture/figure/logs.ts';
 import { type Figure, groupAt, labelAt, omitMarks } from '../../../picture/figure/mark.ts';
+import { createTableLayers } from '../../../picture/figure/moment-layers.ts';
 import { createFigureInput, type FigureInput, listLaneAddresses } from '../../../picture/figure/subject.ts';
-import { createTallyLayer } from '../../../picture/figure/tallies.ts';
 import { type ClusterLayout, getHostPosition, layOutCluster } from '../../../picture/layout/cluster-layout.ts';
 import { interpolatePoint, type Point, polarToPoint, type Size } from '../../../picture/layout/point.ts';
 import { SERVER_RADIUS } from '../../../picture/layout/ring.ts';
 import { createSpaceTimeFrame } from '../../../picture/layout/space-time.ts';
-import { findMajorities } from '../../../run/majorities/majorities.ts';
-import { findTrail } from '../../../run/story/trail.ts';
+import { deriveMomentView } from '../../../run/moment/moment-view.ts';
 import { listMessageTransits } from '../../../run/timeline/message-transits.ts';
 import type { Pace } from '../../../run/timeline/speed-limits.ts';
 import { en } from '../../../texts/en/index.ts';
@@ -85,16 +83,14 @@ function layOutRing(input: FigureInput, size: Size): ClusterLayout {
   return layOutCluster(addresses, links, size);
 }
 
-function buildTallies({ timeline, step, name, text }: FigureInput): TallyLayer {
-  const majorities = findMajorities(timeline, step, { sinceStep: 0 });
-  return createTallyLayer(majorities, { name, text, isAsking: false, reserved: 2, isLimited: false });
-}
-
 function drawTable({ file, timeline }: FigureRun, input: FigureInput): Figure {
   const showsCommits = file.figure.shows?.includes('commits') === true;
   const hasTallies = file.figure.shows?.includes('tallies') === true;
   const hasHistory = file.figure.shows?.includes('history') === true;
   const last = { step: timeline.steps, atUs: timeline.endUs };
+  const view = deriveMomentView({ ...input, topic: { kind: 'run' } });
+  const { history, tallies } = createTableLayers(view, { ...input, reservedColumns: 2 });
+
   const table = drawTablePanel(input, {
     // As in a recording, the columns have their final width from the start.
     recording: { last, longest: last },
@@ -102,8 +98,8 @@ function drawTable({ file, timeline }: FigureRun, input: FigureInput): Figure {
     ...((hasTallies || hasHistory) && { fullestWorld: timeline.worldAt(last.step) }),
     isNeutral: !showsCommits,
     columns: { progress: false, ...((hasTallies || hasHistory) && { commitIndex: false, sessions: hasHistory }) },
-    history: hasHistory ? createHistoryLayer(input, findTrail(timeline, 0, input.step)) : undefined,
-    tallies: hasTallies ? buildTallies(input) : undefined,
+    history: hasHistory ? history : undefined,
+    tallies: hasTallies ? tallies : undefined,
   });
   return showsCommits ? table : { ...omitClasses(table, COMMIT_MARKS), height: table.height - COUNTS_HEIGHT };
 }

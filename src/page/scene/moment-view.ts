@@ -1,0 +1,97 @@
+import { createWeakCache } from '../../base/memoize.ts';
+import type { RingLayer } from '../../picture/figure/cluster.ts';
+import type { TableLayers } from '../../picture/figure/logs.ts';
+import { createRingLayer, createTableLayers } from '../../picture/figure/moment-layers.ts';
+import { countTallyColumns } from '../../picture/figure/tallies.ts';
+import { deriveMomentView, type MomentView } from '../../run/moment/moment-view.ts';
+import type { Topic } from '../../run/moment/subject.ts';
+import { NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
+import type { Scenario, StopJson } from '../../run/scenario/types.ts';
+import { compareCursors } from '../../run/timeline/stop-finder.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { getMessages } from '../../texts/index.ts';
+import { hasStops } from '../store/current-run.ts';
+import { getDrawnCursor, isPictureMoving } from '../store/drawn-moment.ts';
+import { getFixedSpeed } from '../store/playback-speed.ts';
+import { getRunStops, getStopFinder } from '../store/scene-stops.ts';
+import { currentTimeline } from '../store/store.ts';
+import { getCurrentNamer } from '../store/text.ts';
+import type { AppState } from '../store/types.ts';
+import { getHiddenValues } from './focus.ts';
+import type { SceneSurvey } from './survey.ts';
+
+/** Derives what the page's moment shows. Store selectors call these functions, so their results are cached. */
+
+const NO_STOPS: readonly StopJson[] = [];
+/** Above this speed, entries pass too quickly for their signs to be seen. */
+const MAX_UNHURRIED_SPEED = 1;
+
+const cacheColumns = createWeakCache<SceneSurvey, number>();
+
+/** Returns the most columns of seats that a scene has at any of its stops, questions and answers. */
+export function countSceneTallyColumns(survey: SceneSurvey, { view }: Scenario): number {
+  const { run, stops, positions } = survey;
+  const countAt = (step: number | undefined, outcomes: boolean): number => {
+    if (step === undefined) return 0;
+    const hidden = { ...NOTHING_HIDDEN, outcomes };
+    // Read as in motion, because the trail is not needed.
+    return countTallyColumns(
+      deriveMomentView({ timeline: run, step, stops, hidden, table: view, isMoving: true }).majorities,
+    );
+  };
+
+  return cacheColumns(survey, [], () => {
+    const counts = positions.flatMap(({ asked, decided }, nth) => {
+      const atAnswer = countAt(decided?.step, false);
+      return stops[nth]?.question === undefined ? atAnswer : [atAnswer, countAt(asked?.step, true)];
+    });
+    return Math.max(0, ...counts);
+  });
+}
+
+/** Whether the next stop has an unanswered question. At the opening of a scene, every stop counts. */
+function isQuestionAhead(state: AppState, stops: readonly StopJson[]): boolean {
+  const reached = getStopFinder(state)
+    .all()
+    .findLast((stop) => compareCursors(stop, state.cursor) <= 0);
+  const ahead = reached === undefined ? [...stops.keys()] : [reached.stopIndex + 1];
+  return ahead.some((stopIndex) => stops[stopIndex]?.question !== undefined && state.guesses[stopIndex] === undefined);
+}
+
+const cacheView = createWeakCache<Timeline, MomentView>();
+
+function getMomentView(state: AppState, topic: Topic): MomentView {
+  const timeline = currentTimeline(state);
+  const { step } = getDrawnCursor(state);
+  const stops = hasStops(state) ? getRunStops(state) : NO_STOPS;
+  const hidden = getHiddenValues(state);
+  const isMoving = isPictureMoving(state);
+  const isBetweenStops = isMoving && topic.kind === 'nothing';
+  const omitsPossible = stops.length > 0 && (isBetweenStops || isQuestionAhead(state, stops));
+
+  const reading = { timeline, step, stops, hidden, isMoving, omitsPossible, table: state.scenario.view };
+  const dependencies = [...Object.values(reading), topic.kind, 'stop' in topic && topic.stop];
+  return cacheView(timeline, dependencies, () => deriveMomentView({ ...reading, topic }));
+}
+
+const cacheRingLayer = createWeakCache<MomentView, RingLayer | undefined>();
+
+export function getRingLayer(state: AppState, topic: Topic): RingLayer | undefined {
+  const view = getMomentView(state, topic);
+  return cacheRingLayer(view, [], () => createRingLayer(view));
+}
+
+const cacheTableLayers = createWeakCache<MomentView, TableLayers>();
+
+/** `survey` is set if the table keeps its layout through a scene. */
+export function getTableLayers(state: AppState, topic: Topic, survey: SceneSurvey | null): TableLayers {
+  const view = getMomentView(state, topic);
+  const options = {
+    name: getCurrentNamer(state),
+    text: getMessages(state.language),
+    reservedColumns: survey === null ? 0 : countSceneTallyColumns(survey, state.scenario),
+    isLimited: survey !== null && hasStops(state) && view.isMoving && topic.kind === 'nothing',
+    isHurried: state.playing && (getFixedSpeed(state) ?? 0) > MAX_UNHURRIED_SPEED,
+  };
+  return cacheTableLayers(view, Object.values(options), () => createTableLayers(view, options));
+}

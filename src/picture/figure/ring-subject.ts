@@ -1,0 +1,81 @@
+import { findRaftState } from '../../engine/cluster/hosts.ts';
+import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
+import { isSameMessage } from '../../engine/simulation/choice.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import type { MomentView } from '../../run/moment/moment-view.ts';
+import { getHostPosition } from '../layout/cluster-layout.ts';
+import { expandBox } from '../layout/point.ts';
+import { clientBox, OUTER_RADIUS } from '../layout/ring.ts';
+import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
+import { drawLostMessage } from './connections.ts';
+import type { ClusterDrawContext } from './hosts.ts';
+import type { FigureMark } from './mark.ts';
+import { getMessageName } from './message-appearance.ts';
+import { addMessageTrail, TRAIL_TEXT } from './message-trail.ts';
+
+const HIGHLIGHT_MARGIN = 5;
+
+/** Draws a moment's subject in the cluster: who has acted, and the messages that have decided it or were lost in it. */
+export function addSubjectMarks(notes: AnnotationLayout, view: MomentView, context: ClusterDrawContext): FigureMark[] {
+  const { timeline, step, subject } = view;
+  if (subject === null) return [];
+
+  const events = timeline.eventsOf(subject.step);
+  const losses =
+    subject.step === step ? events.flatMap((event) => drawLostMessage(event, notes, context, timeline)) : [];
+  return [...highlightHost(view, context), ...losses, ...addArrows(notes, view, events, context)];
+}
+
+/** Only where no arrow points at it, as after a crash or a timeout. A stop has its focus for that. */
+function highlightHost({ subject, messages }: MomentView, { scene }: ClusterDrawContext): FigureMark[] {
+  if (subject?.fact === undefined || subject.host === null || messages.length > 0) return [];
+
+  const centre = getHostPosition(scene, subject.host);
+  const style = { fill: 'lit', stroke: 'accent', className: 'subject-host' } as const;
+  if (!isClient(subject.host))
+    return [{ kind: 'circle', ...centre, radius: OUTER_RADIUS * scene.ring.scale + 2, ...style }];
+  return [{ kind: 'rect', ...expandBox(clientBox(centre, scene.ring), HIGHLIGHT_MARGIN), radius: 10, ...style }];
+}
+
+/** The trail and a lookup in a small protocol have arrows of their own. */
+function hasOwnArrow(envelope: ClusterEnvelope, { trail }: MomentView): boolean {
+  const { message } = envelope;
+  if (message.type === 'Telling') return 'isHolder' in message.values && message.values['ask'] !== 'FINGER';
+
+  const drawn = [...(trail.deposal?.path ?? []), ...trail.snapshots.map((snapshot) => snapshot.envelope)];
+  return drawn.some((other) => isSameMessage(other, envelope));
+}
+
+function addArrows(
+  notes: AnnotationLayout,
+  view: MomentView,
+  events: readonly TraceEvent[],
+  context: ClusterDrawContext,
+): FigureMark[] {
+  const { text } = context;
+  const envelopes = view.messages.filter((envelope) => !hasOwnArrow(envelope, view));
+  const [deciding] = envelopes;
+  if (deciding === undefined) return [];
+
+  const { message, from, to } = deciding;
+  const add = (name: string): FigureMark[] =>
+    addMessageTrail(notes, { name, envelopes, className: 'road-arrived' }, context);
+  if (message.type === 'Telling') return add('');
+
+  // A monotonic read waits because of two numbers that the picture has nowhere else.
+  const applied = findRaftState(view.timeline.worldAt(view.step), to)?.lastApplied ?? 0;
+  if (message.type === 'ClientRequest' && message.minIndex !== undefined && message.minIndex > applied) {
+    notes.add(to, 'trail-name', buildTextAnnotationVariants(text.trail.hasApplied(applied), TRAIL_TEXT));
+    return add(text.trail.hasSeen(context.name(from), message.minIndex));
+  }
+
+  const kind = getMessageName(message, text);
+  const name = events.some(isRefusal) ? text.trail.refused(kind) : kind;
+  const isPast = view.timeline.index.atUs(view.subject?.step ?? 0) < view.timeline.index.atUs(view.step);
+  return add(isPast ? text.trail.earlier(name) : name);
+}
+
+function isRefusal({ fact }: TraceEvent): boolean {
+  if (fact.type === 'VoteDecided' || fact.type === 'PreVoteDecided') return !fact.granted;
+  return fact.type === 'StaleRequestRefused' || (fact.type === 'ConsistencyChecked' && !fact.matched);
+}

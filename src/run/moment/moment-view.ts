@@ -1,0 +1,122 @@
+import { parseAddressOrThrow } from '../../engine/cluster/names.ts';
+import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
+import { isSameMessage } from '../../engine/simulation/choice.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { findMajorities, NO_MAJORITIES } from '../majorities/majorities.ts';
+import type { Majorities } from '../majorities/types.ts';
+import type { HiddenValues } from '../questions/hidden-values.ts';
+import type { FocusJson, StopJson } from '../scenario/types.ts';
+import { findRecentSteps, type RecentSteps } from '../story/recent-steps.ts';
+import { findTrail, NO_TRAIL, type Trail } from '../story/trail.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+import { listDecidingMessages, listDelivered } from './deciding-messages.ts';
+import { findSubject, findSubjectCandidate, type Subject, type Topic } from './subject.ts';
+
+/** A moment of a run, and the way in which it is being read. */
+export interface MomentReading {
+  readonly timeline: Timeline;
+  readonly step: number;
+  readonly stops: readonly StopJson[];
+  readonly hidden: HiddenValues;
+  /** By default, the stop or answer at this step, or else the story. */
+  readonly topic?: Topic | undefined;
+  /** The look of cells that the scene asks for. Neutral cells have no tallies of copies. */
+  readonly table?: Pick<FocusJson, 'cells'> | undefined;
+  /** A moving picture has no marks of past events, which would flicker. */
+  readonly isMoving?: boolean;
+  /** Leaves out elections that are only possible, which a scene may be about to ask for. */
+  readonly omitsPossible?: boolean;
+}
+
+/** What a moment shows besides the state. The page, the article and the exports all draw this. */
+export interface MomentView extends Pick<MomentReading, 'timeline' | 'step' | 'hidden'> {
+  readonly topic: Topic;
+  readonly isMoving: boolean;
+  /** Without a subject, nothing has the accent. */
+  readonly subject: Subject | null;
+  /** The delivered messages that have decided the subject, its event's own first. */
+  readonly messages: readonly ClusterEnvelope[];
+  readonly majorities: Majorities;
+  readonly trail: Trail;
+}
+
+export function deriveMomentView(reading: MomentReading): MomentView {
+  const { timeline, step, hidden, isMoving = false } = reading;
+  const recent = findToldSteps(reading);
+  const topic = reading.topic ?? getDefaultTopic(timeline, recent);
+  const subject = hidden.outcomes ? null : findSubject(timeline, step, topic, recent.sinceStep);
+
+  const view = {
+    timeline,
+    step,
+    hidden,
+    topic,
+    isMoving,
+    subject,
+    majorities: chooseMajorities(reading, recent, subject),
+  };
+  if (isMoving || hidden.outcomes) return { ...view, messages: [], trail: NO_TRAIL };
+
+  let messages: ClusterEnvelope[] = [];
+  if (topic.kind === 'event') messages = listDelivered(timeline, step);
+  else if (subject !== null) messages = listDecidingMessages(timeline, subject, step);
+
+  const trail = findTrail(timeline, recent.sinceStep, step);
+  return { ...view, messages, trail: topic.kind === 'run' ? trail : keepTrailOfSubject(trail, { ...view, messages }) };
+}
+
+function findToldSteps({ timeline, step, stops, topic }: MomentReading): RecentSteps {
+  if (topic?.kind === 'run') return { sinceStep: 0 };
+  // This spares fast playback the story.
+  if (topic?.kind === 'nothing' && stops.length === 0) return { sinceStep: step };
+  return findRecentSteps(timeline, stops, step);
+}
+
+function getDefaultTopic({ spec }: Timeline, { stop, isAnswer }: RecentSteps): Topic {
+  if (stop !== undefined) return { kind: isAnswer === true ? 'answer' : 'stop', stop };
+  return { kind: spec.lesson === undefined && spec.recorded === undefined ? 'story' : 'event' };
+}
+
+function chooseMajorities(
+  reading: MomentReading,
+  { sinceStep, stop }: RecentSteps,
+  subject: Subject | null,
+): Majorities {
+  const { timeline, step, hidden, table, omitsPossible = false } = reading;
+  // The heading of a tally names a candidate and its term.
+  if (hidden.term.length > 0) return NO_MAJORITIES;
+
+  return findMajorities(timeline, step, {
+    sinceStep,
+    hidden,
+    omitsPossible,
+    requested: stop?.focus?.tally,
+    omitsCopies: (stop?.focus?.cells ?? table?.cells) === 'neutral',
+    candidate: subject === null ? undefined : findSubjectCandidate(timeline, subject),
+  });
+}
+
+/**
+ * Keeps what has happened to the servers that the text is about: those of the stop's focus, or else those that the
+ * subject's messages have reached. Erased entries have no accent, and stay.
+ */
+function keepTrailOfSubject(trail: Trail, view: Pick<MomentView, 'topic' | 'subject' | 'messages'>): Trail {
+  const { topic, subject, messages } = view;
+  const focused = 'stop' in topic ? (topic.stop.focus?.servers ?? []).map(parseAddressOrThrow) : [];
+  const isAbout = (server: Address): boolean =>
+    focused.length > 0 ? focused.includes(server) : messages.some(({ to }) => to === server);
+  const isDeciding = (envelope: ClusterEnvelope | undefined): boolean =>
+    envelope !== undefined &&
+    (focused.includes(envelope.to) || messages.some((other) => isSameMessage(other, envelope)));
+
+  // One message can both depose a leader and overwrite its log. The story then tells of one thing at a time.
+  const mayDepose = subject?.fact === undefined || subject.fact.kind === 'stepsDown';
+  const mayResetTimer = subject?.fact === undefined || ['votes', 'follows'].includes(subject.fact.kind);
+  return {
+    ...trail,
+    searches: trail.searches.filter(({ follower }) => isAbout(follower)),
+    snapshots: trail.snapshots.filter(({ envelope }) => isDeciding(envelope)),
+    timerResets: trail.timerResets.filter(({ address }) => mayResetTimer && isAbout(address)),
+    deposal: mayDepose && isDeciding(trail.deposal?.path.at(-1)) ? trail.deposal : null,
+  };
+}

@@ -1,0 +1,93 @@
+import { act, render } from '@testing-library/react';
+import { beforeEach, expect, it } from 'vitest';
+import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
+import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
+import { Headline } from '../../../src/page/headline/headline.tsx';
+import { seekToStop } from '../../../src/page/scene/presenting.ts';
+import { revealAnswerWithoutGuess } from '../../../src/page/scene/quiz.ts';
+import { openText } from '../../../src/page/script/editing.ts';
+import { scriptRuntime } from '../../../src/page/script/open.ts';
+import { goToLine } from '../../../src/page/script/stepping.ts';
+import { enterViewMode } from '../../../src/page/store/page-actions.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, openDefaultRun, openSceneAt, playUntilPaused, seekStep, seekToMs } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(330, 400);
+
+beforeEach(async () => {
+  await scriptRuntime.load();
+  openDefaultRun();
+  render(
+    <>
+      <Headline />
+      <ClusterView />
+      <LogsView />
+    </>,
+  );
+});
+
+const read = (selector: string): string[] =>
+  [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
+const readTable = (): string => read('.log-table').join();
+const open = (...lines: string[]): void => act(() => openText(lines.join('\n')));
+
+it('keeps the tally of the line’s candidate where not all fit', () => {
+  open('servers: A B C D E', 'A times out', 'B times out', 'C times out', 'D times out', 'E votes for A');
+  expect(readTable()).toContain('A, term 1');
+  expect(readTable()).not.toContain('B, term 1');
+});
+
+it('shows the election that a line is about, and not a read that has waited since before', () => {
+  open(
+    'servers: A B C',
+    'with: reads=readIndex',
+    'A wins',
+    'A commits x=1',
+    'A is isolated',
+    'A tries to read x',
+    'B times out',
+  );
+  expect(readTable()).toContain('B, term 2');
+});
+
+it('tells and counts the line’s vote, although another candidate has a newer term', () => {
+  open('servers: A B C D E', 'E is isolated', 'E times out twice', 'B times out', 'C votes for B');
+  expect(read('.headline-main').join()).toMatch(/^C .* B/);
+  expect(readTable()).toContain('B, term 1');
+});
+
+it('frames a routine check only for whoever steps to it', () => {
+  openDefaultRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'set k 1', server: 'S1' }] });
+  seekToMs(398);
+  expect(read('.compared-cell')).toEqual([]);
+  seekStep(app().cursor.step);
+  expect(read('.compared-cell')).toHaveLength(2);
+});
+
+it('draws the event that an answer’s focus names, long after it has happened', async () => {
+  await act(() => openSceneAt('going-back'));
+  act(() => seekToStop(3));
+  expect(read('.trail-name')).toEqual([]);
+
+  act(() => revealAnswerWithoutGuess(3));
+  playUntilPaused();
+  expect(read('.trail-name')).toEqual([en.trail.hasApplied(1), en.trail.hasSeen('C1', 2)]);
+});
+
+function present(question: string): void {
+  open('servers: A B C', 'A wins', 'A appends k=5', 'A replicates to C', question);
+  act(() => enterViewMode('presentation'));
+  act(() => goToLine(5));
+}
+
+it('covers the log that a presented question asks about', () => {
+  present('does C have k=5?');
+  expect(read('.log-table [data-entry]')).toHaveLength(1);
+});
+
+it('masks roles and terms while a presented question asks who leads', () => {
+  present('who is leader?');
+  for (const view of document.querySelectorAll('.cluster-view, .logs-view'))
+    expect(view.innerHTML).not.toMatch(/leader|follower/);
+});
