@@ -3,6 +3,7 @@ import { isSameMessage } from '../../engine/simulation/choice.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '../../picture/figure/hosts.ts';
 import {
+  getGlyphBox,
   isFlood,
   layOutMessages,
   listDrawnMessages,
@@ -16,7 +17,7 @@ import {
   nameRestingMessages,
 } from '../../picture/figure/message-names.ts';
 import { getAreasOccupiedByHosts, type OccupiedAreas } from '../../picture/layout/cluster-layout.ts';
-import { distanceToBox } from '../../picture/layout/point.ts';
+import { boxesOverlap } from '../../picture/layout/point.ts';
 import { shouldEase } from '../controls/motion.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { subscribeFrame } from '../store/frame.ts';
@@ -242,7 +243,7 @@ export class ClusterAnimator {
     const box = getHitBox(clicked);
     const others = [...this.nodes.values()]
       .map(({ message }) => message)
-      .filter((other) => other !== clicked && distanceToBox(other.at, box) === 0);
+      .filter((other) => other !== clicked && boxesOverlap(getGlyphBox(other), box));
     return [clicked, ...others].flatMap(({ envelopes }) => envelopes);
   }
 }

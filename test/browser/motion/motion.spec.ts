@@ -108,10 +108,12 @@ for (const { name, viewport, getLink } of MINUTES) {
     await stopClock(page);
 
     const frames: Frame[] = [];
-    for (let second = 0; second < 60; second++) {
-      // A scene pauses at its stops.
-      if (!(await getCursorPosition(page)).playing)
+    while (frames.length < 60 * FRAMES_PER_SECOND) {
+      // A scene pauses at its stops, and a viewer takes at least half a second to go on.
+      if (!(await getCursorPosition(page)).playing) {
+        frames.push(...(await filmFrames(page, FRAMES_PER_SECOND / 2)));
         await page.getByRole('button', { name: en.transport.play, exact: true }).click();
+      }
       frames.push(...(await filmFrames(page, FRAMES_PER_SECOND)));
     }
 
