@@ -7,6 +7,7 @@ import {
   isFlood,
   layOutMessages,
   listDrawnMessages,
+  type MessageEmphasis,
   type MessageMoment,
   type PlacedMessage,
 } from '../../picture/figure/message-layout.ts';
@@ -48,7 +49,7 @@ export class ClusterAnimator {
   private readonly gauges = new Map<SVGElement, TimeGauge>();
   private setting: ClusterDrawContext | null = null;
   private taken: OccupiedAreas | null = null;
-  private subjectStep: number | undefined;
+  private emphasis: MessageEmphasis = {};
   private moment: AnimationFrameState | null = null;
   private focus: StopFocus | null = null;
   /** Names fade while the picture moves and when it comes to rest, but not after a cut. */
@@ -68,12 +69,12 @@ export class ClusterAnimator {
     };
   }
 
-  /** Sets the layout, the occupied areas that hide a name, and the step whose messages are on top. */
-  setLayout(setting: ClusterDrawContext, taken?: OccupiedAreas, subjectStep?: number): void {
+  /** Sets the layout, the occupied areas that hide a name, and the messages to stress. */
+  setLayout(setting: ClusterDrawContext, taken?: OccupiedAreas, emphasis: MessageEmphasis = {}): void {
     const isSameSetting = setting === this.setting;
     if (taken === undefined && isSameSetting) return;
     this.setting = setting;
-    this.subjectStep = subjectStep;
+    this.emphasis = emphasis;
     this.taken = taken ?? getAreasOccupiedByHosts(setting.scene);
     // In motion, the next frame is early enough for the names.
     if (!isSameSetting || this.moment?.motion === null) this.showMessages();
@@ -130,7 +131,9 @@ export class ClusterAnimator {
     const { step } = world;
     const hasFocus = focus !== null && focus.messages.length + focus.servers.length > 0;
     const isSubject = (envelope: ClusterEnvelope): boolean =>
-      hasFocus ? isMessageInFocus(envelope, focus) : envelope.sentStep === this.subjectStep;
+      hasFocus ? isMessageInFocus(envelope, focus) : this.emphasis.isSubject?.(envelope) === true;
+    const isAside = (envelope: ClusterEnvelope): boolean =>
+      this.emphasis.isAside?.(envelope) === true && !isSubject(envelope);
     const moment: MessageMoment = {
       timeline,
       world,
@@ -139,6 +142,7 @@ export class ClusterAnimator {
       towardsNext,
       usPerMs: motion?.usPerMs,
       isSubject,
+      isAside,
     };
 
     const messages = layOutMessages(moment, context);

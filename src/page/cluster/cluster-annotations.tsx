@@ -49,7 +49,7 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
     omitsConfigurations: useAppState(showsVotersAsSeats),
     majorities: focus?.majorities.map(({ servers, label }) => ({ servers, label: localize(label) })) ?? [],
   });
-  useLayoutEffect(() => parts.setLayout(setting, notes.taken, layer?.subjectStep));
+  useLayoutEffect(() => parts.setLayout(setting, notes.taken, layer));
 
   const processes = world.hosts.filter(({ state }) => state.kind === 'process');
   return (

@@ -42,7 +42,7 @@ import {
 } from './hosts.ts';
 import { addMajorityLabels, drawMajorityOutlines, type LabelledMajority } from './majorities.ts';
 import { type Figure, type FigureMark, groupAt } from './mark.ts';
-import { layOutMessages } from './message-layout.ts';
+import { layOutMessages, type MessageEmphasis } from './message-layout.ts';
 import { drawMessageTrail, drawPlacedMessage } from './message-marks.ts';
 import { drawFigureNames } from './message-names.ts';
 import type { FigureInput } from './subject.ts';
@@ -73,8 +73,7 @@ export function buildClusterFigure(
     ...overlays,
     atFault: listViolatingServers({ timeline, step }),
   });
-  const isSubject = ({ sentStep }: ClusterEnvelope): boolean => sentStep === overlays.layer?.subjectStep;
-  const moment = { timeline, world, step, atUs, isSubject, usPerMs: pace?.(atUs) };
+  const moment = { ...overlays.layer, timeline, world, step, atUs, usPerMs: pace?.(atUs) };
   const messages = layOutMessages(moment, setting);
 
   const filled = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
@@ -120,11 +119,9 @@ export type ClusterOverlay = (
 ) => readonly FigureMark[];
 
 /** What a moment at rest adds to the ring: its subject and its trail. */
-export interface RingLayer {
+export interface RingLayer extends Required<MessageEmphasis> {
   /** The delivered messages that get an arrow. */
   readonly accented: readonly ClusterEnvelope[];
-  /** The messages that this step has sent are on top. */
-  readonly subjectStep: number | undefined;
   readonly addMarks: ClusterOverlay;
 }
 

@@ -50,14 +50,19 @@ const DISTANCE_TO_CUT = 26;
 const UNHURRIED_FLIGHT_MS = 600;
 const MIN_OPACITY = 0.3;
 
+export interface MessageEmphasis {
+  /** The messages that the moment is about are on top. */
+  readonly isSubject?: (envelope: ClusterEnvelope) => boolean;
+  /** Those that would distract from it are faint, and have no words. */
+  readonly isAside?: (envelope: ClusterEnvelope) => boolean;
+}
+
 /** The moment whose messages are drawn. */
-export interface MessageMoment extends DrawnMoment {
+export interface MessageMoment extends DrawnMoment, MessageEmphasis {
   readonly timeline: Timeline;
   readonly world: World;
   /** Virtual µs per wall-clock ms while the picture moves. Undefined at rest. */
   readonly usPerMs?: number | undefined;
-  /** Says whether the stop or the event on show is about a message. */
-  readonly isSubject?: (envelope: ClusterEnvelope) => boolean;
 }
 
 /** One message, or a stack of those that are at the same place on a lane. */
@@ -129,8 +134,8 @@ export function layOutMessages(moment: MessageMoment, context: ClusterDrawContex
 
 /** The subject comes first, then requests, replies and heartbeats. */
 function getRank({ envelopes, look }: PlacedMessage, { isSubject }: MessageMoment): number {
-  const isAside = isSubject === undefined || !envelopes.some(isSubject);
-  return 4 * Number(isAside) + 2 * Number(look.kind === 'heartbeat') + Number(look.reply);
+  const isOther = isSubject === undefined || !envelopes.some(isSubject);
+  return 4 * Number(isOther) + 2 * Number(look.kind === 'heartbeat') + Number(look.reply);
 }
 
 /** Makes plain marks of all messages, or of all but the first. In motion, a single label would hop between them. */
@@ -152,7 +157,7 @@ function dropCoveredLabels(messages: readonly PlacedMessage[]): PlacedMessage[] 
 
 function placeStack(
   { envelopes, fraction }: Pick<PlacedMessage, 'envelopes' | 'fraction'>,
-  { world, usPerMs = 0 }: MessageMoment,
+  { world, usPerMs = 0, isAside }: MessageMoment,
   context: ClusterDrawContext,
 ): PlacedMessage {
   const [{ from, to, roadUs }] = envelopes;
@@ -167,7 +172,9 @@ function placeStack(
   const opacity = mayFade ? clamp(roadUs / usPerMs / UNHURRIED_FLIGHT_MS, MIN_OPACITY, 1) : 1;
 
   const at = getPointOnPath(lane, fraction);
-  return { envelopes, look, pointer, lane, fraction, at, hasLineAhead: pointer !== 'stopped', opacity };
+  const placed = { envelopes, look, pointer, lane, fraction, at, hasLineAhead: pointer !== 'stopped', opacity };
+  const isFaint = isAside !== undefined && envelopes.every(isAside);
+  return isFaint ? { ...placed, look: withoutLabel(look), opacity: MIN_OPACITY } : placed;
 }
 
 const cacheAppearance = createWeakCache<ClusterEnvelope, MessageAppearance>();

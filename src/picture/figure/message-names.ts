@@ -153,7 +153,8 @@ export function nameRestingMessages({ messages, moment, context, taken }: NameIn
     return nearest === undefined || getNamedLane(nearest.envelopes[0], context).name === name.name;
   };
 
-  const all = listUnnamed(messages, context).flatMap((envelope) => placeName(envelope, context));
+  const prominent = messages.filter(({ opacity }) => opacity === 1);
+  const all = listUnnamed(prominent, context).flatMap((envelope) => placeName(envelope, context));
   const bearers = all.filter(({ envelope }) => isBearer(envelope, moment.timeline, context)).sort(comparePrecedence);
   const names = keepFirstOfEachName([...bearers, ...all.filter(isClear)]).filter(isClear);
 

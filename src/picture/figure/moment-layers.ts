@@ -1,4 +1,5 @@
 import { findRaftState } from '../../engine/cluster/hosts.ts';
+import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import type { MomentView } from '../../run/moment/moment-view.ts';
 import { getSubjectIndex } from '../../run/moment/subject.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -6,6 +7,7 @@ import type { RingLayer } from './cluster.ts';
 import { createHistoryLayer } from './history-layer.ts';
 import { findLogComparison, type LogComparison } from './log-facts.ts';
 import type { TableLayers } from './logs.ts';
+import { getMessageAppearance } from './message-appearance.ts';
 import { addSubjectMarks } from './ring-subject.ts';
 import { createRingTrail } from './ring-trail.ts';
 import type { FigureInput } from './subject.ts';
@@ -17,10 +19,20 @@ import { createTallyLayer } from './tallies.ts';
 export function createRingLayer(view: MomentView): RingLayer | undefined {
   if (view.isMoving) return undefined;
 
+  const { subject, topic, messages } = view;
+  const isSubject = ({ sentStep }: ClusterEnvelope): boolean => sentStep === subject?.step;
+  const isAside = (envelope: ClusterEnvelope): boolean => {
+    if (subject === null || topic.kind === 'event' || isSubject(envelope) || envelope.held) return false;
+    // A later message on an accented arrow could be taken for the one that the arrow stands for.
+    const isOnAccent = messages.some(({ from, to }) => from === envelope.from && to === envelope.to);
+    return isOnAccent || getMessageAppearance(envelope.message).kind === 'heartbeat';
+  };
+
   const addTrail = createRingTrail(view.trail);
   return {
-    accented: view.messages,
-    subjectStep: view.subject?.step,
+    accented: messages,
+    isSubject,
+    isAside,
     addMarks: (notes, moment, context) => [
       ...addSubjectMarks(notes, view, context),
       ...addTrail(notes, moment, context),

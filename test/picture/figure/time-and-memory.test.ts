@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { at } from '../../../src/base/assert.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '../../../src/picture/figure/picture.ts';
 import type { FigureInput } from '../../../src/picture/figure/subject.ts';
@@ -106,7 +107,6 @@ it.each([
   ['too-far-behind', 2, 'logs', trail.catchUp('S3', 4, 'S1')],
   ['connected-majority', 2, 'cluster', trail.deposed('S3', 2, 'S4, S2')],
   ['removed-but-running', 2, 'cluster', trail.deposed('S1', 2, 'S4')],
-  ['figure-9-4', 1, 'cluster', `S3, ${trail.resetByVote}, ${trail.timeLeft('25')}`],
 ] as const)(
   'keeps the trail of %s at stop %i, but not at a question or the next stop',
   async (scene, stop, view, label) => {
@@ -125,4 +125,13 @@ it.each([
 ] as const)('names the cause in %s at stop %i', async (scene, stop, view, label) => {
   const texts = readTexts(FIGURE_BUILDERS[view](await atStop(scene, stop)).marks);
   expect(texts.map((line) => line.trim()).join(' ')).toContain(label);
+});
+
+it('marks a restarted timer at the answer that is about it, and not at the stop that shares its moment', async () => {
+  const input = await atStop('first-election', 2);
+  const answer = { kind: 'answer', stop: at(input.stops, 1) } as const;
+  expect(speak('cluster', { ...input, topic: answer }, 'trail-')).toEqual([
+    `S3, ${trail.resetByVote}, ${trail.timeLeft('25')}`,
+  ]);
+  expect(speak('cluster', input, 'trail-')).toEqual([]);
 });
