@@ -5,10 +5,14 @@ import { mergeSpecIntoScenario } from '../../src/run/scenario/spec.ts';
 import { writeCounterexample } from '../../src/run/transcription/counterexample-script.ts';
 import { writeRun } from '../../src/run/transcription/write-run.ts';
 import { createRandomHarmSearch } from '../../test/run/search/harm.ts';
-import { listRaftSceneRuns, playFreely } from '../../test/run/transcription/runs.ts';
+import { compareKnownAndTold } from '../../test/run/transcription/known-and-told.ts';
+import { interruptReplication, listRaftSceneRuns, playFreely } from '../../test/run/transcription/runs.ts';
 
 // npm run more -- written-runs free 1000
 // Writes that many random runs of free play as scripts.
+//
+// npm run more -- written-runs interrupted 300
+// The same for runs whose crashes and partitions fall within a round of replication.
 //
 // npm run more -- written-runs scenes
 // Writes each Raft scene of the library, up to its last stop.
@@ -23,6 +27,7 @@ const getMedian = (values: readonly number[]): number => values.toSorted((a, b) 
 
 function writeAll(runs: readonly ({ readonly name: string } & ReturnType<typeof playFreely>)[]): void {
   const lineCounts: number[] = [];
+  let complete = 0;
   for (const { name, scenario, timeline } of runs) {
     const written = runToCompletion(writeRun(scenario, timeline, timeline.steps));
     if (!written.ok) {
@@ -31,10 +36,14 @@ function writeAll(runs: readonly ({ readonly name: string } & ReturnType<typeof 
     }
 
     lineCounts.push(written.value.text.split('\n').length);
+    const mismatches = Object.values(compareKnownAndTold(timeline, written.value.text)).flat();
+    if (mismatches.length === 0) complete++;
+
     const differences = written.value.differences.filter(({ kind }) => kind !== 'startingCommands');
     if (differences.length > 0) console.log(`${name} | differs in ${differences.map(({ kind }) => kind).join(', ')}`);
   }
   console.log(`${lineCounts.length} of ${runs.length} written, with a median of ${getMedian(lineCounts)} lines`);
+  console.log(`${complete} have exactly the run's commits and answers`);
 }
 
 function writeCounterexamples(maxSeconds: number): void {
@@ -66,9 +75,9 @@ function writeCounterexamples(maxSeconds: number): void {
   console.log(`median: ${getMedian(stepCounts)} steps, written in ${getMedian(seconds).toFixed(2)} s`);
 }
 
+const play = kind === 'interrupted' ? interruptReplication : playFreely;
+
 if (kind === 'rules') writeCounterexamples(Number(amount ?? 20));
 else if (kind === 'scenes') writeAll(await listRaftSceneRuns());
 else
-  writeAll(
-    Array.from({ length: Number(amount ?? 100) }, (_, nth) => ({ name: `seed ${nth + 1}`, ...playFreely(nth + 1) })),
-  );
+  writeAll(Array.from({ length: Number(amount ?? 100) }, (_, nth) => ({ name: `seed ${nth + 1}`, ...play(nth + 1) })));

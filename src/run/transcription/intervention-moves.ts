@@ -8,18 +8,10 @@ import { toVoteInstruction } from '../script/writing/message-fate.ts';
 import { findFact, getLeaderCommit, getReceived, type StoryStep, startsElection } from '../story/story-step.ts';
 import type { EntryNamer } from './entry-namer.ts';
 import { isTransfer, SEND_OFFSET, writeTransfer } from './log-moves.ts';
-import { createLocalMove, type Move } from './moves.ts';
+import { createLocalMove, type Interventions, type Move } from './moves.ts';
 import type { RunExcerpt } from './transcribe.ts';
 
 /** Turns a user's interventions in a run, such as delayed messages and forced decisions, into script moves. */
-
-export interface Interventions {
-  readonly moves: readonly Move[];
-  /** Those of `moves` that send or deliver a delayed message. A script without one of them tells another story. */
-  readonly required: readonly Move[];
-  /** The steps whose delivery these moves write, so that no other move must. */
-  readonly steps: ReadonlySet<number>;
-}
 
 /** A message that the author has held up or duplicated, and that has come late or is still held. */
 interface LateMessage {
@@ -57,8 +49,8 @@ export function listInterventions(excerpt: RunExcerpt, entries: EntryNamer): Int
   return { moves, required, steps };
 }
 
-function listLateMessages({ timeline, steps }: RunExcerpt): LateMessage[] {
-  const { held } = timeline.worldAt(steps.at(-1)?.step ?? 0);
+function listLateMessages({ steps, end }: RunExcerpt): LateMessage[] {
+  const { held } = end;
   const found: LateMessage[] = [];
 
   for (const { action } of steps) {

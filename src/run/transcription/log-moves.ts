@@ -10,6 +10,7 @@ import type { StoryFact } from '../story/facts/types.ts';
 import { type EntrySpan, getReceived, getServerStates, type StoryStep } from '../story/story-step.ts';
 import type { EntryNamer } from './entry-namer.ts';
 import { createLocalMove, Detail, type Move } from './moves.ts';
+import type { ReplyFates } from './reply-fates.ts';
 
 /** Within a step, a leader first appends, then commits, and then sends. */
 const APPEND_OFFSET = 0.2;
@@ -23,6 +24,8 @@ interface Context {
   readonly steps: readonly StoryStep[];
   /** The steps whose delivery is written elsewhere. */
   readonly skipped: ReadonlySet<number>;
+  /** Null if every reply is to arrive. */
+  readonly replies: ReplyFates | null;
 }
 
 /** Reads who appends, copies, commits and compacts what, and the reads that take no entry. */
@@ -30,13 +33,14 @@ export function listLogMoves(facts: readonly StoryFact[], context: Context): Mov
   const moves = facts.flatMap((fact) => readFact(fact, context));
 
   const copies = new Set(facts.filter(({ kind }) => COPIES.includes(kind)).map(({ steps }) => steps[0]));
-  const replies = indexReplies(context.steps);
+  const counted = findCountedReplies(context.steps);
   for (const step of context.steps) {
-    const isWritten = copies.has(step) || (context.detail >= Detail.replies && spreadsCommit(step));
+    const reply = context.replies?.findArrival(step);
+    const isCounted = reply !== undefined && counted.has(reply);
+    const isWritten = copies.has(step) || isCounted || (context.detail >= Detail.replies && spreadsCommit(step));
     const request = isWritten && !context.skipped.has(step.step) ? getReceived(step) : null;
     // Under a broken rule, other messages can change a log too.
-    if (request !== null && isTransfer(request))
-      moves.push(...createTransfer(step, request, replies.has(step.step), context));
+    if (request !== null && isTransfer(request)) moves.push(...createTransfer(step, request, context));
   }
   return moves;
 }
@@ -149,21 +153,33 @@ function spreadsCommit(step: StoryStep): boolean {
   return isRequest && states !== null && states.is.commitIndex > states.was.commitIndex;
 }
 
-/** Returns the steps whose reply arrives. A reply that waits for the disk is sent by a later step of the same server. */
-function indexReplies(steps: readonly StoryStep[]): ReadonlySet<number> {
-  const first = steps[0]?.step ?? 0;
-  const answered = new Set<number>();
-  for (const step of steps) {
-    const reply = getReceived(step);
-    if (reply?.message.type.endsWith('Response') !== true) continue;
-    answered.add(reply.sentStep);
-    answered.add(steps[reply.sentStep - first]?.before?.writes[0]?.startedStep ?? reply.sentStep);
+/**
+ * Returns the steps at which leaders get the acknowledgements that their commits rest on. Such a reply may answer a
+ * request that has copied nothing, and its sender may be out of reach by the time of the commit.
+ */
+function findCountedReplies(steps: readonly StoryStep[]): ReadonlySet<StoryStep> {
+  const counted = new Set<StoryStep>();
+  const laterCommits = new Map<string, number[]>();
+
+  for (const step of steps.toReversed()) {
+    const { was, is } = getServerStates(step) ?? {};
+    if (was?.role !== 'leader' || is?.role !== 'leader') continue;
+
+    const leadership = `${is.id} ${is.currentTerm}`;
+    const indexes = laterCommits.get(leadership) ?? [];
+    laterCommits.set(leadership, indexes);
+    if (is.commitIndex > was.commitIndex) indexes.push(is.commitIndex);
+
+    const follower = getReceived(step)?.from ?? 0;
+    const before = was.matchIndex[follower] ?? 0;
+    const after = is.matchIndex[follower] ?? 0;
+    if (after > before && indexes.some((index) => before < index && index <= after)) counted.add(step);
   }
-  return answered;
+  return counted;
 }
 
 /** A copy is written where its message was sent, because the leader may not be able to send it later. */
-function createTransfer(step: StoryStep, request: ClusterEnvelope, isAnswered: boolean, context: Context): Move[] {
+function createTransfer(step: StoryStep, request: ClusterEnvelope, context: Context): Move[] {
   const { from, to, sentStep } = request;
   const sentAt = sentStep + SEND_OFFSET;
   const transfer = (fate: MessageFate | null): PlannedInstruction[] => [writeTransfer(request, fate, context.entries)];
@@ -177,12 +193,11 @@ function createTransfer(step: StoryStep, request: ClusterEnvelope, isAnswered: b
     return [sending, createLocalMove(to, step.step, arrival)];
   }
 
-  const losesReply = context.detail >= Detail.replies && !isAnswered;
   const turns = new Map([
     [from, sentAt],
     [to, step.step],
   ]);
-  return [{ position: sentAt, turns, wordings: [transfer(losesReply ? 'replyLost' : null)] }];
+  return [{ position: sentAt, turns, wordings: [transfer(context.replies?.getFate(step) ?? null)] }];
 }
 
 export function writeTransfer(

@@ -17,11 +17,20 @@ export interface Move {
   readonly isDone?: (driver: ScriptDriver) => boolean;
 }
 
+/** The moves for what a user has done to messages and decisions. */
+export interface Interventions {
+  readonly moves: readonly Move[];
+  /** Those of `moves` that send or deliver a delayed message. A script without one of them tells another story. */
+  readonly required: readonly Move[];
+  /** The steps whose delivery these moves write, so that no other move must. */
+  readonly steps: ReadonlySet<number>;
+}
+
 /** How much of a run's traffic is written. Each level includes those before it. */
 export const Detail = {
   /** Elections, entries and faults. */
   brief: 0,
-  /** Also failed elections, single votes, lost replies, and the heartbeats that spread a commit. */
+  /** Also failed elections, single votes, the heartbeats that spread a commit, and a counterexample's lost replies. */
   replies: 1,
   /** Also requests that arrive after later ones. */
   delays: 2,

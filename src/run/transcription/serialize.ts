@@ -3,7 +3,9 @@ import type { Work } from '../../base/work.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
 import { InstructionError } from '../driver/instruction-error.ts';
 import type { PlannedInstruction } from '../driver/instructions.ts';
+import { getFate, type MessageFate } from '../driver/message-fates.ts';
 import { playAction } from '../driver/procedures/actions.ts';
+import type { ClientAnswers } from './client-answers.ts';
 import type { Move } from './moves.ts';
 
 /** Only moves this close to each other can overlap in a way that matters. */
@@ -22,9 +24,13 @@ export function tryPlaying(driver: ScriptDriver, instructions: readonly PlannedI
 
 /**
  * Puts overlapping moves into one order, and returns the instructions of those that Raft plays in that order. Whether the rest
- * was needed shows when the script is compared with the run.
+ * was needed shows when the script is compared with the run. With `answers`, the client hears only those.
  */
-export function* serializeMoves(moves: readonly Move[], start: ScriptDriver): Work<PlannedInstruction[]> {
+export function* serializeMoves(
+  moves: readonly Move[],
+  start: ScriptDriver,
+  answers: ClientAnswers | null,
+): Work<PlannedInstruction[]> {
   const pending = moves.toSorted((a, b) => a.position - b.position);
   const instructions: PlannedInstruction[] = [];
   let driver = start;
@@ -32,10 +38,10 @@ export function* serializeMoves(moves: readonly Move[], start: ScriptDriver): Wo
   const play = (move: Move): boolean => {
     if (move.isDone?.(driver) === true) return true;
     for (const wording of move.wordings) {
-      const after = tryPlaying(driver, wording);
-      if (after === null) continue;
-      driver = after;
-      instructions.push(...wording);
+      const played = playWording(driver, wording, answers);
+      if (played === null) continue;
+      driver = played.after;
+      instructions.push(...played.wording);
       return true;
     }
     return false;
@@ -48,6 +54,44 @@ export function* serializeMoves(moves: readonly Move[], start: ScriptDriver): Wo
     yield;
   }
   return instructions;
+}
+
+interface PlayedWording {
+  readonly wording: readonly PlannedInstruction[];
+  readonly after: ScriptDriver;
+}
+
+/** Withholds an answer that the run's clients did not get. Null if no modifier can do that, or Raft refuses. */
+function playWording(
+  driver: ScriptDriver,
+  wording: readonly PlannedInstruction[],
+  answers: ClientAnswers | null,
+): PlayedWording | null {
+  const after = tryPlaying(driver, wording);
+  if (after === null) return null;
+  if (answers === null || !after.events.some(({ fact }) => fact.type === 'OperationFinished'))
+    return { wording, after };
+
+  const invented = answers.listInvented(after.run);
+  if (invented.length === 0) return { wording, after };
+
+  const fate = invented.every((answer) => answers.isInFlight(answer)) ? 'clientDelayed' : 'clientLost';
+  const modified = withClientFate(wording, fate);
+  const afterModified = modified && tryPlaying(driver, modified);
+  if (modified === null || afterModified === null || answers.listInvented(afterModified.run).length > 0) return null;
+  return { wording: modified, after: afterModified };
+}
+
+/** Returns null if the last line cannot have such a modifier. */
+function withClientFate(wording: readonly PlannedInstruction[], fate: MessageFate): PlannedInstruction[] | null {
+  const last = at(wording, wording.length - 1);
+  if (last.kind !== 'replicate' && last.kind !== 'heartbeat' && last.kind !== 'arrive' && last.kind !== 'read')
+    return null;
+  if (getFate(last) === null) return wording.with(-1, { ...last, fate });
+  if (last.kind !== 'replicate') return null;
+
+  // A line has only one modifier. The answer is from a leader that the request deposes, which a heartbeat does too.
+  return wording.toSpliced(-1, 0, { kind: 'heartbeat', server: last.server, others: last.others, fate });
 }
 
 /**

@@ -1,7 +1,7 @@
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import type { PlannedInstruction } from '../driver/instructions.ts';
-import { getReceived, getServerStates, type StoryStep } from '../story/story-step.ts';
+import { getReceived, getServerStates, type StoryStep, startsElection } from '../story/story-step.ts';
 import { isTransfer } from './log-moves.ts';
 import type { Move } from './moves.ts';
 import type { RunExcerpt } from './transcribe.ts';
@@ -16,17 +16,25 @@ const FIELDS = ['currentTerm', 'role', 'commitIndex'] as const;
 const OFFSET = 0.5;
 
 /** Returns moves only for the values in which a script's end differs from the run's. */
-export function listFinalStateMoves({ timeline, steps }: RunExcerpt, scriptEnd: World): Move[] {
-  const original = listRaftStates(timeline.worldAt(steps.at(-1)?.step ?? 0));
+export function listFinalStateMoves({ steps, end }: RunExcerpt, scriptEnd: World): Move[] {
+  const original = listRaftStates(end);
   const lastChanges = new Set<StoryStep>();
 
   for (const [position, written] of listRaftStates(scriptEnd).entries()) {
-    for (const field of FIELDS.filter((other) => written[other] !== original[position]?.[other])) {
+    let isCampaignAdded = false;
+    for (const field of FIELDS) {
+      // A server that gets its term as a candidate may have become a follower since.
+      const differs = written[field] !== original[position]?.[field] || (field === 'role' && isCampaignAdded);
+      if (!differs) continue;
+
       const step = steps.findLast((other) => {
         const states = other.host === written.id ? getServerStates(other) : null;
         return other.after?.up === true && states !== null && states.was[field] !== states.is[field];
       });
-      if (step !== undefined) lastChanges.add(step);
+      if (step === undefined) continue;
+
+      lastChanges.add(step);
+      if (startsElection(step)) isCampaignAdded = true;
     }
   }
 

@@ -3,6 +3,7 @@ import type { Work } from '../../base/work.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { listServerHosts } from '../../engine/cluster/hosts.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
+import type { World } from '../../engine/cluster/types.ts';
 import type { ScriptDriver } from '../driver/driver.ts';
 import { startDriver } from '../driver/start.ts';
 import { scenarioToSpec } from '../scenario/spec.ts';
@@ -14,12 +15,14 @@ import type { StoryFact } from '../story/facts/types.ts';
 import { BLOCK_STEPS, findStoryStep, listStoryRows } from '../story/rows.ts';
 import { findFault, type StoryStep } from '../story/story-step.ts';
 import { Timeline } from '../timeline/timeline.ts';
+import { ClientAnswers } from './client-answers.ts';
 import { listElectionMoves } from './election-moves.ts';
 import { type CommandMapper, EntryNamer } from './entry-namer.ts';
 import { listFaultMoves, listStartingFaults } from './fault-moves.ts';
 import { listLogMoves } from './log-moves.ts';
-import type { Detail, Move } from './moves.ts';
+import { Detail, type Interventions } from './moves.ts';
 import { deriveSetup, formatOpening, formatOutline, type Outline } from './outline.ts';
+import { ReplyFates } from './reply-fates.ts';
 import { serializeMoves } from './serialize.ts';
 import { mergeInstructions } from './tidy.ts';
 
@@ -29,6 +32,7 @@ export interface RunExcerpt {
   readonly firstStep: number;
   readonly steps: readonly StoryStep[];
   readonly facts: readonly StoryFact[];
+  readonly end: World;
 }
 
 /** The story reads this many steps between two yields. */
@@ -54,7 +58,7 @@ export function* readExcerpt(timeline: Timeline, firstStep: number, lastStep: nu
     }
     yield;
   }
-  return { timeline, firstStep, steps, facts };
+  return { timeline, firstStep, steps, facts, end: timeline.worldAt(lastStep) };
 }
 
 /** An outline without instructions, and the cluster on which its instructions are played. */
@@ -95,31 +99,35 @@ export function* compileIfValid(text: string): Work<CompiledScript | null> {
   return problems.length === 0 ? script : null;
 }
 
-/** Moves besides those that the facts give, and the steps whose delivery they write. */
-export interface ExtraMoves {
-  readonly moves: readonly Move[];
-  readonly steps: ReadonlySet<number>;
-}
-
-/** Turns the facts of a run into the instructions of a script. They may or may not have the same outcome. */
+/**
+ * Turns the facts of a run into the instructions of a script. They may or may not have the same outcome. A user's run
+ * comes with its `interventions`, and keeps what leaders and clients have heard. A counterexample needs neither.
+ */
 export function* transcribe(
-  { timeline, firstStep, steps, facts }: RunExcerpt,
+  { timeline, firstStep, steps, facts, end }: RunExcerpt,
   { driver, ...opening }: Opening,
   detail: Detail,
   mapCommand: CommandMapper,
-  extra: ExtraMoves = { moves: [], steps: new Set() },
+  interventions: Interventions | null = null,
 ): Work<Outline> {
   const start = timeline.worldAt(firstStep - 1);
+  const skipped = interventions?.steps ?? new Set<number>();
+  const tellsReplies = interventions !== null || detail >= Detail.replies;
+  const replies = tellsReplies ? new ReplyFates(steps, interventions && end) : null;
+
   const moves = [
     ...listFaultMoves(facts, start),
-    ...listElectionMoves(facts, detail, extra.steps),
-    ...listLogMoves(facts, { steps, detail, entries: new EntryNamer(facts, mapCommand), skipped: extra.steps }),
-    ...extra.moves,
+    ...listElectionMoves(facts, detail, skipped),
+    ...listLogMoves(facts, { steps, detail, entries: new EntryNamer(facts, mapCommand), skipped, replies }),
+    ...(interventions?.moves ?? []),
   ];
   if (typeof opening.opening !== 'string') moves.unshift(...listStartingFaults(start));
 
-  const serialized = yield* serializeMoves(moves, driver);
-  return { ...opening, instructions: yield* mergeInstructions(serialized, driver) };
+  const serialized = yield* serializeMoves(moves, driver, interventions && new ClientAnswers(end));
+  const required = new Set(
+    interventions?.required.flatMap(({ wordings }) => wordings.flatMap((wording) => wording.slice(-1))),
+  );
+  return { ...opening, instructions: yield* mergeInstructions(serialized, driver, required) };
 }
 
 /** An outline's text, compiled and played to its end. */

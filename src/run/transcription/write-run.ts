@@ -2,7 +2,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { Work } from '../../base/work.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import { isDecideOrder } from '../../engine/cluster/types.ts';
+import { isDecideOrder, type World } from '../../engine/cluster/types.ts';
 import type { Command } from '../../raft/command.ts';
 import type { Log } from '../../raft/log.ts';
 import { LIMITS } from '../scenario/schema.ts';
@@ -10,21 +10,13 @@ import type { Scenario } from '../scenario/types.ts';
 import { findScriptEnd } from '../timeline/source-map.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { type CommandMapper, EntryNamer } from './entry-namer.ts';
-import { type Interventions, listInterventions } from './intervention-moves.ts';
-import { Detail, type Move } from './moves.ts';
+import { listInterventions } from './intervention-moves.ts';
+import { Detail, type Interventions, type Move } from './moves.ts';
 import type { Outline } from './outline.ts';
-import { listRunDifferences, type RunDifference } from './run-differences.ts';
+import { inventsOutcome, listRunDifferences, type RunDifference } from './run-differences.ts';
 import { listFinalStateMoves } from './state-moves.ts';
 import { omitDefaults } from './tidy.ts';
-import {
-  type Opening,
-  openFromStart,
-  type PlayedOutline,
-  playOutline,
-  type RunExcerpt,
-  readExcerpt,
-  transcribe,
-} from './transcribe.ts';
+import { type Opening, openFromStart, playOutline, type RunExcerpt, readExcerpt, transcribe } from './transcribe.ts';
 
 /** What a run depends on that scripts cannot say. */
 export type Unwritable =
@@ -43,7 +35,8 @@ const MAX_STEPS = 50_000;
 
 /**
  * Writes a run up to a step as a script. The script has been played, and ends with the same logs, the same committed
- * entries and the same violated rule. It has the messages that the run's author has delayed or duplicated.
+ * entries and the same violated rule. It has the messages that the run's author has delayed or duplicated, and no
+ * commit or answer that the run lacks.
  */
 export function* writeRun(
   scenario: Scenario,
@@ -61,27 +54,56 @@ export function* writeRun(
   const excerpt = yield* readExcerpt(timeline, 1, lastStep);
 
   const interventions = listInterventions(excerpt, new EntryNamer(excerpt.facts, keepCommand));
-  const compare = ({ script }: PlayedOutline): RunDifference[] =>
-    listRunDifferences(timeline.worldAt(0), timeline.worldAt(lastStep), script.world);
   let reason: Unwritable = 'lateMessage';
+  let best: Attempt | null = null;
 
   for (const detail of Object.values(Detail)) {
-    const plain = yield* writeAtDetail(excerpt, opening, detail, interventions);
-    if (!plain.ok) {
-      if (plain.error === 'tooLong') return plain;
-      if (plain.error === 'timing') reason = explainMismatch(excerpt);
+    const attempt = yield* writeWithFinalState(excerpt, opening, detail, interventions);
+    if (!attempt.ok) {
+      if (attempt.error === 'tooLong') {
+        reason = 'tooLong';
+        break;
+      }
+      if (attempt.error === 'timing') reason = explainMismatch(excerpt);
       continue;
     }
 
-    let played = plain.value;
-    if (compare(played).some(({ kind }) => kind !== 'startingCommands')) {
-      const moves = [...interventions.moves, ...listFinalStateMoves(excerpt, played.script.world)];
-      const fuller = yield* writeAtDetail(excerpt, opening, detail, { ...interventions, moves });
-      if (fuller.ok && countServers(compare(fuller.value)) < countServers(compare(played))) played = fuller.value;
-    }
-    return ok({ text: withTitle(played.text, scenario), names: opening.names, differences: compare(played) });
+    if (best === null || count(attempt.value, OMISSIONS) < count(best, OMISSIONS)) best = attempt.value;
+    if (count(best, OMISSIONS) === 0) break;
   }
-  return fail(reason);
+
+  if (best === null) return fail(reason);
+  return ok({ text: withTitle(best.text, scenario), names: opening.names, differences: best.differences });
+}
+
+/** A script that may be offered. */
+interface Attempt extends Omit<WrittenRun, 'names'> {
+  readonly end: World;
+}
+
+/** The differences that are worth a more detailed script. */
+const OMISSIONS: readonly RunDifference['kind'][] = ['missingCommit', 'missingAnswer'];
+const FINAL_STATE: readonly RunDifference['kind'][] = ['role', 'termOrder', 'commitIndex'];
+
+function count({ differences }: Attempt, kinds: readonly RunDifference['kind'][]): number {
+  const relevant = differences.filter(({ kind }) => kinds.includes(kind));
+  return relevant.reduce((sum, { hosts, operations }) => sum + hosts.length + operations.length, 0);
+}
+
+/** Adds the last failed elections and heartbeats, if they bring the script's end closer to the run's. */
+function* writeWithFinalState(
+  excerpt: RunExcerpt,
+  opening: Opening,
+  detail: Detail,
+  interventions: Interventions,
+): Work<Result<Attempt, Unwritable>> {
+  const plain = yield* writeAtDetail(excerpt, opening, detail, interventions);
+  if (!plain.ok || count(plain.value, FINAL_STATE) === 0) return plain;
+
+  const moves = [...interventions.moves, ...listFinalStateMoves(excerpt, plain.value.end)];
+  const fuller = yield* writeAtDetail(excerpt, opening, detail, { ...interventions, moves });
+  if (!fuller.ok || count(fuller.value, OMISSIONS) > count(plain.value, OMISSIONS)) return plain;
+  return count(fuller.value, FINAL_STATE) < count(plain.value, FINAL_STATE) ? fuller : plain;
 }
 
 /** Fails with `timing` if the script has another outcome than the run. */
@@ -90,7 +112,7 @@ function* writeAtDetail(
   opening: Opening,
   detail: Detail,
   interventions: Interventions,
-): Work<Result<PlayedOutline, Unwritable>> {
+): Work<Result<Attempt, Unwritable>> {
   const outline = yield* transcribe(excerpt, opening, detail, keepCommand, interventions);
   if (outline.instructions.length >= LIMITS.scriptLines) return fail('tooLong');
   if (!interventions.required.every((move) => isWritten(move, outline))) return fail('lateMessage');
@@ -99,11 +121,11 @@ function* writeAtDetail(
   const played = yield* playOutline({ ...outline, instructions });
   const isComplete = played?.script.lines.every(({ status }) => status === 'done') === true;
   const lastStep = excerpt.steps.at(-1)?.step ?? 0;
-  return isComplete && hasSameOutcome(excerpt.timeline, lastStep, played.timeline) ? ok(played) : fail('timing');
-}
+  if (!isComplete || !hasSameOutcome(excerpt.timeline, lastStep, played.timeline)) return fail('timing');
 
-function countServers(differences: readonly RunDifference[]): number {
-  return differences.flatMap(({ servers }) => servers).length;
+  const retold = yield* readExcerpt(played.timeline, 1, played.timeline.steps);
+  if (inventsOutcome(excerpt, retold)) return fail('timing');
+  return ok({ text: played.text, end: retold.end, differences: listRunDifferences(excerpt, retold) });
 }
 
 const keepCommand: CommandMapper = (operation) => operation;

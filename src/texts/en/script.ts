@@ -13,11 +13,18 @@ export const scriptTexts = {
   },
   /** What a script has not kept of the run that it was written from. */
   differences: {
+    missingCommit: 'In the script, {subjects} {count:commits|commit} fewer entries as leader.',
+    missingAnswer: 'The script leaves out what the client was told about {subjects}.',
+    refusedCommand: 'The script leaves out {subjects}, which no leader accepted.',
+    addedElection:
+      'In the script, {subjects} {count:starts or wins|start or win} an election that {count:it|they} did not in the run.',
+    otherClients: 'A script has only one client, so C1 also stands for {subjects}.',
     startingCommands: 'A script’s starting logs have only terms, so their commands have become no-ops.',
-    role: 'In the script, {servers} {count:ends|end} in a different role.',
+    role: 'In the script, {subjects} {count:ends|end} in a different role.',
     termOrder: 'The script does not keep which servers end in newer terms.',
-    commitIndex: 'In the script, {servers} {count:ends|end} with a different commit index.',
+    commitIndex: 'In the script, {subjects} {count:ends|end} with a different commit index.',
   },
+  moreCommands: '{count} more',
   remarks: {
     notLeader: '{server} is not the leader.',
     stillLeads:

@@ -1,10 +1,11 @@
+import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
 import type { ClusterAction, ClusterPlacedAction } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { LEADER_PLACEHOLDER } from '../../../src/engine/simulation/types.ts';
 import { triggerFromJson } from '../../../src/run/scenario/action-json.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { getStops } from '../../../src/run/scenario/types.ts';
+import { getStops, type Scenario } from '../../../src/run/scenario/types.ts';
 import { StopFinder } from '../../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { ALL_SCENES } from '../../scenes/answer-keys.ts';
@@ -51,6 +52,51 @@ export function playFreely(seed: number) {
   const timeline = Timeline.of(spec);
   timeline.extendTo({ atUs: atUs + dice.pick([20, 100, 600]) * 1000 });
   return { scenario: mergeSpecIntoScenario(base, spec), timeline };
+}
+
+/** Plays up to three rounds of replication, each with a crash or a partition before the client has its answer. */
+export function interruptReplication(seed: number, settings: Partial<Scenario> = {}) {
+  const dice = new RandomStream(seed);
+  const ids = [1, 2, 3, 4, 5].slice(0, dice.pick([3, 5]));
+  const base = { ...defaultScenario, ...settings, seed, servers: ids.length };
+  const actions: ClusterPlacedAction[] = [];
+  let atUs = 0;
+  let value = 0;
+
+  const act = (afterMs: number, action: ClusterAction): void => {
+    atUs += afterMs * 1000;
+    actions.push({ place: { atUs }, action });
+  };
+  const write = (afterMs: number): void => {
+    const operation = { kind: 'set', key: 'x', value: ++value } as const;
+    act(afterMs, { do: 'tell', address: 101, order: { operation, server: LEADER_PLACEHOLDER } });
+  };
+  const play = (): Timeline => {
+    const timeline = Timeline.of({ ...scenarioToSpec(base), actions: [...actions] });
+    timeline.extendTo({ atUs });
+    return timeline;
+  };
+
+  for (let rounds = dice.between(1, 3); rounds > 0; rounds--) {
+    write(dice.between(400, 600));
+    if (dice.chance(30)) write(dice.between(1, 15));
+
+    const past = play();
+    const leader = findCurrentLeader(past.worldAt(past.steps))?.raft.id ?? 1;
+    const server = dice.chance(75) ? leader : dice.pick(ids);
+    const side = [...new Set([server, dice.pick(ids)])];
+    const groups = [side, ids.filter((id) => !side.includes(id))];
+    const isCrash = dice.chance(50);
+    act(dice.between(12, 55), isCrash ? { do: 'crash', server } : { do: 'partition', groups });
+
+    if (dice.chance(30)) write(dice.pick([10, 400]));
+    if (rounds > 1 || dice.chance(70))
+      act(dice.pick([5, 60, 300, 1200]), isCrash ? { do: 'restart', server } : { do: 'healAll' });
+  }
+
+  atUs += dice.pick([3, 30, 150, 600]) * 1000;
+  const timeline = play();
+  return { scenario: mergeSpecIntoScenario(base, timeline.spec), timeline };
 }
 
 /** Plays each Raft scene of the library, and each of its variants, up to its last stop. */

@@ -4,12 +4,14 @@ import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
 import type { World } from '../../../src/engine/cluster/types.ts';
 import { parseScenario } from '../../../src/package/index.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { compileScript } from '../../../src/run/script/compile.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { writeRun } from '../../../src/run/transcription/write-run.ts';
-import { sampleSize } from '../../level.ts';
+import { sampleSeeds, sampleSize } from '../../level.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
-import { playFreely } from './runs.ts';
+import { compareKnownAndTold } from './known-and-told.ts';
+import { interruptReplication, playFreely } from './runs.ts';
 
 type Server = { log: { term: number; command: string }[] };
 
@@ -32,6 +34,7 @@ test('nearly every run of free play is written, with the same logs, commits and 
 
     const run = await getOutcome('run.json', scenario, `--steps ${timeline.steps}`);
     expect(await getOutcome('run.raft', script.value.text), `seed ${seed}`).toEqual(run);
+    expect(compareKnownAndTold(timeline, script.value.text).invented, `seed ${seed}`).toEqual([]);
 
     const countActions = (kind: string) => timeline.spec.actions.filter(({ action }) => action.do === kind).length;
     expect(script.value.text.match(/ crashes$/gm) ?? [], `seed ${seed}`).toHaveLength(countActions('crash'));
@@ -48,7 +51,33 @@ test('nearly every run of free play is written, with the same logs, commits and 
   expect(written / count).toBeGreaterThanOrEqual(0.95);
 });
 
+test.each<[string, Partial<Scenario>, number[], number]>([
+  ['the defaults', {}, [1, 2, 3, 238], 300],
+  ['no-ops and PreVote', { raft: { noOpOnElection: true, preVote: true } }, [4], 60],
+  ['slow disks and a lossy network', { disks: { writeMs: 6 }, network: { lossPercent: 10 } }, [5], 60],
+])('with %s, a fault during replication changes no commit and no answer', (_, settings, pinned, count) => {
+  const seeds = sampleSeeds(pinned, count);
+  let complete = 0;
+
+  for (const seed of seeds) {
+    const { scenario, timeline } = interruptReplication(seed, settings);
+    const script = runToCompletion(writeRun(scenario, timeline, timeline.steps));
+    if (!script.ok) continue;
+
+    const { invented, missingCommits, missingAnswers } = compareKnownAndTold(timeline, script.value.text);
+    const noted = script.value.differences.map(({ kind }) => kind);
+    expect(invented, `seed ${seed}`).toEqual([]);
+    expect(noted.includes('missingCommit'), `seed ${seed}`).toBe(missingCommits.length > 0);
+    expect(noted.includes('missingAnswer') || noted.includes('refusedCommand'), `seed ${seed}`).toBe(
+      missingAnswers.length > 0,
+    );
+    if (missingCommits.length + missingAnswers.length === 0) complete++;
+  }
+  expect(complete / seeds.length).toBeGreaterThanOrEqual(0.9);
+});
+
 test.each([
+  '#/run?do=set-k-4@450ms,crash-S1@484ms,restart-S1@800ms --until 1s',
   '#/run?servers=3&do=crash-S1@1s,restart-S1@2s',
   'scene:old-term-trap/off --until 900ms',
   'scene:lagging-commit --until 1s',
@@ -93,13 +122,33 @@ test('the candidates of a minority keep their terms, and followers their commit 
     listRaftStates(world).map(({ role, currentTerm, commitIndex }) => [role, currentTerm, commitIndex]);
   expect(summarize(end).flat()).toContain('candidate');
   expect(summarize(compiled.value.world), text).toEqual(summarize(end));
+  // One line takes a candidate through all the terms, some of which its neighbour started in the run.
+  expect(differences).toMatchObject([{ kind: 'addedElection', hosts: [2, 4] }]);
+});
+
+test.each([
+  [125, 'S1 replicates k=1 to S2, S3, reply delayed'],
+  [135, "S1 commits k=1, client's reply delayed"],
+  [141, 'S1 commits k=1'],
+])('a run that ends at %i ms of a round has the line "%s"', (untilMs, line) => {
+  const { text, differences } = writeScenario({ ...LED_BY_S1, actions: [WRITE] }, untilMs);
+  expect(text.split('\n')).toContain(line);
   expect(differences).toEqual([]);
 });
 
-test('a commit that the script reaches earlier than the run is named', async () => {
-  const files = { 'a.json': { ...LED_BY_S1, actions: [WRITE] } };
-  const { errors } = await runCliInMemory('story a.json --script --until 125ms', files);
-  expect(errors).toContain('S1 ends with a different commit index');
+test('the notes name a refused command, a missing answer and a second client', async () => {
+  // One reply commits k=1, for which the client has stopped waiting, and k=2.
+  const actions = [
+    { ...WRITE, at: 1, command: 'set early 1', client: 'C2' },
+    { at: 90, do: 'crash', server: 'S2' },
+    { at: 90, do: 'crash', server: 'S3' },
+    WRITE,
+    { ...WRITE, at: 1000, command: 'set k 2' },
+    { at: 1200, do: 'restart', server: 'S2' },
+  ];
+  const files = { 'a.json': { ...LED_BY_S1, clients: 2, actions } };
+  const { output, errors } = await runCliInMemory('story a.json --script --until 1500ms', files);
+  expect(output + errors).toMatchSnapshot();
 });
 
 test.each<[string, object[], string]>([
