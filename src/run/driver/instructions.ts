@@ -167,8 +167,10 @@ export interface QuestionArguments {
   whoLeads: { readonly asksIfAny: boolean };
   hasTerm: ByServer & InTerm & Check;
   showLog: ByServer;
-  showCommitIndex: ByServer;
-  expect: { readonly condition: Query };
+  /** `variable` is a field of the condition language. If it has a value for each follower, `others` selects some. */
+  showVariable: WithOthers & { readonly variable: string };
+  /** A refusal gives the values of the `operands`. */
+  expect: { readonly condition: Query; readonly operands: readonly Query[] };
   listSafe: object;
   listCommitted: object;
   whoCanWin: object;

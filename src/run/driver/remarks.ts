@@ -2,6 +2,7 @@ import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { EntryCopies } from '../logs/entry-copies.ts';
 import type { WhyNotCondition } from '../preconditions/condition.ts';
+import type { QueryScalar } from '../query/values.ts';
 import type { Tally } from '../timeline/tally.ts';
 import type { EntryFate, LogTable } from './fate-types.ts';
 import type { PlannedInstruction } from './instructions.ts';
@@ -63,6 +64,8 @@ type RemarkKey =
   | 'nobodyLeads'
   | 'termIs'
   | 'commitIndexIs'
+  | 'onlyOnLeader'
+  | 'onlyForFollowers'
   | 'logIs'
   | 'logIsEmpty'
   | 'compactedUpTo'
@@ -189,6 +192,8 @@ export type Remark =
   | { readonly key: 'safeEntries'; readonly table: LogTable }
   /** The entries after `committedIndex` and up to `possibleIndex` may have been committed before the start. */
   | { readonly key: 'committedEntries'; readonly committedIndex: number; readonly possibleIndex: number }
+  /** The value of an expression in the condition language. */
+  | { readonly key: 'variable'; readonly expression: string; readonly actual: QueryScalar }
   /** Lines after which the refused instruction has succeeded in a copy of the run. */
   | { readonly key: 'advice'; readonly lines: readonly PlannedInstruction[] }
   /** What a server has decided during the line. */

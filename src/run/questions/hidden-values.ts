@@ -33,6 +33,13 @@ const ASKED_VALUES: Partial<Record<InstructionKind, readonly ServerValue[]>> = {
   showLog: ['log'],
 };
 
+/** The same for the variables that the table shows. */
+const ASKED_VARIABLES: Readonly<Record<string, readonly ServerValue[]>> = {
+  votedFor: ['votedFor'],
+  lastLogIndex: ['log'],
+  lastLogTerm: ['log'],
+};
+
 /** Returns what a stop's question hides, on the page and on paper: what its focus says, and what its line asks for. */
 export function findHiddenValues({ question, focus, parts }: RunStop, { hosts }: World): HiddenValues {
   if (question === undefined) return NOTHING_HIDDEN;
@@ -51,7 +58,9 @@ export function findHiddenValues({ question, focus, parts }: RunStop, { hosts }:
   for (const instruction of parts?.asked ?? []) {
     const isAboutOne = 'server' in instruction && instruction.server !== LEADER_PLACEHOLDER;
     const subjects = isAboutOne ? [instruction.server] : servers;
-    for (const value of ASKED_VALUES[instruction.kind] ?? []) hidden[value] = [...hidden[value], ...subjects];
+    const asked =
+      instruction.kind === 'showVariable' ? ASKED_VARIABLES[instruction.variable] : ASKED_VALUES[instruction.kind];
+    for (const value of asked ?? []) hidden[value] = [...hidden[value], ...subjects];
   }
   return hidden;
 }

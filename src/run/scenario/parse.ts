@@ -62,16 +62,22 @@ export function parseScenarioText(text: string): Result<ScenarioWithWarnings, re
   return ok({ scenario, warnings, notes: locate(findScenarioNotes(scenario)) });
 }
 
+/** In Slack, the fences share a line with the contents, so a word after the first one need not name a language. */
+const OPENING_FENCE = /^[ \t]*(`{3,}|~{3,})(?:(?:json\w?|raft\w*|te?xt|plain\w*)\b|\w+(?=[ \t]*(?:$|[{#/])))?/im;
+
 /**
  * Extracts the contents of a Markdown code block, as copied from a chat or wiki. The text before it becomes spaces, so
  * that positions stay correct.
  */
 export function stripMarkdownFence(text: string): string {
-  const opening = /^\s*[{/]/.test(text) ? null : /^[ \t]*(`{3,}|~{3,})\w*/m.exec(text);
+  const opening = /^\s*[{/]/.test(text) ? null : OPENING_FENCE.exec(text);
   if (opening === null) return text;
+
   const from = opening.index + opening[0].length;
-  const closing = text.slice(from).search(new RegExp(`^[ \\t]*${opening[1]}`, 'm'));
-  return text.slice(0, from).replace(/[^\r\n]/g, ' ') + text.slice(from, closing < 0 ? undefined : from + closing);
+  const rest = text.slice(from);
+  let closing = rest.search(new RegExp(`^[ \\t]*${opening[1]}`, 'm'));
+  if (closing < 0) closing = rest.search(new RegExp(`(?<![\`~])${opening[1]}[ \\t]*$`, 'm'));
+  return text.slice(0, from).replace(/[^\r\n]/g, ' ') + (closing < 0 ? rest : rest.slice(0, closing));
 }
 
 /** Parses a scenario file, detecting its encoding. */

@@ -4,8 +4,9 @@ import { type Command, NO_OP } from '../../raft/command.ts';
 import { type ServerId, union } from '../../raft/configuration.ts';
 import type { Role } from '../../raft/server.ts';
 import type { Instruction, ScriptEdit } from '../driver/instructions.ts';
+import { LIMITS } from '../scenario/schema.ts';
 import { ScriptError } from './problems.ts';
-import type { SourceLine } from './source-lines.ts';
+import type { SourceLine } from './source-line.ts';
 import { findServer } from './vocabulary.ts';
 
 /** Reads a line such as `set A.matchIndex[B] = 3`. The fields have the names that conditions use. */
@@ -65,6 +66,13 @@ export function parseAssignment({ text, column }: SourceLine, names: readonly st
   const edit = value === '' ? null : parseEdit(field, { subscript: subscript?.trim(), part, value }, resolve);
   if (edit !== null) return { kind: 'set', server, edit };
 
+  const tooLarge = rest.match(/\b\d+\b/g)?.find((digits) => Number(digits) > LIMITS.term);
+  if (tooLarge !== undefined && field !== 'machine')
+    throw new ScriptError(
+      { key: 'numberTooLarge', found: tooLarge, expected: LIMITS.term },
+      column + text.lastIndexOf(tooLarge),
+    );
+
   const usage = USAGES[field].replace('{other}', names.find((_, index) => index + 1 !== server) ?? name);
   throw new ScriptError({ key: 'badAssignment', expected: `set ${name}.${usage}` }, column + opening.length);
 }
@@ -74,7 +82,7 @@ function unquote(text: string): string {
 }
 
 function parseNumber(text: string): number | null {
-  return /^\d{1,9}$/.test(text) ? Number(text) : null;
+  return /^\d+$/.test(text) && Number(text) <= LIMITS.term ? Number(text) : null;
 }
 
 /** Returns null if the operands do not fit the field. */
@@ -129,9 +137,9 @@ function parseLogEdit({ subscript = '', part, value }: Operands): ScriptEdit | n
   if (term !== null) return part === 'term' ? { field: 'entry', index, term, command: null } : null;
   if (part !== undefined && part !== 'command') return null;
 
-  const [, written = '', writtenTerm] = /^(.*?)(?: +(?:of|from|in) +term +([1-9]\d{0,8}))?$/i.exec(value) ?? [];
+  const [, written = '', writtenTerm] = /^(.*?)(?: +(?:of|from|in) +term +([1-9]\d*))?$/i.exec(value) ?? [];
   const command = parseEntryCommand(unquote(written));
-  if (command === null) return null;
+  if (command === null || Number(writtenTerm) > LIMITS.term) return null;
   return { field: 'entry', index, term: writtenTerm === undefined ? null : Number(writtenTerm), command };
 }
 

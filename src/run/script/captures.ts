@@ -23,6 +23,7 @@ export interface Captures extends Pick<Clause, 'mood' | 'isAttempt'> {
   readonly term: number | null;
   readonly key: string;
   readonly isKeyReserved: boolean;
+  readonly variable: string;
   readonly role: Role | null;
   readonly fate: MessageFate | null;
   readonly direction: 'request' | 'heartbeat' | 'reply' | null;
@@ -49,6 +50,7 @@ export const NO_CAPTURES: Captures = {
   term: null,
   key: '',
   isKeyReserved: false,
+  variable: '',
   role: null,
   fate: null,
   direction: null,

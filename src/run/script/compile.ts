@@ -24,16 +24,12 @@ import { addChecksums } from '../timeline/source-map.ts';
 import type { ParsedLine } from './parse.ts';
 import type { ScriptProblem } from './problems.ts';
 import { addCast, type ReadScript, readLines } from './read.ts';
+import { findPossibleHeader } from './setup/headings.ts';
 import type { SetupLine } from './setup/lines.ts';
 import type { ScriptServers } from './setup/servers.ts';
 import { toServerStates } from './setup/starting-state.ts';
-import {
-  type NarrationLine,
-  normalizeScriptText,
-  type SourceLine,
-  type SplitScript,
-  splitLines,
-} from './source-lines.ts';
+import type { SourceLine } from './source-line.ts';
+import { type NarrationLine, normalizeScriptText, type SplitScript, splitLines } from './source-lines.ts';
 
 export interface PlayedLine extends Verdict, Pick<SourceLine, 'line' | 'text'> {
   readonly lastStep: number;
@@ -183,7 +179,7 @@ function* playScript(
   const attached = { text, lines: addChecksums({ ...spec, actions }, lines), losses };
   const hasLogs = setup.some(({ kind }) => kind === 'log');
   const reachability = hasLogs ? yield* checkStateReachability(startingState, MAX_REACHABILITY_ATTEMPTS) : null;
-  const notes = listNotes(setup, switches);
+  const notes = listNotes(setup, instructions, switches);
   if (firstSkippedLine !== null) notes.push({ key: 'outsideBlock', line: firstSkippedLine, column: 1 });
 
   const script: CompiledScript = {
@@ -245,6 +241,7 @@ function adaptSwitches(switches: Switches, lines: readonly ParsedLine[]): Switch
 
 function listNotes(
   setup: readonly SetupLine[],
+  steps: readonly SourceLine[],
   { sessions, sessionLimit, sessionTimeoutMs, clientRetries }: Switches,
 ): ScriptProblem[] {
   const notes: ScriptProblem[] = [];
@@ -255,6 +252,9 @@ function listNotes(
   const header = setup.find(({ kind }) => kind === 'indexes');
   if (header !== undefined && header.value !== '1')
     notes.push({ key: 'filledEarlierEntries', found: header.value, line: header.line, column: header.column });
+
+  const row = findPossibleHeader(setup, steps);
+  if (row !== null) notes.push({ key: 'mayBeHeader', found: row.name, line: row.line, column: row.column });
   return notes;
 }
 

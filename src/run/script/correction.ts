@@ -1,12 +1,14 @@
 import { editDistance, isWithinEdits } from '../../base/closest-name.ts';
+import { LIMITS } from '../scenario/schema.ts';
 import { listAddedServers } from './added-servers.ts';
 import { type PartialMatch, readClauses } from './clauses.ts';
 import { castExample, castServers } from './example-cast.ts';
 import { LINES } from './lines.ts';
 import { type ProblemKey, ScriptError } from './problems.ts';
 import { qualifyClauses } from './qualifiers.ts';
-import type { SourceLine } from './source-lines.ts';
+import type { SourceLine } from './source-line.ts';
 import { listStems, type Token, tokenize } from './tokens.ts';
+import { VARIABLES } from './variables.ts';
 import { findServer, isKeyword } from './vocabulary.ts';
 
 /**
@@ -65,8 +67,14 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
   const { tokens } = tokenize(source);
   const token = tokens[progress.furthest];
 
+  if (token !== undefined && /^\d+$/.test(token.word) && Number(token.word) > LIMITS.term)
+    return new ScriptError({ key: 'numberTooLarge', found: token.text, expected: LIMITS.term }, token.column);
+
+  const aboutFuture = explainForecast(source, names);
+  if (aboutFuture !== null) return aboutFuture;
+
   // The mistake can precede the token at which parsing failed, because an unknown word can parse as an entry's name.
-  // It can also follow it: in "what is A's trem?", parsing fails at "A's".
+  // It can also follow it: in "A's trem is 2", parsing fails at "A's".
   const lastSuspect = progress.furthest + Number(isPossessive(token, names));
   const suspects = tokens
     .slice(Math.max(0, progress.furthest - 2), lastSuspect + 1)
@@ -79,7 +87,7 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
   if (advice !== null) return new ScriptError({ key: advice.key, found: advice.cue.text }, advice.cue.column);
 
   for (const suspect of suspects) {
-    const nearest = correctTypo(source, suspect, EXAMPLE_WORDS, names);
+    const nearest = correctTypo(source, suspect, [...EXAMPLE_WORDS, ...VARIABLES], names);
     if (nearest !== null) return new ScriptError({ key: 'unknownWord', found: suspect.text, nearest }, suspect.column);
   }
   if (misnamed !== null) return blameServer(source, misnamed, names);
@@ -87,6 +95,29 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
     return new ScriptError({ key: 'badCommand', found: token.text }, token.column);
 
   return showSimilarLine(source, tokens, progress, names);
+}
+
+/** Names the nearest question that works, for one with "will" that does not. */
+function explainForecast(source: SourceLine, names: readonly string[]): ScriptError | null {
+  const forecast = source.text.replace(/^((?:will|would) .*) still\b/i, '$1');
+  if (forecast !== source.text && isReadable(forecast, names))
+    return new ScriptError({ key: 'unknownWord', found: 'still', nearest: forecast });
+
+  const present = toPresentTense(source.text, names);
+  return present === null ? null : new ScriptError({ key: 'noForecast', expected: present });
+}
+
+/** Turns "will B have x=1?" into "does B have x=1?". Null unless the result is a question that scripts have. */
+function toPresentTense(text: string, names: readonly string[]): string | null {
+  const timeless = text.replace(/ (?:eventually|ever|later)\b/gi, '');
+  const candidates = [
+    timeless.replace(/^(?:will|would) (.+?) be /i, 'is $1 '),
+    timeless.replace(/^(?:will|would) (?=.* and .* have )/i, 'do '),
+    timeless.replace(/^(?:will|would) /i, 'does '),
+    timeless.replace(/^what (?:will|would) (.*?)\bbe\b/i, (_, subject: string) => `what is ${subject}`.trimEnd()),
+    timeless.replace(/^who (?:will|would) have /i, 'who has '),
+  ];
+  return candidates.find((candidate) => candidate !== timeless && isReadable(candidate, names)) ?? null;
 }
 
 function showSimilarLine(
@@ -118,7 +149,7 @@ function showSimilarLine(
   return new ScriptError({ key: 'unknownWord', found, ...hint }, token.column);
 }
 
-/** Returns whether a token is the possessive of a server's name. The tokenizer strips `'s` only before a known noun. */
+/** Returns whether a token is the possessive of a server's name. The tokenizer strips `'s` only before a known noun, or after "what is". */
 function isPossessive(token: Token | undefined, names: readonly string[]): boolean {
   return token?.word.endsWith("'s") === true && findServer(names, token.word.slice(0, -2)) !== null;
 }

@@ -3,10 +3,12 @@ import { isValidKey } from '../../engine/cluster/parse-command.ts';
 import { LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { EntryReference } from '../driver/instructions.ts';
+import { LIMITS } from '../scenario/schema.ts';
 import { type Captures, MARKERS, NO_CAPTURES } from './captures.ts';
 import { type Reading, readEntry } from './entry-syntax.ts';
 import type { Spelling, SpellingPart } from './spelling.ts';
 import { parseCount, type Token } from './tokens.ts';
+import { FOLLOWER_VARIABLES, readVariable, VARIABLES } from './variables.ts';
 import { findServer, isKeyword } from './vocabulary.ts';
 
 type Match = Reading<Captures>;
@@ -123,8 +125,12 @@ export class ClauseMatcher {
         if (this.previousTopic.length > 0) return [];
         return [{ value: {}, end: start }];
       case 'term':
-        if (!/^[1-9]\d{0,8}$/.test(word)) return [];
+        if (!/^[1-9]\d*$/.test(word) || Number(word) > LIMITS.term) return [];
         return [{ value: { term: Number(word) }, end: start + 1 }];
+      case 'variable':
+        return capture('variable', readVariable(this.tokens, start, VARIABLES));
+      case 'followerVariable':
+        return capture('variable', readVariable(this.tokens, start, FOLLOWER_VARIABLES));
       case 'key':
         if (!isValidKey(text)) return [];
         return [{ value: { key: text, isKeyReserved: isKeyword(word) }, end: start + 1 }];

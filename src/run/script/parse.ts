@@ -1,6 +1,7 @@
 import type { Clause } from '../driver/instructions.ts';
 import type { Line } from '../driver/play.ts';
 import { parseCondition } from '../query/compile.ts';
+import { listOperands } from '../query/operands.ts';
 import { MAX_PROBLEMS } from '../scenario/problem.ts';
 import { LIMITS } from '../scenario/schema.ts';
 import { isAssignment, parseAssignment } from './assignment.ts';
@@ -8,7 +9,7 @@ import { readClauses } from './clauses.ts';
 import { explainUnreadLine } from './correction.ts';
 import { ScriptError, type ScriptProblem } from './problems.ts';
 import { qualifyClauses } from './qualifiers.ts';
-import type { SourceLine } from './source-lines.ts';
+import type { SourceLine } from './source-line.ts';
 import { tokenize } from './tokens.ts';
 import { expandNumber } from './vocabulary.ts';
 
@@ -64,5 +65,7 @@ function parseExpectation(written: string, column: number, names: readonly strin
   const parsed = parseCondition(text, names);
   if ('problem' in parsed) throw new ScriptError({ key: 'query', problem: parsed.problem }, column + parsed.problem.at);
   if (parsed.query.usesEvents || parsed.query.usesViolations) throw new ScriptError({ key: 'aboutEvents' }, column);
-  return { instructions: [{ kind: 'expect', condition: parsed.query }], mood: 'statement', isAttempt: false };
+
+  const operands = listOperands(parsed.query, names);
+  return { instructions: [{ kind: 'expect', condition: parsed.query, operands }], mood: 'statement', isAttempt: false };
 }

@@ -99,9 +99,11 @@ function mayInterrupt(fault: MatchedClause, transfer: MatchedClause): boolean {
 }
 
 /** Roles and terms change, so "A was not leader" is not "A is not leader". */
-function rejectPastTense({ kind, start, end }: MatchedClause, tokens: readonly Token[]): void {
+function rejectPastTense({ kind, captures, start, end }: MatchedClause, tokens: readonly Token[]): void {
+  // Released scripts may ask what the commit index "was".
+  const isVariable = kind === 'showVariable' && captures.variable !== 'commitIndex';
   const verb = tokens.slice(start, end).find(({ word }) => word === 'was' || word === 'were');
-  if (verb !== undefined && (kind === 'hasRole' || kind === 'hasTerm' || kind === 'whoLeads'))
+  if (verb !== undefined && (isVariable || kind === 'hasRole' || kind === 'hasTerm' || kind === 'whoLeads'))
     throw new ScriptError({ key: 'onlyNow', found: verb.text }, verb.column);
 }
 

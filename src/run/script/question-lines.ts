@@ -13,6 +13,9 @@ const IN_LOG = '[in (its|their) log] [yet|anymore]';
 const GONE = '(lost|overwritten|gone|discarded)';
 const WHO = '(who|which (server|node))';
 const WHAT_IS = "(what be|what's|show)";
+/** "A's", or "A." as in a condition. */
+const OWNER = '{server} [~.]';
+const CURRENT_TERM = '([current] term|~currentterm|~current_term)';
 const WIN_NEXT = '(win [[an] [next] election]|become [next|new] leader|(be|get) elected [leader])';
 /** "Will A still be leader?" is not about an election. */
 const BE_NEXT_LEADER = 'be [next|new] leader';
@@ -79,7 +82,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
         spellings: [
           `[expect] {subjects} ((be still|remain|stay) ${ROLE}|${IS_NOT} ${ROLE} [anymore] <not>|be [a] follower <follower>) ${TERM}`,
           `(be {servers} [still]|do {servers} (remain|stay)) ${ROLE} ${TERM} <question>`,
-          `${WHAT_IS} ({server} (role|state)|(role|state) of {servers}) <question>`,
+          `${WHAT_IS} (${OWNER} (role|state)|(role|state) of {servers}) <question>`,
         ],
         toInstructions: forEachSubject((server, captures) => ({
           kind: 'hasRole',
@@ -109,7 +112,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
       {
         spellings: [
           '[expect] {subjects} ((be [still]|remain|stay) (in|at) term|[current] term be [still]) {term}',
-          `(${WHAT_IS} ({server} [current] term|term of {servers})|what term be {server} in|be {servers} [still] in term {term}) <question>`,
+          `(${WHAT_IS} (${OWNER} ${CURRENT_TERM}|${CURRENT_TERM} of {servers})|what term be {server} in|be {servers} [still] in term {term}) <question>`,
         ],
         toInstructions: forEachSubject((server, captures) => ({
           kind: 'hasTerm',
@@ -125,26 +128,34 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
     meaning: "Lists A's entries with their terms.",
     forms: [
       {
-        spellings: [`${WHAT_IS} [in] ({server} log|log of {servers}) <question>`],
+        spellings: [`${WHAT_IS} [in] (${OWNER} log|log of {servers}) <question>`],
         toInstructions: forEachSubject((server) => ({ kind: 'showLog', server })),
       },
     ],
   },
-  showCommitIndex: {
-    examples: ["what is A's commit index?"],
-    meaning: 'Reports the highest index that A knows to be committed.',
+  showVariable: {
+    examples: ["what is A's commit index?", "what is B's votedFor?", "what is A's matchIndex for B?"],
+    meaning:
+      "Reports any of a server's fields in [conditions](scenario-format.md#conditions), except `disk` and `machine`. You can also write `voted for` or `A.matchIndex[B]`. Without a follower, `nextIndex` and `matchIndex` are given for each.",
     forms: [
       {
         spellings: [
-          `${WHAT_IS} ({server} (commit index|commitindex)|(commit index|commitindex) of {servers}) <question>`,
+          `${WHAT_IS} (${OWNER} {variable}|{variable} of {servers}) <question>`,
+          `${WHAT_IS} ${OWNER} {followerVariable} [for|of] {others} <question>`,
         ],
-        toInstructions: forEachSubject((server) => ({ kind: 'showCommitIndex', server })),
+        toInstructions: forEachSubject((server, { variable, others }) => ({
+          kind: 'showVariable',
+          server,
+          variable,
+          others,
+        })),
       },
     ],
   },
   expect: {
     examples: ['expect B.commitIndex == 2'],
-    meaning: 'Checks a [condition](scenario-format.md#conditions) on the state.',
+    meaning:
+      'Checks a [condition](scenario-format.md#conditions) on the state. If it is false, the verdict gives the values that it compares.',
     // The rest of the line is in the condition language, which has its own parser.
     forms: [],
   },

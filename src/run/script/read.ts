@@ -8,14 +8,14 @@ import { isAssignment } from './assignment.ts';
 import { castServers } from './example-cast.ts';
 import { type ParsedLine, parseLine, readEachLine } from './parse.ts';
 import { ScriptError, type ScriptProblem } from './problems.ts';
-import { rejectGuessedLabel } from './setup/headings.ts';
+import { parseTitledHeader, rejectGuessedLabel } from './setup/headings.ts';
 import { isNamelessLog, parseIndexRow, rejectNamelessLog } from './setup/index-row.ts';
 import { parseSetupLine, type SetupLine, SYMBOLIC_NAME } from './setup/lines.ts';
 import { readServers, type ScriptServers } from './setup/servers.ts';
 import { readBrokenRules, readCustomRules, readSwitches } from './setup/settings.ts';
 import { readStartingState } from './setup/starting-state.ts';
 import { parseWordHeader, rejectOwnTerm, rejectServersAsColumns } from './setup/table-shapes.ts';
-import type { SourceLine } from './source-lines.ts';
+import type { SourceLine } from './source-line.ts';
 
 /** A script that has been read, but not played. */
 export interface ReadScript extends ScriptServers {
@@ -124,7 +124,8 @@ function parseSetupOrHeader(
   if (isBeforeInstructions) rejectServersAsColumns(source, next);
   rejectOwnTerm(source);
 
-  const header = parseIndexRow(source, allLines) ?? parseWordHeader(source, next);
+  const header =
+    parseIndexRow(source, allLines) ?? parseWordHeader(source, next) ?? parseTitledHeader(source, allLines);
   if (header !== null) return header;
 
   rejectNamelessLog(source, allLines);

@@ -1,18 +1,11 @@
 import { stripMarkdownFence } from '../scenario/parse.ts';
 import { LIMITS } from '../scenario/schema.ts';
 import { convertLatexRow } from './latex-table.ts';
+import { isColumnTitle } from './setup/column-titles.ts';
+import { parseSetupLine } from './setup/lines.ts';
+import type { SourceLine } from './source-line.ts';
 
 /** Splits a script into lines, and undoes what editors, chats, word processors and our own output do to text. */
-
-/** A line without its list marker, its comment and any old verdict. */
-export interface SourceLine {
-  readonly line: number;
-  /** Where `text` starts, counted from 1. */
-  readonly column: number;
-  readonly text: string;
-  /** The parts of `text` between tabs, if it has any. In `text` they are spaces. */
-  readonly cells?: readonly string[];
-}
 
 /** `say:` is shown to the class, and `note:` to the speaker. `text` is what follows the colon, as it was typed. */
 export interface NarrationLine {
@@ -39,11 +32,11 @@ export interface SplitScript {
   readonly firstSkippedLine: number | null;
 }
 
-/** Gives every line the same end, and replaces control characters, which a scenario cannot hold. */
+/** Gives every line the same end, and replaces control characters, which a scenario cannot hold. Word's soft break is \v. */
 export function normalizeScriptText(text: string): string {
   return text
     .replace(/^\ufeff/, '')
-    .replace(/\r{0,2}\n|[\r\u2028\u2029]/g, '\n')
+    .replace(/\r{0,2}\n|[\r\v\u2028\u2029]/g, '\n')
     .replace(/[^\P{Cc}\n\t]/gu, ' ')
     .trimEnd();
 }
@@ -51,9 +44,13 @@ export function normalizeScriptText(text: string): string {
 /** In Figure 7's "(a) 1 1 4", the letter is a server. */
 const LETTER_MARKER = String.raw`(?:\(?[a-z]\)|[a-z]\.)(?!\s[\s\d,[\]]+$)\s+`;
 /** Word pastes its bullets as private-use characters of the Symbol and Wingdings fonts. */
-const BULLET = String.raw`[-+•◦‣·–—●○▪■\uf0b7\uf0a7\uf0d8]`;
+const BULLET = String.raw`[-+•◦‣·–—●○▪■➢§\uf0b7\uf0a7\uf0d8]`;
+/** Such as ①, ⑴, ⒈ and ❶. */
+const ENCLOSED_NUMBER = String.raw`[\u2460-\u249b\u2776-\u2793][.):、]?`;
+/** The bullet of Word's second level is the letter o. */
+const LETTER_BULLET = /^(\s*)o(?=\t)/;
 const LIST_MARKER = new RegExp(
-  String.raw`^[\s>]*(?:${BULLET}\s*|\*\s+|(?:step\s*)?\(?\d{1,4}[.):、]\s*|${LETTER_MARKER})?`,
+  String.raw`^[\s>]*(?:${BULLET}\s*|${ENCLOSED_NUMBER}\s*|\*\s+|(?:step\s*)?\(?\d{1,4}[.):、]\s*|${LETTER_MARKER})?`,
   'i',
 );
 /** Chinese puts the same sign after the number of a line, and between the servers in "1、2 crash". */
@@ -99,7 +96,19 @@ function simplifyCharacters(line: string): string {
   return line
     .replace(/[\u00ad\u200b-\u200f\u2060\ufeff]/g, '')
     .replace(/[^\S\t]/g, ' ')
+    .replace(/[【〔〖]/g, '[')
+    .replace(/[】〕〗]/g, ']')
     .replace(/[\uff01-\uff5e]/g, (sign) => sign.normalize('NFKC'));
+}
+
+/** Blanks out each "o" that is a bullet, which it is unless a server may have that name. */
+function removeLetterBullets(lines: readonly string[]): readonly string[] {
+  if (!lines.some((line) => LETTER_BULLET.test(line))) return lines;
+
+  const stripped = lines.map((line) => line.replace(LETTER_BULLET, '$1 '));
+  const isNamed = stripped.some((line) => /(?:^|[\s,(|])o(?:$|[\s,:)|])/i.test(line));
+  const hasLog = lines.some((line) => /^\s*o\t(?:[^\p{L}]*[^\p{L}\s]|empty)$/u.test(line.trimEnd()));
+  return isNamed || hasLog ? lines : stripped;
 }
 
 const NARRATION_KEYWORD = /^(say|note) *:/i;
@@ -126,11 +135,33 @@ function isStartingLog(text: string, isDeclaredServer: boolean): boolean {
   return PLAIN_LOG.test(log) && (!isAnnotated || /[\d\]-]$/.test(log));
 }
 
+/** Tells a step from a setup line or the header of a table, before the servers are known. */
+function isStep(source: SourceLine): boolean {
+  const words = source.text.replace(/\([^()]*\)/g, '').match(/\b[a-z]{3,}\b(?![_-]\d)/gi) ?? [];
+  return words.some((word) => !isColumnTitle(word)) && parseSetupLine(source) === null;
+}
+
+interface NarrationContext {
+  readonly declared: ReadonlySet<string>;
+  readonly isAfterStep: boolean;
+}
+
 /** `plain` is the simplified line, without its list marker. */
-function readNarration(raw: string, plain: string, line: number, declared: ReadonlySet<string>): NarrationLine | null {
+function readNarration(
+  raw: string,
+  plain: string,
+  line: number,
+  { declared, isAfterStep }: NarrationContext,
+): NarrationLine | null {
   const [prefix, keyword = ''] = NARRATION_KEYWORD.exec(plain) ?? [];
   const kind = keyword.toLowerCase() === 'say' ? 'say' : 'note';
-  if (prefix === undefined || isStartingLog(plain.slice(prefix.length), declared.has(kind))) return null;
+  if (prefix === undefined) return null;
+
+  // "note: 1 (leader)" is a remark about server 1 wherever it cannot be a log.
+  const content = plain.slice(prefix.length);
+  const mayBeServer = !isAfterStep && (declared.size === 0 || declared.has(kind));
+  const isRemark = !mayBeServer && ROLE_LABEL.test(content);
+  if (!isRemark && isStartingLog(content, declared.has(kind))) return null;
 
   const text = raw.replace(/^.*?(?:say|note|ｓａｙ|ｎｏｔｅ)\s*[:：]/i, '').trim();
   return { kind, line, text };
@@ -149,20 +180,21 @@ export function splitLines(text: string): SplitScript {
   const lines: SourceLine[] = [];
   const narration: NarrationLine[] = [];
   let firstComment: SourceLine | null = null;
+  let isAfterStep = false;
 
   const inBlock = stripMarkdownFence(text).split('\n');
-  const simplified = inBlock.map(simplifyCharacters);
+  const simplified = removeLetterBullets(inBlock.map(simplifyCharacters));
   const isNumbered = isNumberedWithCommas(simplified);
   const declared = findDeclaredNames(simplified);
   for (const [index, raw] of inBlock.entries()) {
-    const withTabs = convertLatexRow(simplifyCharacters(raw));
+    const withTabs = convertLatexRow(simplified[index] ?? '');
     const plain = withTabs.replaceAll('\t', ' ');
     if (REPORT_LINE.test(plain) || (index === 0 && CSV_SEPARATOR_LINE.test(plain))) continue;
 
     const marker = !isNumbered && SERVER_LIST.test(plain) ? /^ */ : LIST_MARKER;
     const start = marker.exec(plain)?.[0].length ?? 0;
     const position = { line: index + 1, column: start + 1 };
-    const narrated = readNarration(raw, plain.slice(start), position.line, declared);
+    const narrated = readNarration(raw, plain.slice(start), position.line, { declared, isAfterStep });
     if (narrated !== null) {
       narration.push(narrated);
       continue;
@@ -177,10 +209,11 @@ export function splitLines(text: string): SplitScript {
     const line = { ...position, text: content.trimEnd().slice(0, LIMITS.scriptLineLength + 1) };
     const cells = withTabs.slice(start, start + line.text.length).split('\t');
     lines.push(cells.length > 1 ? { ...line, cells } : line);
+    isAfterStep ||= isStep(line);
   }
 
   const isSkipped = (raw: string, index: number): boolean =>
-    raw.trim() !== '' && raw !== inBlock[index] && !FENCE_OR_LINK.test(raw);
+    raw.trim() !== '' && (inBlock[index] ?? '').trim() === '' && !FENCE_OR_LINK.test(raw);
   const skipped = text.split('\n').findIndex(isSkipped);
   return { lines, narration, firstComment, firstSkippedLine: skipped < 0 ? null : skipped + 1 };
 }

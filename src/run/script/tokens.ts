@@ -1,4 +1,4 @@
-import type { SourceLine } from './source-lines.ts';
+import type { SourceLine } from './source-line.ts';
 
 export interface Token {
   readonly text: string;
@@ -44,6 +44,9 @@ const TOKEN = new RegExp(String.raw`${ASSIGNMENT}|${WORD}|${BETWEEN_GROUPS}|->|[
 /** Quotation marks and Markdown's emphasis. */
 const ENCLOSING_MARK = /^["'“”„‘’`*]$/;
 const POSSESSIVE = /^\S+['’]s +(?:log|(?:current )?term|commit ?index|role|state)\b/i;
+/** After these words, a possessive can precede any variable. */
+const VALUE_QUESTION =
+  /\b(?:what(?:['’]s| +is| +are)|show) +(?:the +)?(?:(?:server|node|peer|leader|follower|candidate) +)?$/i;
 const ADJECTIVE = /^(?:first|later) +(?:entry|command|change|config|no-?op|leader|delayed|late)/i;
 
 const SIGNS = new Map(
@@ -117,7 +120,8 @@ export function tokenize(source: Pick<SourceLine, 'text' | 'column'>): Tokenized
       openMarks = 0;
     }
 
-    const lower = (POSSESSIVE.test(rest) ? text.replace(/['’]s$/i, '') : text).toLowerCase().replace('’', "'");
+    const isOwner = /['’]s$/i.test(text) && (POSSESSIVE.test(rest) || VALUE_QUESTION.test(before));
+    const lower = (isOwner ? text.slice(0, -2) : text).toLowerCase().replace('’', "'");
     const word = /^[}\]]/.test(text) ? '|' : (SIGNS.get(lower) ?? lower);
     const column = source.column + index;
     const isQuoted = /^["'“„‘]["'“”’]$/.test(before.slice(-1) + rest.charAt(text.length));

@@ -103,6 +103,10 @@ export function describeRemark(remark: Remark, context: Context): string {
   if (remark.key === 'committedEntries')
     return describeCommittedEntries(remark.committedIndex, remark.possibleIndex, context).join(texts.betweenSentences);
   if (remark.key === 'event') return describeRefusal(remark.event, context) ?? describeDecision(remark.event, context);
+  if (remark.key === 'variable') {
+    const values = { expression: remark.expression, value: String(remark.actual ?? 'none') };
+    return fillTemplate(texts.scriptTexts.remarks.variable, values);
+  }
   if (remark.key === 'advice') {
     const lines = remark.lines.map((instruction) => formatLine([instruction], name));
     return fillTemplate(texts.scriptTexts.remarks.advice, { lines: lines.join('; ') });

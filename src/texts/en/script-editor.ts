@@ -61,7 +61,7 @@ export const scriptEditor = {
     whoLeads: 'List the leaders and their terms.',
     hasTerm: 'Check a server’s term.',
     showLog: 'List a server’s entries.',
-    showCommitIndex: 'Ask how much a server knows to be committed.',
+    showVariable: 'Ask for the value of a server’s variable.',
     expect: 'Check any condition on the state.',
     listSafe: 'Ask which entries every future leader will have.',
     listCommitted: 'Ask which entries a leader has committed.',

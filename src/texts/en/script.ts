@@ -84,6 +84,9 @@ export const scriptTexts = {
     isDown: '{server} has crashed.',
     nobodyLeads: 'There is no leader.',
     termIs: '{server} is in term {value}.',
+    variable: '{expression} is {value}.',
+    onlyOnLeader: 'Only a leader keeps a {value}, with one value for each follower.',
+    onlyForFollowers: '{server} keeps a {value} only for other servers.',
     commitIndexIs: '{server}’s commit index is {value}.',
     logIs: '{server}’s log, with terms: {value}.',
     logIsEmpty: '{server}’s log is empty.',
@@ -283,6 +286,11 @@ export const scriptTexts = {
     whichReply:
       'A commit needs the followers’ replies. Write “{A} commits x=1, client’s reply lost”, or for a follower, “{A} appends x=1” and “{A} replicates to {B}, reply lost”.',
     unknownField: '“{found}” cannot be set. These can: {expected}.',
+    numberTooLarge: '{found} is too large. A term or an index can be at most {expected}.',
+    noForecast:
+      'A script cannot ask this about the future. Ask “{expected}”. To let the cluster run first, write “time passes” above it.',
+    mayBeHeader:
+      '“{found}” is read as a server. If this row is the header of the table, write “index” instead. If it is a server, name it in a “servers:” line.',
     badAssignment: 'This value cannot be set like that. Write a line such as “{expected}”.',
     noSuchEntry: 'This log has no entry {found} yet. Set a whole entry, as in “set {A}.log[1] = x=1 of term 2”.',
     noReach: 'To cut one direction, write “{A} cannot reach {B}”. To cut both, write “{A} is cut off from {B}”.',

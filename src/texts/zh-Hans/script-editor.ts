@@ -59,7 +59,7 @@ export const scriptEditor = {
     whoLeads: '列出领导者及其任期。',
     hasTerm: '检查服务器的任期。',
     showLog: '列出服务器的条目。',
-    showCommitIndex: '询问服务器知道已提交到哪里。',
+    showVariable: '询问服务器某个变量的值。',
     expect: '检查关于状态的任意条件。',
     listSafe: '询问哪些条目是以后每一任领导者都有的。',
     listCommitted: '询问哪些条目已被领导者提交。',

@@ -79,6 +79,9 @@ export const scriptTexts = {
     isDown: '{server} 已崩溃。',
     nobodyLeads: '没有领导者。',
     termIs: '{server} 处于任期 {value}。',
+    variable: '{expression} 的值是 {value}。',
+    onlyOnLeader: '只有领导者才保存 {value}，每个跟随者对应一个值。',
+    onlyForFollowers: '{server} 只为其他服务器保存 {value}。',
     commitIndexIs: '{server} 的提交索引是 {value}。',
     logIs: '{server} 的日志（含任期）：{value}。',
     logIsEmpty: '{server} 的日志是空的。',
@@ -264,6 +267,10 @@ export const scriptTexts = {
     whichReply:
       '提交需要跟随者的应答。请写“{A} commits x=1, client’s reply lost”；如果指跟随者的应答，请写“{A} appends x=1”和“{A} replicates to {B}, reply lost”。',
     unknownField: '“{found}”不能设置。可以设置的有：{expected}。',
+    numberTooLarge: '{found} 太大了。任期或索引最大为 {expected}。',
+    noForecast: '脚本不能这样询问将来。请问“{expected}”。要让集群先运行，请在它上面写“time passes”。',
+    mayBeHeader:
+      '“{found}”被当作一台服务器。如果这一行是表头，请改写为“index”。如果它是服务器，请在“servers:”行中列出它。',
     badAssignment: '这个值不能这样设置。请写“{expected}”这样的一行。',
     noSuchEntry: '这个日志还没有条目 {found}。请设置整个条目，例如“set {A}.log[1] = x=1 of term 2”。',
     noReach: '要切断一个方向，请写“{A} cannot reach {B}”。要双向切断，请写“{A} is cut off from {B}”。',

@@ -368,6 +368,14 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   commitsLater: hasCommitted,
   commitsEarlier: (run, said) => !hasCommitted(run, said),
   commitIndexIs: hasCommitIndex,
+  onlyForFollowers: (run, { server }) => run.is(server).role === 'leader',
+  onlyOnLeader: (run, { server }) => run.is(server).role !== 'leader',
+  variable: (run, { remark }) => {
+    if (remark.key !== 'variable') return false;
+    const { expression, actual } = remark;
+    const literal = /^S\d$/.test(String(actual)) ? actual : JSON.stringify(actual);
+    return run.reach(`expect ${expression} == ${literal}`) !== null;
+  },
   committedUpTo: hasCommitIndex,
   lacksQuorum: (run, { server }) => !isMajority(run.is(server), (id) => canFollow(run, server, id)),
   needsOwnEntry: (run, { server }) => run.is(server).log.lastTerm < run.is(server).currentTerm,

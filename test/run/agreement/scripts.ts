@@ -192,7 +192,10 @@ function drawStepWithReason(dice: RandomStream, world: World, value: number): st
     [1, `${server} tries to ${dice.pick(['refuse', 'vote for'])} ${other}${dice.pick(['', ' anyway'])}`],
     [2, `can ${entry} be lost?`],
     [2, dice.pick([`is ${entry} committed?`, `who has ${entry}?`, `does ${server} have ${entry}?`, 'who can win?'])],
-    [1, `what is ${server}'s ${dice.pick(['role', 'term', 'log', 'commit index'])}?`],
+    [
+      1,
+      `what is ${server}'s ${dice.pick(['role', 'term', 'log', 'commit index', 'votedFor', 'matchIndex', 'lastApplied'])}?`,
+    ],
   ]);
 }
 

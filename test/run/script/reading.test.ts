@@ -99,3 +99,20 @@ test('no further word is reserved, because a released script may use it as a nam
     .split(' ');
   expect([...words].filter((word) => !released.includes(word))).toEqual([]);
 });
+
+test.each([
+  ['Chinese brackets', 'P：【1，2】\nQ：【】', 'P: 1 2\nQ: -'],
+  ['enclosed numbers', '①S2 wins\n⑵ S2 crashes\n❸、S3 wins', 'S2 wins\nS2 crashes\nS3 wins'],
+  ["Slack's code block", '```servers: 5\nS2 wins\nexpect leader(S2)```', 'servers: 5\nS2 wins'],
+  ['a code block of one line', '```S2 wins```', 'S2 wins'],
+  ["Word's bullets", 'o\tservers: 5\no\tS2 wins\n§\tS2 crashes', 'servers: 5\nS2 wins\nS2 crashes'],
+  ["Word's soft breaks", '# Title\vS2 wins\vS2 crashes', 'S2 wins\nS2 crashes'],
+  ['the log of a server called o', 'n\t1\no\t1\t2', 'n: 1\no: 1 2'],
+  ['a step of a server called o', 'servers: n o p\no\twins', 'S2 wins'],
+])('a pasted script with %s is read like the clean one', (_, pasted, clean) => {
+  const read = compileScript(pasted);
+  const expected = compileScript(clean);
+  assert(read.ok && expected.ok);
+  expect(stateHash(read.value.world)).toBe(stateHash(expected.value.world));
+  expect(read.value.notes).toEqual([]);
+});

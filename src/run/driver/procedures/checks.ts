@@ -117,22 +117,10 @@ function explainDelayedCopy(driver: ScriptDriver, entry: KnownEntry): Remark[] {
   return [{ key: 'inDelayedMessage', server: carrier.from, others: [carrier.to], value: formatEntry(entry) }];
 }
 
-export function answerCommitIndex(driver: ScriptDriver, { server }: InstructionArguments['showCommitIndex']): void {
-  const state = driver.serverAt(server);
-  driver.remarks.push(
-    state === null ? { key: 'isDown', server } : { key: 'commitIndexIs', server, value: state.commitIndex },
-  );
-}
-
 export function answerLog(driver: ScriptDriver, { server }: InstructionArguments['showLog']): void {
   const { log } = driver.state(server);
   const name = (id: number): string => driver.names[id - 1] ?? formatAddress(id);
   const cells = log.toArray().map(({ term, command }) => `[${term} ${formatCommandLabel(command, name)}]`);
   if (log.baseIndex > 0) driver.remarks.push({ key: 'compactedUpTo', server, value: log.baseIndex });
   driver.remarks.push({ key: cells.length > 0 ? 'logIs' : 'logIsEmpty', server, value: cells.join(' ') });
-}
-
-export function checkCondition({ run }: ScriptDriver, { condition }: InstructionArguments['expect']): void {
-  const scope = { step: run.step, nowUs: run.nowUs, hosts: run.hosts, event: null, broken: [] };
-  if (condition.read(scope) !== true) throw new Refusal({ key: 'isFalse' });
 }

@@ -16,6 +16,7 @@ import type { Instruction, QuestionArguments } from '../instructions.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import * as checks from './checks.ts';
 import { explainUncommitted } from './commands.ts';
+import { answerVariable, checkCondition } from './variables.ts';
 import { answerCanWin, explainWhoCanWin } from './winners.ts';
 
 /** Answers a question or a check in `driver.remarks`. Returns why a check is false, or else null. */
@@ -49,8 +50,8 @@ const QUICK_ANSWERS: {
   whoLeads: checks.answerWhoLeads,
   hasTerm: checks.checkTerm,
   showLog: checks.answerLog,
-  showCommitIndex: checks.answerCommitIndex,
-  expect: checks.checkCondition,
+  showVariable: answerVariable,
+  expect: checkCondition,
   whoCanWin: (driver) => driver.remarks.push(...explainWhoCanWin(driver)),
   canWin: answerCanWin,
 };

@@ -1,9 +1,10 @@
 import { isWithinEdits } from '../../../base/closest-name.ts';
 import { SWITCH_NAMES } from '../../../raft/switches.ts';
 import { type ProblemKey, ScriptError } from '../problems.ts';
-import type { SourceLine } from '../source-lines.ts';
+import type { SourceLine } from '../source-line.ts';
 import { listStems } from '../tokens.ts';
-import { EMPTY_CELL, type SetupLine, SYMBOLIC_NAME, splitItems } from './lines.ts';
+import { INDEX_TITLE, isColumnTitle, NAME_TITLE } from './column-titles.ts';
+import { EMPTY_CELL, parseSetupLine, type SetupLine, SYMBOLIC_NAME, splitItems } from './lines.ts';
 
 /** Without `servers:`, the starting logs name the servers. This tells them from headings and misspelt settings. */
 
@@ -31,14 +32,50 @@ function getFamily(name: string): string {
   return /^(.*?)(?:\d+|(?<=[a-z_-])[A-Z]|(?<=[_-])[a-z])$/.exec(name)?.[1]?.toLowerCase().concat('#') ?? 'word';
 }
 
+function isCounting(cells: readonly string[]): boolean {
+  return cells.length > 0 && cells.every((cell, offset) => Number(cell) === Number(cells[0]) + offset);
+}
+
 /** The header of a table counts over all its columns: from 1, or from a number with which no log begins. */
 function isIndexRow(line: SetupLine, [first, ...rows]: readonly SetupLine[]): boolean {
   const cells = splitItems(line.value);
   const coversRows = rows.length > 0 && rows.every(({ value }) => splitItems(value).length <= cells.length);
   const start = Number(cells[0]);
-  const isCounting = cells.length > 2 && cells.every((cell, offset) => Number(cell) === start + offset);
   const mayBeLog = start !== 1 && rows.some(({ value }) => splitItems(value)[0] === cells[0]);
-  return line === first && coversRows && isCounting && !mayBeLog;
+  return line === first && coversRows && cells.length > 1 && isCounting(cells) && !mayBeLog;
+}
+
+/** Beside a server with such a name, "replica" and "peer" can be servers too. */
+const ROLE_NAME = /^(?:primary|secondary|master|backup|standby|leader|follower)$/i;
+
+/** Reads "Peer 1 2" or "索引 1 2" above the logs as an index row, unless the word may name a server. */
+export function parseTitledHeader(source: SourceLine, sources: readonly SourceLine[]): SetupLine | null {
+  const line = parseSetupLine(source);
+  if (line?.kind !== 'log' || line.asLeader !== undefined) return null;
+  if (!NAME_TITLE.test(line.name) && !INDEX_TITLE.test(line.name)) return null;
+
+  const others = sources.filter((other) => other !== source);
+  if (isMentioned(line.name, others)) return null;
+
+  const setup = sources.flatMap((other) => (other === source ? line : (parseSetupLine(other) ?? [])));
+  const logs = setup.filter(({ kind }) => kind === 'log');
+  const mayBeRole = /^(?:replica|peer|member)$/i.test(line.name) && logs.some(({ name }) => ROLE_NAME.test(name));
+  if (mayBeRole || !isIndexRow(line, logs)) return null;
+  return { ...line, kind: 'indexes', name: 'index', value: splitItems(line.value)[0] ?? '' };
+}
+
+/** Returns the first log if it could just as well be the header of its table. */
+export function findPossibleHeader(setup: readonly SetupLine[], steps: readonly SourceLine[]): SetupLine | null {
+  const logs = setup.filter(({ kind }) => kind === 'log');
+  const [first, ...rows] = logs;
+  if (first === undefined || rows.length === 0 || setup.some(({ kind }) => kind === 'indexes')) return null;
+
+  const others = [...setup, ...steps].filter((other) => other !== first);
+  if (first.asLeader !== undefined || getFamily(first.name) !== 'word' || isMentioned(first.name, others)) return null;
+
+  if (isColumnTitle(first.name)) return isCounting(splitItems(first.value)) ? first : null;
+  const standsOut = rows.every(({ name }) => getFamily(name) !== 'word');
+  return standsOut && isIndexRow(first, logs) ? first : null;
 }
 
 /** "N: 3" or "Q:" above A, B and C does not continue their series. */
@@ -86,7 +123,7 @@ export function requireServerLine(line: SetupLine, logs: readonly SetupLine[], o
   // An instruction that says S1 would mean this line's server, as in "n: 5" above "S1 wins".
   const isSymbol = SYMBOLIC_NAME.test(found) && terms.length > 0 && (logs.length > 1 || !isMentioned('S1', others));
 
-  if (isParameter(line, siblings) || (!hasSibling && isIndexRow(line, logs)))
+  if (isParameter(line, siblings) || (!hasSibling && terms.length > 2 && isIndexRow(line, logs)))
     throw new ScriptError({ key: 'notAServer', found });
 
   const isLog = terms.length > 1 || hasSibling || isSymbol || isShortLog(line, logs);

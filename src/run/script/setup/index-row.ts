@@ -1,6 +1,6 @@
 import type { LogEntryTerms } from '../../reachability/tree.ts';
 import { ScriptError } from '../problems.ts';
-import type { SourceLine } from '../source-lines.ts';
+import type { SourceLine } from '../source-line.ts';
 import { isMentioned } from './headings.ts';
 import { parseSetupLine, type SetupLine, splitItems, stripCellMarkup } from './lines.ts';
 

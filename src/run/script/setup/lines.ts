@@ -1,5 +1,5 @@
 import { SWITCH_NAMES } from '../../../raft/switches.ts';
-import type { SourceLine } from '../source-lines.ts';
+import type { SourceLine } from '../source-line.ts';
 
 /** The lines that describe the cluster before anything happens. The first pattern that matches decides. */
 export const SETUP_LINES = {

@@ -3,7 +3,7 @@ import { LIMITS } from '../../scenario/schema.ts';
 import { listAddedServers } from '../added-servers.ts';
 import { readEachLine } from '../parse.ts';
 import { ScriptError, type ScriptProblem } from '../problems.ts';
-import type { SourceLine } from '../source-lines.ts';
+import type { SourceLine } from '../source-line.ts';
 import { parseCount } from '../tokens.ts';
 import { expandNumber, findServer, isKeyword } from '../vocabulary.ts';
 import { isMentioned, requireServerLine } from './headings.ts';

@@ -1,14 +1,12 @@
 import { ScriptError } from '../problems.ts';
-import type { SourceLine } from '../source-lines.ts';
+import type { SourceLine } from '../source-line.ts';
 import { isKeyword } from '../vocabulary.ts';
+import { INDEX_TITLE, LOG_TITLE, NAME_TITLE } from './column-titles.ts';
 import { isNamelessLog } from './index-row.ts';
 import { findColumn, parseSetupLine, type SetupLine, SYMBOLIC_NAME, splitItems, stripCellMarkup } from './lines.ts';
 
 /** Tables with words in their header, and those whose shape does not fit one row of terms for each server. */
 
-const NAME_TITLE = /^(?:servers?|nodes?|name|id|replica|peer)$/i;
-const LOG_TITLE = /^(?:logs?|terms|(?:log )?entries|log terms)(?: *\(.*\))?$/i;
-const INDEX_TITLE = /^(?:log )?(?:index|idx|entry|slot|pos|position)$/i;
 const NUMBERED_TITLE = /^(?:index|idx|entry|slot) *(\d+)$/i;
 const OWN_TERM = / *\((?:(?:follower|candidate),? *)?(?:in )?(?:current ?)?term *[=:]? *(\d+)\)/i;
 
