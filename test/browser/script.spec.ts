@@ -271,6 +271,18 @@ for (const closesEditor of [false, true]) {
   });
 }
 
+test('soft line breaks become lines, from an on-screen keyboard and from the clipboard', async ({ page }) => {
+  await openPage(page, '');
+  await click(page, en.actionBar.script);
+  await getEditor(page).fill('servers: 5\vS2 wins');
+  await getEditor(page).evaluate((editor) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', '\vS2 crashes\u2028S3 wins');
+    editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  });
+  await expect(getLines(page)).toHaveText([/servers: 5/, /S2 wins/, /S2 crashes/, /S3 wins/]);
+});
+
 test('what was clicked opens as a script, which can be changed and shared', { tag: '@release' }, async ({
   page,
   browser,

@@ -11,6 +11,7 @@ import { type Annotation, EditorState, type Extension, Transaction } from '@code
 import { BlockType, EditorView, keymap, lineNumbers, placeholder, type ViewUpdate } from '@codemirror/view';
 import { useLayoutEffect, useRef } from 'react';
 import { clamp } from '../../base/clamp.ts';
+import { normalizeLineBreaks } from '../../run/script/source-lines.ts';
 import { listCompletions } from '../../run/script/writing/completion.ts';
 import { searchRuleLines } from '../../texts/describe/rule-search.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -61,9 +62,10 @@ function acceptFirstCompletion(view: EditorView): boolean {
  */
 function insertAcrossLines({ inputType, data }: InputEvent, view: EditorView): boolean {
   if (inputType !== 'insertText' || data === null || view.composing) return false;
-  if (view.state.selection.main.empty && !data.includes('\n')) return false;
+  const text = normalizeLineBreaks(data);
+  if (view.state.selection.main.empty && !text.includes('\n')) return false;
 
-  view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+  view.dispatch(view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
   return true;
 }
 
@@ -121,6 +123,8 @@ function createExtensions(texts: Messages, onTyping: TypingListener): Extension 
     lineNumbers(),
     history(),
     annotationField,
+    // The editor must count lines as the parser does, or verdicts would stand beside the wrong ones.
+    EditorView.clipboardInputFilter.of(normalizeLineBreaks),
     placeholder(scriptEditor.placeholder),
     // Nothing is selected at first, so that Enter ends the line as it was typed.
     autocompletion({

@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '../../base/result.ts';
+import { normalizeLineBreaks } from '../../run/script/source-lines.ts';
 import type { ExampleName } from '../../run/script/writing/examples.ts';
 import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../../run/transcription/write-run.ts';
 import { runWork } from '../../scheduler/run-work.ts';
@@ -39,7 +40,8 @@ export async function prepareOpening(example?: ExampleName): Promise<Result<Init
   const { scenario, cursor } = state;
   const timeline = currentTimeline(state);
 
-  let opening: InitialEditorText = { text: savedScripts.get()[0] ?? getExample('takeover'), origin: 'elsewhere' };
+  const latest = normalizeLineBreaks(savedScripts.get()[0] ?? getExample('takeover'));
+  let opening: InitialEditorText = { text: latest, origin: 'elsewhere' };
   if (example !== undefined) opening = { text: getExample(example), origin: 'elsewhere' };
   else if (scenario.script !== undefined) opening = { text: scenario.script.text, origin: 'script' };
   else if (isWritableKind(timeline) && !isUntouched(state)) {

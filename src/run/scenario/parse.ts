@@ -63,7 +63,8 @@ export function parseScenarioText(text: string): Result<ScenarioWithWarnings, re
 }
 
 /** In Slack, the fences share a line with the contents, so a word after the first one need not name a language. */
-const OPENING_FENCE = /^[ \t]*(`{3,}|~{3,})(?:(?:json\w?|raft\w*|te?xt|plain\w*)\b|\w+(?=[ \t]*(?:$|[{#/])))?/im;
+const OPENING_FENCE =
+  /^[ \t]*(`{3,}|~{3,})(?:(?:json\w?|raft\w*|te?xt|plain\w*|ya?ml|js|sh|bash|md)\b|\w+(?=[ \t]*(?:$|[{#/])))?/im;
 
 /**
  * Extracts the contents of a Markdown code block, as copied from a chat or wiki. The text before it becomes spaces, so

@@ -32,11 +32,15 @@ export interface SplitScript {
   readonly firstSkippedLine: number | null;
 }
 
-/** Gives every line the same end, and replaces control characters, which a scenario cannot hold. Word's soft break is \v. */
+/** Gives every line the same end. Word's soft line break is a vertical tab. */
+export function normalizeLineBreaks(text: string): string {
+  return text.replace(/\r{0,2}\n|[\r\v\u2028\u2029]/g, '\n');
+}
+
+/** Also replaces control characters, which a scenario cannot hold. */
 export function normalizeScriptText(text: string): string {
-  return text
+  return normalizeLineBreaks(text)
     .replace(/^\ufeff/, '')
-    .replace(/\r{0,2}\n|[\r\v\u2028\u2029]/g, '\n')
     .replace(/[^\P{Cc}\n\t]/gu, ' ')
     .trimEnd();
 }
@@ -108,7 +112,10 @@ function removeLetterBullets(lines: readonly string[]): readonly string[] {
   const stripped = lines.map((line) => line.replace(LETTER_BULLET, '$1 '));
   const isNamed = stripped.some((line) => /(?:^|[\s,(|])o(?:$|[\s,:)|])/i.test(line));
   const hasLog = lines.some((line) => /^\s*o\t(?:[^\p{L}]*[^\p{L}\s]|empty)$/u.test(line.trimEnd()));
-  return isNamed || hasLog ? lines : stripped;
+  const isInRange = stripped.some(
+    (line) => SERVERS_KEYWORD.test(line) && /\b[g-o](?:[ .–-]|to){1,6}[o-w]\b/i.test(line),
+  );
+  return isNamed || isInRange || hasLog ? lines : stripped;
 }
 
 const NARRATION_KEYWORD = /^(say|note) *:/i;

@@ -7,15 +7,7 @@ import { appStore } from '../../../src/page/store/store.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { ANY, startingWith } from '../../message-patterns.ts';
-import {
-  app,
-  applyActions,
-  goToNextStop,
-  openDefaultRun,
-  openSceneAt,
-  seekStep,
-  seekToFirstEvent,
-} from '../page.tsx';
+import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(888, 460);

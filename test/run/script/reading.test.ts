@@ -108,6 +108,7 @@ test.each([
   ["Word's bullets", 'o\tservers: 5\no\tS2 wins\n§\tS2 crashes', 'servers: 5\nS2 wins\nS2 crashes'],
   ["Word's soft breaks", '# Title\vS2 wins\vS2 crashes', 'S2 wins\nS2 crashes'],
   ['the log of a server called o', 'n\t1\no\t1\t2', 'n: 1\no: 1 2'],
+  ['a range that includes o', 'servers: n-p\no\twins', 'S2 wins'],
   ['a step of a server called o', 'servers: n o p\no\twins', 'S2 wins'],
 ])('a pasted script with %s is read like the clean one', (_, pasted, clean) => {
   const read = compileScript(pasted);
