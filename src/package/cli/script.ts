@@ -2,13 +2,12 @@ import { runToCompletion } from '../../base/work.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
 import type { World } from '../../engine/cluster/types.ts';
-import { buildLogTableAt } from '../../run/driver/entry-fate.ts';
+import { buildAskedTable } from '../../run/moment/asked-table.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { isAnsweredByLogs } from '../../run/script/compile.ts';
 import { findScriptEnd } from '../../run/timeline/source-map.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { observeMoment } from '../../run/why-not/finding.ts';
 import type { DescribedLine, DescribedScript } from '../../texts/describe/script.ts';
 import { VERDICT_MARKS } from '../../texts/describe/script.ts';
 import { createHostNamer } from '../../texts/host-namer.ts';
@@ -79,8 +78,7 @@ export function formatScript({ scenario, compiled }: DescribedScript, lines: rea
 
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: last?.lastStep ?? 0 });
-  const moment = observeMoment(timeline, timeline.steps);
-  const table = runToCompletion(buildLogTableAt(moment, moment.violations.length > 0));
+  const table = runToCompletion(buildAskedTable(timeline, timeline.steps, compiled.lines.at(-1)));
   return [...output, ...formatLogTable(table, createHostNamer(scenario))];
 }
 

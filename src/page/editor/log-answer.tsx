@@ -1,13 +1,15 @@
 import { listCounted } from '../../run/timeline/tally.ts';
 import './log-answer.css';
-import { type KeyboardEvent, type MouseEvent, useCallback, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { buildVerdictTable } from '../../picture/figure/verdict-table.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { isQuorum } from '../../raft/configuration.ts';
-import { buildLogTableAt, findEntryFateAt } from '../../run/driver/entry-fate.ts';
+import { findEntryFateAt } from '../../run/driver/entry-fate.ts';
 import type { Ending, EntryEndings, LogTable } from '../../run/driver/fate-types.ts';
 import type { EntryId } from '../../run/logs/entry-copies.ts';
 import type { EntryVerdict } from '../../run/logs/entry-verdict.ts';
+import { buildAskedTable } from '../../run/moment/asked-table.ts';
+import type { PlayedLine } from '../../run/script/compile.ts';
 import { ClusterView } from '../../run/timeline/cluster-view.ts';
 import { observeMoment } from '../../run/why-not/finding.ts';
 import { findLatestConfiguration } from '../../run/why-not/stall.ts';
@@ -39,10 +41,14 @@ import type { AppState } from '../store/types.ts';
 const WORK_OPTIONS = { renderSliceMs: 20, isUrgent: true };
 const MAX_SCALE = { usual: 1.25, enlarged: 2.6 };
 
+function findPlayedLine(state: AppState): PlayedLine | undefined {
+  const line = getScriptLine(state) ?? 0;
+  return getRunScript(state)?.lines.findLast((played) => played.line <= line);
+}
+
 /** Returns the entry that the current line asks about, in the form of `data-open-entry`. */
 function findAskedEntry(state: AppState): string | null {
-  const line = getScriptLine(state) ?? 0;
-  const remarks = getRunScript(state)?.lines.findLast((played) => played.line <= line)?.remarks ?? [];
+  const remarks = findPlayedLine(state)?.remarks ?? [];
   const entry = remarks.find((remark) => remark.key === 'fate')?.fate.entry;
   return entry === undefined ? null : `${entry.index} ${entry.term}`;
 }
@@ -62,10 +68,15 @@ function reveal(): void {
   if (script !== null) revealAnswers(script);
 }
 
+interface LogAnswerProps {
+  /** The faults and members in words, where the ring is not shown. */
+  readonly note: ReactNode;
+}
+
 /** The answer to typed logs: who can win, and what becomes of each entry. */
-export default function LogAnswer() {
+export default function LogAnswer({ note }: LogAnswerProps) {
   const { mistake } = useText().scriptEditor.logs;
-  if (!useAppState(hasUnreadLogs)) return <Table />;
+  if (!useAppState(hasUnreadLogs)) return <Table note={note} />;
 
   return (
     <section className="log-answer">
@@ -74,7 +85,7 @@ export default function LogAnswer() {
   );
 }
 
-function Table() {
+function Table({ note }: LogAnswerProps) {
   const texts = useText();
   const name = useHostNamer();
   const { isEnlarged, hasHeadline } = useLayout();
@@ -86,10 +97,8 @@ function Table() {
   const [clicked, setClicked] = useState<{ readonly id: string; readonly instead: string | null } | null>(null);
   const [box, room] = useElementSize<HTMLDivElement>();
 
-  const build = useCallback(() => {
-    const moment = observeMoment(timeline, step);
-    return buildLogTableAt(moment, moment.violations.length > 0);
-  }, [timeline, step]);
+  const line = useAppState(findPlayedLine);
+  const build = useCallback(() => buildAskedTable(timeline, step, line), [timeline, step, line]);
   const table = useWork(build, WORK_OPTIONS);
 
   const selected = isHidden ? null : findOpenEntry(table, clicked?.instead === asked ? clicked.id : asked);
@@ -108,6 +117,7 @@ function Table() {
   return (
     <section className="log-answer" aria-label={texts.scriptTexts.logs.title} aria-busy={table === null}>
       {!isQuestionTheHeadline && <Summary table={isHidden ? null : table} />}
+      {note}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll long logs */}
       <div ref={box} className="log-answer-table" tabIndex={0}>
         {figure !== null && (

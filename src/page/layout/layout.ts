@@ -16,6 +16,8 @@ export interface SceneFacts {
   readonly isTableAlone: boolean;
   /** Whether the question is answered by tapping something in the primary pane. */
   readonly asksForTap: boolean;
+  /** What the displayed question rests on. Null without a question about Raft. */
+  readonly premises: { readonly hasLogs: boolean; readonly hasCuts: boolean } | null;
   /** Whether the run has no stops and belongs to no tool, so that no answers or cards need space. */
   readonly isFreePlay: boolean;
   readonly isFirstVisit: boolean;
@@ -54,6 +56,10 @@ export interface Layout {
   readonly beside: readonly PaneSlot[];
   /** Null in free play and in the debugger, where it is not known what the table will have to show. */
   readonly stage: Stage | null;
+  /** The slot below which a question's faults and members are put into words, because the ring may be out of sight. */
+  readonly premiseNote: 'main' | 'beside' | null;
+  /** Whether the ring stays when a script's table of verdicts replaces the server table. */
+  readonly hasRingWithVerdicts: boolean;
   /** If this is not null, the debugger replaces `main` and `beside`. */
   readonly debugger: {
     readonly story: PaneSlot;
@@ -157,6 +163,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const besideSlots = beside.map(toSlot);
   const mainSlot = toSlot(main);
   const activePanes = [mainSlot, ...besideSlots].map(({ active }) => active);
+  const stage = scene.needs === null || hasDebugger ? null : arrangeStage(scene.needs, activePanes, screen);
 
   return {
     shell: chooseShell(inputs),
@@ -165,7 +172,9 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     hasComparisonAnswer: view.whyNot !== null && !hasDebugger && screen !== 'projector',
     main: mainSlot,
     beside: besideSlots,
-    stage: scene.needs === null || hasDebugger ? null : arrangeStage(scene.needs, activePanes, screen),
+    stage,
+    premiseNote: placePremiseNote(mainSlot, inputs),
+    hasRingWithVerdicts: beside.length === 1 && keepsRingWithVerdicts(stage, inputs),
     debugger: hasDebugger ? arrangeDebugger(open, inputs) : null,
     hasHeadline,
     isDebugging: choice.isDebuggerOpen,
@@ -178,6 +187,19 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide'),
     table: describeTable(open.includes('logs'), inputs),
   };
+}
+
+function placePremiseNote(main: PaneSlot, { scene, screen }: Inputs): Layout['premiseNote'] {
+  if (scene.premises === null) return null;
+  if (main.active !== 'cluster') return 'main';
+  // On a projector, the style sheet can give the ring's place to the answers or to long logs.
+  return screen === 'projector' ? 'beside' : null;
+}
+
+/** A phone spends its height on the ring only for cuts, which no table shows. */
+function keepsRingWithVerdicts(stage: Stage | null, { scene, screen }: Inputs): boolean {
+  if (stage === null) return false;
+  return screen === 'phone' ? scene.premises?.hasCuts === true : !stage.hasLongLogs;
 }
 
 type Foot = Pick<
@@ -322,7 +344,9 @@ function arrangePhone(
 
 /** The active pane is the one that was requested last or, before any request, the one that frame or scene needs. */
 function createSlot(panes: readonly PaneId[], { view, scene, choice, given, wanted }: Inputs): PaneSlot {
-  const isPrimaryNeeded = !scene.isLesson && (scene.primaryPane !== 'logs' || scene.asksForTap);
+  // Words can stand in for the ring, but not for the logs.
+  const needsLogs = scene.asksForTap || scene.premises?.hasLogs === true;
+  const isPrimaryNeeded = !scene.isLesson && (scene.primaryPane !== 'logs' || needsLogs);
   const needed = given[0] ?? (isPrimaryNeeded ? scene.primaryPane : undefined);
   const [active = 'cluster'] = [...view.tabs, needed, ...panes].flatMap((name) =>
     panes.filter((pane) => pane === name),

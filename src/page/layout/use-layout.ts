@@ -1,6 +1,10 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { isDeepEqual } from '../../base/deep-equal.ts';
+import { createWeakCache } from '../../base/memoize.ts';
+import { areLogsPremise, findPremises } from '../../run/moment/premises.ts';
+import { NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import type { Scenario, TableColumn } from '../../run/scenario/types.ts';
+import { ClusterView } from '../../run/timeline/cluster-view.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { getRequestedView, getTablePlacement } from '../scene/focus.ts';
 import { narrator } from '../scene/narration.ts';
@@ -9,7 +13,7 @@ import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getSceneSurvey, type SceneSurvey } from '../scene/survey.ts';
 import { getBesideBranch } from '../store/comparison.ts';
 import { hasStops, isOwnRun } from '../store/current-run.ts';
-import { useAppState } from '../store/hooks.ts';
+import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { resizeViewport } from '../store/page-actions.ts';
 import type { PaneId } from '../store/pane-choice.ts';
 import { isScriptPresented } from '../store/script.ts';
@@ -50,6 +54,22 @@ function getStageNeeds(survey: SceneSurvey, scenario: Scenario): StageNeeds {
   };
 }
 
+const getCachedPremises = createWeakCache<SceneSurvey, SceneFacts['premises']>();
+
+/** They are taken where the question is asked, so that the layout holds until its answer has been read. */
+function getPremises(state: AppState, survey: SceneSurvey): SceneFacts['premises'] {
+  const question = getDisplayedQuestion(state);
+  if (question === null) return null;
+
+  return getCachedPremises(survey, [question.stopIndex], () => {
+    const asked = survey.positions[question.stopIndex]?.asked;
+    const world = asked ? survey.run.worldAt(asked.step) : getWorldAtCursor(state);
+    const view = new ClusterView(survey.run.spec, world);
+    const { partition, cuts } = findPremises(view, NOTHING_HIDDEN);
+    return { hasLogs: areLogsPremise(view, question.json), hasCuts: partition.length + cuts.length > 0 };
+  });
+}
+
 function getSceneFacts(state: AppState): SceneFacts {
   const lesson = getLessonPanes(state);
   const survey = getSceneSurvey(state);
@@ -63,6 +83,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     primaryPane: getPrimaryPane(state),
     isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs,
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
+    premises: survey === null || lesson !== null ? null : getPremises(state, survey),
     isFreePlay: !hasStops(state) && isOwnRun(state),
     isFirstVisit: state.firstVisit,
     isScriptOpen: state.scriptDraft !== null,

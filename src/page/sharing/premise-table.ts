@@ -7,6 +7,7 @@ import type { HiddenValues, ServerValue } from '../../run/questions/hidden-value
 import type { Premise } from '../../run/questions/quiz-item.ts';
 import type { TableColumn } from '../../run/scenario/types.ts';
 import type { ClusterView } from '../../run/timeline/cluster-view.ts';
+import { formatMembers } from '../../texts/describe/premises.ts';
 import type { TextContext } from '../store/text.ts';
 
 /** The servers and their logs as a table of plain text, for an exported question. */
@@ -121,12 +122,6 @@ function describeEntry(log: Log, index: number, input: TableInput): string {
   return label === '' ? String(term) : String(term) + text.common.signs.colon + label;
 }
 
-function describeConfiguration({ voters, old, learners }: Configuration, { text, name }: TextContext): string {
-  const { premises, common } = text;
-  const list = (servers: readonly number[]): string => servers.map(name).join(common.signs.name);
-  if (voters.length === 0) return EMPTY_CELL;
-
-  const parts = [old === null ? premises.voters(list(voters)) : premises.joint(list(old), list(voters))];
-  if (learners.length > 0) parts.push(premises.learners(list(learners)));
-  return parts.join(common.signs.saying);
+function describeConfiguration(configuration: Configuration, context: TextContext): string {
+  return configuration.voters.length === 0 ? EMPTY_CELL : formatMembers(configuration, context);
 }

@@ -3,6 +3,7 @@ import { type ClusterEnvelope, ELECTION_TIMER } from '../../engine/cluster/types
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { listNotRaftReasons } from '../../picture/figure/not-raft.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES } from '../../raft/switches.ts';
+import { findPremises } from '../../run/moment/premises.ts';
 import type { RunStop } from '../../run/questions/answer.ts';
 import {
   findHiddenValues,
@@ -15,8 +16,9 @@ import { isClaimChoice, type Scenario } from '../../run/scenario/types.ts';
 import { findPartition } from '../../run/story/network.ts';
 import { ClusterView } from '../../run/timeline/cluster-view.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { formatHostList, formatPartitionGroups } from '../../texts/describe/event-context.ts';
+import { formatHostList } from '../../texts/describe/event-context.ts';
 import { describeWireMessage } from '../../texts/describe/message.ts';
+import { describeCuts } from '../../texts/describe/premises.ts';
 import type { TextContext } from '../store/text.ts';
 import { buildPremiseTable } from './premise-table.ts';
 
@@ -53,7 +55,7 @@ export function buildPremises(question: AskedQuestion, texts: TextContext): Pick
   if (start !== null) premises.push(start);
   premises.push(...steps);
   if (start === null || hasActed) premises.push(now.table);
-  premises.push(...toParagraph(describeCuts(view, texts)));
+  premises.push(...toParagraph(describeCuts(findPremises(view, hidden), texts)));
   if (!hidesServerState(hidden)) premises.push(...describeMessages(view, stop, texts));
   premises.push(...toParagraph(describeAssumptions(view, stop, hidden, texts)), ...remark);
 
@@ -132,19 +134,6 @@ function describeStep(stop: RunStop, { text, localize }: TextContext): string {
   if (action !== '' && stop.isAttempt === true) sentences.push(text.premises.refused);
   if (comment !== '') sentences.push(comment);
   return sentences.join(' ');
-}
-
-function describeCuts(view: ClusterView, { text, name }: TextContext): string {
-  const context = { name, texts: text };
-  const groups = findPartition(view.world);
-  if (groups !== null) return groups.length > 1 ? text.premises.partition(formatPartitionGroups(groups, context)) : '';
-
-  const sentences: string[] = [];
-  for (const from of view.serverIds) {
-    const unreachable = view.serverIds.filter((to) => to !== from && view.isCut(from, to));
-    if (unreachable.length > 0) sentences.push(text.premises.cut(name(from), formatHostList(unreachable, context)));
-  }
-  return sentences.join(text.betweenSentences);
 }
 
 /** A script's steps do not say which messages are left over. A timed scene's own texts name those that matter. */

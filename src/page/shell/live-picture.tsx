@@ -44,6 +44,11 @@ export default function LivePicture({ screen }: { readonly screen?: ScreenSize }
 }
 
 const LogAnswer = lazyComponent(() => import('../editor/log-answer.tsx'));
+const PremiseNote = lazyComponent(
+  () => import('./premise-note.tsx'),
+  'part',
+  () => null,
+);
 const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx'));
 
 function Foot({ layout }: { readonly layout: Layout }) {
@@ -64,14 +69,13 @@ function Foot({ layout }: { readonly layout: Layout }) {
 
 /** In a scene, the table of verdicts comes with the answers, and the ring stays where it is if both fit. */
 function LogAnswerArea({ layout, asks }: { readonly layout: Layout; readonly asks: ReactNode }) {
-  const { stage, screen, main, beside } = layout;
+  const { main, hasRingWithVerdicts } = layout;
   const isScene = useAppState(hasStops);
-  const hasRing = stage?.hasLongLogs === false && beside.length === 1 && screen !== 'phone';
 
   return (
     <>
-      {hasRing && <PaneRegion slot={main} isMain />}
-      <LogAnswer />
+      {hasRingWithVerdicts && <PaneRegion slot={main} isMain />}
+      <LogAnswer note={!hasRingWithVerdicts && <PremiseNote />} />
       {isScene && asks}
     </>
   );
@@ -120,13 +124,13 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
       {isReplaced && <LogAnswerArea layout={layout} asks={asks} />}
       {!isReplaced && areas === null && (
         <>
-          <PaneRegion slot={main} isMain />
+          <PaneRegion slot={main} isMain note={layout.premiseNote === 'main' && <PremiseNote />} />
           {!hasTabs && layout.table.canUnfold && <UnfoldTableButton />}
           {asks}
           {beside.length > 0 && (
             <div className="live-panels">
               {beside.map((slot) => (
-                <PaneRegion key={slot.panes[0]} slot={slot} />
+                <PaneRegion key={slot.panes[0]} slot={slot} note={layout.premiseNote === 'beside' && <PremiseNote />} />
               ))}
             </div>
           )}

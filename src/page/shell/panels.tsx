@@ -77,8 +77,14 @@ interface SlotProps {
   readonly isMain?: boolean;
 }
 
+interface RegionProps extends SlotProps {
+  readonly content?: ReactNode;
+  /** Goes below the pane. */
+  readonly note?: ReactNode;
+}
+
 /** Shows the active pane of a slot, or other content in its place. */
-export function PaneRegion({ slot, isMain = false, content }: SlotProps & { readonly content?: ReactNode }) {
+export function PaneRegion({ slot, isMain = false, content, note }: RegionProps) {
   const { panes, active, isClosable } = slot;
   // In a long run, defer mounting the content to an interruptible render. Not during playback, whose updates would keep
   // interrupting it.
@@ -104,6 +110,7 @@ export function PaneRegion({ slot, isMain = false, content }: SlotProps & { read
       >
         <ErrorBoundary key={active}>{isReady && (content ?? <Content />)}</ErrorBoundary>
       </div>
+      {note}
     </section>
   );
 }

@@ -1,15 +1,20 @@
 import { runToCompletion } from '../../base/work.ts';
-import { buildLogTableAt } from '../../run/driver/entry-fate.ts';
+import { buildAskedTable } from '../../run/moment/asked-table.ts';
+import { findPremises } from '../../run/moment/premises.ts';
 import { compileScript } from '../../run/script/compile.ts';
 import { isAnsweredByVerdicts } from '../../run/script/verdict-questions.ts';
+import { ClusterView } from '../../run/timeline/cluster-view.ts';
 import { findScriptEnd } from '../../run/timeline/source-map.ts';
-import { observeMoment } from '../../run/why-not/finding.ts';
 import { describeTableVerdicts, describeTableWinners } from '../../texts/describe/log-table.ts';
+import { describePremises } from '../../texts/describe/premises.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { wrapText } from '../layout/text-metrics.ts';
 import { type Figure, groupAt } from './mark.ts';
-import type { FigureInput } from './subject.ts';
+import { captionAt, type FigureInput } from './subject.ts';
 import { buildVerdictTable } from './verdict-table.ts';
 
 const MARGIN = 16;
+const LINE_HEIGHT = 20;
 const DEFAULT_WIDTH = 960;
 
 /** Returns the table of verdicts if a script's logs are its answer at this moment, and otherwise null. */
@@ -29,8 +34,8 @@ export function buildLogAnswerFigure({
   const line = script.lines.findLast(({ lastStep }) => lastStep === step)?.line ?? 0;
   if (!compiled.ok || !isAnsweredByVerdicts(compiled.value, line)) return null;
 
-  const moment = observeMoment(timeline, step);
-  const table = runToCompletion(buildLogTableAt(moment, moment.violations.length > 0));
+  const asked = compiled.value.lines.findLast((played) => played.line <= line);
+  const table = runToCompletion(buildAskedTable(timeline, step, asked));
   const isHidden = compiled.value.hidesAnswers || hidden.commitment;
   const figure = buildVerdictTable(table, {
     timeline,
@@ -41,15 +46,21 @@ export function buildLogAnswerFigure({
     room: { width: room ?? DEFAULT_WIDTH, height: Infinity },
   });
 
+  const premises = findPremises(new ClusterView(timeline.spec, timeline.worldAt(step)), hidden);
+  const note = describePremises(premises, { name, text });
+  const noteLines = wrapText(note, FontSize.label, figure.width).map((content, row) =>
+    captionAt(0, figure.height + (row + 0.5) * LINE_HEIGHT, content, { size: FontSize.label, ink: 'text' }),
+  );
+
   const context = { name, texts: text };
-  const answer: string[] = [];
+  const answer: string[] = note === '' ? [] : [note];
   if (!isHidden) answer.push(describeTableWinners(table, context), ...describeTableVerdicts(table, context));
 
   return {
     title: figure.title,
     description: answer.join(text.betweenSentences),
     width: figure.width + 2 * MARGIN,
-    height: figure.height + MARGIN,
-    marks: [groupAt({ x: MARGIN, y: MARGIN / 2 }, figure.marks)],
+    height: figure.height + noteLines.length * LINE_HEIGHT + MARGIN,
+    marks: [groupAt({ x: MARGIN, y: MARGIN / 2 }, [...figure.marks, ...noteLines])],
   };
 }

@@ -32,6 +32,8 @@ type Cell = LogTableRow['cells'][number] & { readonly command: string };
 
 interface Row extends LogTableRow {
   readonly baseTerm: number;
+  /** "crashed" or "frozen". Empty for a running server. */
+  readonly condition: string;
   readonly cells: readonly Cell[];
 }
 
@@ -65,15 +67,19 @@ interface Grid {
 }
 
 /** Labels the entries as the server table does. */
-function labelRows({ rows }: LogTable, { timeline, step, name }: VerdictTableOptions): Row[] {
-  const servers = listRaftStates(timeline.worldAt(step));
+function labelRows({ rows }: LogTable, { timeline, step, name, text }: VerdictTableOptions): Row[] {
+  const world = timeline.worldAt(step);
+  const servers = listRaftStates(world);
   return rows.map((row) => {
     const log = servers.find(({ id }) => id === row.server)?.log;
     const cells = row.cells.map((cell) => {
       const entry = log?.entryAt(cell.index);
       return { ...cell, command: entry === undefined ? '' : formatEntryLabel(timeline.spec, cell.index, entry, name) };
     });
-    return { ...row, baseTerm: log?.baseTerm ?? 0, cells };
+
+    const isUp = world.hosts.some(({ address, up }) => address === row.server && up);
+    const fault = isUp ? text.common.paused : text.scriptTexts.logs.crashed;
+    return { ...row, baseTerm: log?.baseTerm ?? 0, condition: row.isRunning ? '' : fault, cells };
   });
 }
 
@@ -84,10 +90,10 @@ function layOut(table: LogTable, rows: readonly Row[], { name, text, room }: Ver
   const firstIndex = Math.max(1, Math.min(...rows.map(({ baseIndex }) => baseIndex)));
   const columns = Math.max(1, ...rows.map(({ baseIndex, cells }) => baseIndex + cells.length - firstIndex + 1));
 
-  const crashedWidth = rows.some(({ isRunning }) => !isRunning)
-    ? estimateMaxTextWidth(logs.crashed, FontSize.caption) + 4
+  const conditionWidth = rows.some(({ isRunning }) => !isRunning)
+    ? Math.max(...rows.map(({ condition }) => estimateMaxTextWidth(condition, FontSize.caption))) + 4
     : 0;
-  const left = measure(rows.map(({ server }) => name(server))) + crashedWidth + 8;
+  const left = measure(rows.map(({ server }) => name(server))) + conditionWidth + 8;
   const outlookWidth = Math.max(
     estimateMaxTextWidth(getOutlookHeading(table, { texts: text }), FontSize.caption),
     measure([logs.canWin, ...rows.map((row) => describeOutlook(row, { texts: text }))]),
@@ -172,7 +178,7 @@ function drawRow(row: Row, grid: Grid, options: VerdictTableOptions, shown: Set<
   const strong = { size: FontSize.body, ink: 'text', isStrong: true } as const;
 
   const marks: FigureMark[] = [captionAt(0, middle, name(row.server), strong)];
-  if (!row.isRunning) marks.push(captionAt(grid.left - 8, middle, logs.crashed, { anchor: 'end' }));
+  if (!row.isRunning) marks.push(captionAt(grid.left - 8, middle, row.condition, { anchor: 'end' }));
   if (row.baseIndex >= grid.firstIndex) {
     const width = getCellX(grid, row.baseIndex + 1) - grid.left - CELL_GAP;
     marks.push(drawSnapshotCard({ x: grid.left, y: 0, width, height: size.height }, row, '', text));

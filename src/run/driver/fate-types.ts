@@ -65,6 +65,8 @@ export interface LogTable {
   readonly safeIndex: number;
   /** Whether a server is stopped or a connection is cut, so that the rows differ from who can win now. */
   readonly assumesRepairs: boolean;
+  /** Whether the rows say instead who can win now, while those faults last. */
+  readonly countsFaults?: boolean;
   /** Whether a safe or doomed entry is so only while the members do not change. */
   readonly assumesFixedMembers: boolean;
 }

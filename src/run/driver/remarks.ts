@@ -214,3 +214,10 @@ export class Refusal extends Error {
     this.remarks = remarks;
   }
 }
+
+/** Lists the servers that an answer says can win as things stand. Null if it does not say, as for "who will win?". */
+export function listPresentWinners(remarks: readonly Remark[]): ServerId[] | null {
+  const aboutNow = remarks.filter(({ key }) => key === 'canWin' || key === 'canWinInSilence' || key === 'nobodyCanWin');
+  if (aboutNow.length === 0) return null;
+  return aboutNow.flatMap((remark) => ('others' in remark ? (remark.others ?? []) : [])).sort((a, b) => a - b);
+}

@@ -76,19 +76,23 @@ function listRuns({ rows }: LogTable, verdict: EntryVerdict): EntryRun[] {
   return runs;
 }
 
-export function describeTableWinners({ rows, assumesRepairs }: LogTable, context: Context): string {
-  const { logs } = context.texts.scriptTexts;
+export function describeTableWinners({ rows, assumesRepairs, countsFaults }: LogTable, context: Context): string {
+  const { logs, remarks } = context.texts.scriptTexts;
   const winners = rows.filter(({ canWin }) => canWin).map(({ server }) => server);
-  if (winners.length === 0) return logs.noWinner;
+  if (winners.length === 0) return countsFaults === true ? remarks.nobodyCanWin : logs.noWinner;
 
   const names = formatHostList(winners, context);
-  const { canWinLater } = context.texts.scriptTexts.remarks;
-  return assumesRepairs ? fillTemplate(canWinLater, { others: names }) : fillTemplate(logs.winners, { names });
+  if (countsFaults === true) return fillTemplate(remarks.canWin, { others: names });
+  return assumesRepairs ? fillTemplate(remarks.canWinLater, { others: names }) : fillTemplate(logs.winners, { names });
 }
 
 /** Returns the heading of the column that says who can win. */
-export function getOutlookHeading({ assumesRepairs }: LogTable, { texts }: Pick<Context, 'texts'>): string {
+export function getOutlookHeading(
+  { assumesRepairs, countsFaults }: LogTable,
+  { texts }: Pick<Context, 'texts'>,
+): string {
   const { logs } = texts.scriptTexts;
+  if (countsFaults === true) return logs.canWinNow;
   return assumesRepairs ? logs.canWinLater : logs.canWin;
 }
 
@@ -127,5 +131,7 @@ export function describeCommittedEntries(committedIndex: number, possibleIndex: 
 export function describeOutlook({ canWin, tally }: LogTableRow, { texts }: Pick<Context, 'texts'>): string {
   const { logs } = texts.scriptTexts;
   if (listVoters(tally).length === 0) return logs.notMember;
+  // A candidate can win with votes that were cast before a fault, which the tally of a new term lacks.
+  if (canWin && !tally.isEnough) return logs.yesWithoutCount;
   return fillTemplate(canWin ? logs.yes : logs.no, { count: formatTally(tally, texts) });
 }

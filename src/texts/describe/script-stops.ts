@@ -1,7 +1,7 @@
 import type { AttachedScript } from '../../engine/cluster/types.ts';
 import { isAction } from '../../run/driver/procedures/actions.ts';
 import { explainWhoCanWin } from '../../run/driver/procedures/winners.ts';
-import type { Remark } from '../../run/driver/remarks.ts';
+import { listPresentWinners, type Remark } from '../../run/driver/remarks.ts';
 import type { LineParts, RunStop } from '../../run/questions/answer.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { type NarrationLine, splitLines } from '../../run/script/source-lines.ts';
@@ -216,11 +216,7 @@ function createAnswerForm({ remarks, answer, question }: DescribedLine, texts: T
   return verdict === 'unknown' ? {} : offer(choices, FATES.indexOf(verdict));
 }
 
-/** "Who will win?" has none of these remarks. */
 function createWinnersForm(remarks: readonly Remark[]): AnswerForm {
-  const aboutNow = remarks.filter(({ key }) => key === 'canWin' || key === 'canWinInSilence' || key === 'nobodyCanWin');
-  if (aboutNow.length === 0) return {};
-
-  const servers = aboutNow.flatMap((remark) => ('others' in remark ? (remark.others ?? []) : []));
-  return { tap: { servers: '' }, key: { kind: 'servers', servers: servers.toSorted((a, b) => a - b) } };
+  const servers = listPresentWinners(remarks);
+  return servers === null ? {} : { tap: { servers: '' }, key: { kind: 'servers', servers } };
 }

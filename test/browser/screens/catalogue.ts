@@ -73,6 +73,7 @@ e: 1 1 1 4 4 4 4
 f: 1 1 1 2 2 2 3 3 3 3 3`;
 const OPEN_ENTRY = 'servers: 5\nS1 wins\nS1 appends x=1\nS1 replicates x=1 to S2\nS1 crashes\ncan x=1 be lost?';
 const REFUSED_STEP = 'servers: A B C\nA wins\nA appends x=1\nA replicates x=1 to B\nA crashes\nC wins';
+const PARTITION_QUESTION = 'servers: 5\nS2 wins\nS2 commits y=1\npartition S1 S2 | S3 S4 S5\nwho can win?';
 const TWO_VOTES = 'servers: A B C\nbreak: voteTwice\nA wins with B';
 
 const toScriptHash = (script: string): string => `#/run?script=${encodeURIComponent(script)}`;
@@ -408,6 +409,11 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     open: visit(`${toScriptHash(TYPED_LOGS)}&m=stage`),
     shows: '.log-answer svg',
     sizes: PRESENTED,
+  },
+  'embedded-partition-question': {
+    open: visit(`${toScriptHash(PARTITION_QUESTION)}&m=embed`),
+    shows: '.log-answer svg',
+    sizes: ['smallPhone', 'phone', 'sideways'],
   },
   'presenting-long-logs': {
     open: visit(`${toScriptHash(`${FIGURE_7}\nL wins`)}&m=stage`),

@@ -12,6 +12,7 @@ const SCENE: SceneFacts = {
   primaryPane: 'logs',
   isTableAlone: false,
   asksForTap: false,
+  premises: null,
   isFreePlay: false,
   isFirstVisit: false,
   isComparing: false,

@@ -124,3 +124,24 @@ it('labels a configuration, a snapshot and a new server in the table of verdicts
   for (const label of ['C 1234', 'y=2', en.logs.snapshotMedium(1, 1), en.scriptTexts.logs.notMember])
     expect(drawn).toContain(`"text":"${label}"`);
 });
+
+function listVerdictTexts(script: string): string[] {
+  const { context, world } = play(script);
+  const drawn = JSON.stringify(buildLogAnswerFigure({ ...context, step: world.step }));
+  return [...drawn.matchAll(/"text":"([^"]*)"/g)].map(([, text = '']) => text);
+}
+
+it.each([
+  ['A is isolated\nwho can win?', ['No, 1 of 3', 'Yes, 2 of 3', 'Yes, 2 of 3']],
+  ['B cannot reach C\nA crashes\nwho can win?', ['No, 0 of 3', 'No, 1 of 3', 'No, 1 of 3']],
+  ['A is isolated\nwhich entries are safe?', ['Yes, 3 of 3', 'Yes, 3 of 3', 'Yes, 3 of 3']],
+])('counts the votes that %j asks about', (lines, expected) => {
+  const texts = listVerdictTexts(`servers: A B C\nA wins\nA commits k=1\n${lines}`);
+  expect(texts.filter((text) => /^(Yes|No)\b/.test(text))).toEqual(expected);
+});
+
+it('exports the table of verdicts with the faults that decide it', () => {
+  const texts = listVerdictTexts('servers: A B C\nA wins\nA commits k=1\nB pauses\nC is isolated\nwho can win?');
+  expect(texts).toEqual(expect.arrayContaining(['Can it win now?', 'frozen']));
+  expect(texts.join(' ')).toContain('B is frozen. The network is partitioned: A, B | C.');
+});
