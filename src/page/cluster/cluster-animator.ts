@@ -129,12 +129,16 @@ export class ClusterAnimator {
 
     const { timeline, world, displayUs, towardsNext, motion } = frame;
     const { step } = world;
-    const hasFocus = focus !== null && focus.messages.length + focus.servers.length > 0;
+    // A deciding event is more specific than a focus on servers, and less than one on messages.
+    const hasFocus =
+      focus !== null &&
+      (focus.messages.length > 0 || (focus.servers.length > 0 && this.emphasis.namesOnlySubject !== true));
     const isSubject = (envelope: ClusterEnvelope): boolean =>
       hasFocus ? isMessageInFocus(envelope, focus) : this.emphasis.isSubject?.(envelope) === true;
     const isAside = (envelope: ClusterEnvelope): boolean =>
       this.emphasis.isAside?.(envelope) === true && !isSubject(envelope);
     const moment: MessageMoment = {
+      ...this.emphasis,
       timeline,
       world,
       step,

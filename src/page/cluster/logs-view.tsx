@@ -47,9 +47,6 @@ import { useTableMotion } from './table-motion.ts';
 /** Height of the toolbar below the logs, in px. */
 const TOOLBAR_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 24;
 
-/** Logs with more entries than this get a slider for the visible range. */
-const LONG_LOG_ENTRIES = 16;
-
 /** Slightly less than the height that live-picture.css gives the table on a phone, if there is space. */
 const PHONE_ROW_HEIGHT = 28;
 const PHONE_MARGINS = 40;
@@ -143,8 +140,8 @@ function Logs({ width, height }: Size) {
   const fullestWorld = useAppState((state) => (stage === null ? undefined : getSceneSurvey(state)?.fullestWorld));
   const options = useLogViewOptions(table.isDetailed);
   const [from, setFrom] = useFirstVisibleIndex();
-  const isLong = listLogRows(options.world).some(({ member }) => member.raft.log.lastIndex > LONG_LOG_ENTRIES);
-  const hasTools = hasPaneControls && (table.isDetailed || isLong);
+  // The slider appears once the user has opened folded entries.
+  const hasTools = hasPaneControls && (table.isDetailed || from !== null);
   const rowCount = listLogRows(options.world).length;
   const zoom = getZoom({ width, height }, rowCount, layout);
   const toolbarHeight = hasTools ? TOOLBAR_HEIGHT : 0;

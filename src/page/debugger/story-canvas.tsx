@@ -96,7 +96,9 @@ export function StoryCanvas({
         <SvgMarks marks={drawing.lanes} />
         <SvgMarks marks={drawing.header} />
         {shown.map(([position, { marks, drawUntil }]) => (
-          <SvgMarks key={keys[position]} marks={position === current ? drawUntil(step) : marks} />
+          <g key={keys[position]} className={step < Infinity && position > current ? 'story-future' : undefined}>
+            <SvgMarks marks={position === current ? drawUntil(step) : marks} />
+          </g>
         ))}
       </SvgCanvas>
       <ol className="story-rows">

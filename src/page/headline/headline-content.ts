@@ -11,13 +11,13 @@ import { findScriptLine } from '../../run/timeline/source-map.ts';
 import { compareCursors } from '../../run/timeline/stop-finder.ts';
 import { detectStallAt } from '../../run/why-not/stall.ts';
 import { describeUserAction } from '../../texts/describe/actions.ts';
-import type { HeadlineText } from '../../texts/describe/story/headline.ts';
 import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { TimelineStep } from '../controls/displayed-step.ts';
 import { FIRST_MOMENT_US } from '../scene/first-run.ts';
 import { isEventRequested, isNarrated, narrator } from '../scene/narration.ts';
+import type { FactText } from '../scene/narrator.ts';
 import { isAtSceneEnd } from '../scene/presenting.ts';
 import {
   computeCorrectAnswer,
@@ -262,12 +262,18 @@ function describeFreePlay(state: AppStore, texts: TextContext, moment: TimelineS
 }
 
 /** A fact's reason stands below it, unless it has none, or only the usual one while the situation is news. */
-function chooseLineBelow({ reason, isReasonUsual = false }: HeadlineText, situation: string, isNews: boolean): string {
+function chooseLineBelow(
+  { kind, reason, isReasonUsual = false }: FactText,
+  situation: string,
+  isNews: boolean,
+): string {
+  // The ordinary situation is then that the leader copies its entries, which the fact has just said.
+  if (kind === 'stores' && !isNews) return reason ?? '';
   return reason === undefined || (isReasonUsual && isNews) ? situation : reason;
 }
 
 /** Null if there is no current fact, or none is told. */
-function describeFact(state: AppState, { text, name }: TextContext, moment: TimelineStep): HeadlineText | null {
+function describeFact(state: AppState, { text, name }: TextContext, moment: TimelineStep): FactText | null {
   if (!isNarrated(state)) return null;
   // The first screen shows before the story has loaded, and must not change when it has.
   const sinceUs = state.firstVisit && state.cursor.atUs >= FIRST_MOMENT_US ? FIRST_MOMENT_US - 1 : -1;

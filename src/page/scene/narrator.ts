@@ -22,8 +22,12 @@ export function describeRunEvent(timeline: Timeline, event: TraceEvent, texts: M
   return describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event)).sentence;
 }
 
+export interface FactText extends HeadlineText {
+  readonly kind: StoryFact['kind'];
+}
+
 /** Store selectors ask on every change. The namer is a dependency, since one of them can hold the previous run's. */
-const cacheText = createWeakCache<StoryFact, HeadlineText>();
+const cacheText = createWeakCache<StoryFact, FactText>();
 
 /** Describes the fact that is the headline at a moment. Null if none has appeared after `sinceUs`. */
 export function describeCurrentFact(
@@ -31,10 +35,13 @@ export function describeCurrentFact(
   texts: Messages,
   name: HostNamer,
   sinceUs: number,
-): HeadlineText | null {
+): FactText | null {
   const headline = findToldFact(timeline, step);
   if (headline === null || headline.atUs <= sinceUs) return null;
-  return cacheText(headline.fact, [texts, name], () => describeHeadline(headline.fact, { timeline, name, texts }));
+  return cacheText(headline.fact, [texts, name], () => ({
+    ...describeHeadline(headline.fact, { timeline, name, texts }),
+    kind: headline.fact.kind,
+  }));
 }
 
 const getPacer = weakMemoize((timeline: Timeline) => new Pacer(timeline));

@@ -28,11 +28,6 @@ function measureLabel(label: string): number {
   return estimateTextWidth(label, FONT_SIZE) + PADDING;
 }
 
-/** Names the first of several pins, and counts the others. */
-function formatMergedLabel(pins: readonly LabelledPin[]): string {
-  return `${pins[0]?.label} +${pins.length - 1}`;
-}
-
 interface Props {
   readonly pins: readonly Pin[];
   readonly span: number;
@@ -59,7 +54,7 @@ export function Pins({ pins, span, width }: Props) {
     return layOutPins(
       labelled.sort((a, b) => a.x - b.x),
       width,
-      (merged) => measureLabel(formatMergedLabel(merged)),
+      (merged) => measureLabel(text.pins.several(merged.length)),
     );
   }, [pins, dragged, span, width, text, name]);
 
@@ -123,7 +118,6 @@ export function Pins({ pins, span, width }: Props) {
           .slice(0, MAX_FANNED_PINS)
           .map(({ actions }) => describeUserAction(actions[0].action, name, text))
           .join('\n')}
-        aria-description={text.pins.several(members.length)}
         aria-expanded={isFanned}
         onFocus={() => setFocusedId(null)}
         onClick={() => {
@@ -131,7 +125,7 @@ export function Pins({ pins, span, width }: Props) {
           else setFannedId(isFanned ? null : first.id);
         }}
       >
-        {formatMergedLabel(members)}
+        {text.pins.several(members.length)}
       </Button>
     );
     return [

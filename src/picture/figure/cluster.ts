@@ -188,7 +188,9 @@ export function buildClusterAnnotations(
     ...world.hosts.flatMap((host) => drawHostPointers(host, scene, host.address === highlights.selected)),
     ...addedLines,
   ];
-  if (labelsTimers && detail.hasCaptions) addTimeoutLabel(notes, world, highlights.timeline, setting);
+  const isAboutMessages = (layer?.accented.length ?? 0) > 0;
+  if (labelsTimers && detail.hasCaptions && !isAboutMessages)
+    addTimeoutLabel(notes, world, highlights.timeline, setting);
   return { lines, notes };
 }
 

@@ -105,6 +105,11 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
   return [...body, ...drawEntryLabels(cell, { ink: 'text' })];
 }
 
+export function isCommandBelowTerm({ width, height, term, command, letters }: EntryCell): boolean {
+  const length = String(term).length + (letters ?? countDisplayColumns(command));
+  return height >= MIN_TWO_LINE_CELL_HEIGHT && length * MONO_LETTER_WIDTH + ONE_LINE_CELL_PADDING > width;
+}
+
 /** Puts the command beside the term or below it, or omits it if a truncated version would be misleading. */
 function drawEntryLabels(cell: EntryCell, style: Partial<TextMark>): FigureMark[] {
   const { width, height, term, command, isCommandOnly } = cell;
@@ -118,7 +123,7 @@ function drawEntryLabels(cell: EntryCell, style: Partial<TextMark>): FigureMark[
 
   const digits = String(term).length;
   const isTall = height >= MIN_TWO_LINE_CELL_HEIGHT;
-  const isBelow = isTall && (digits + letters) * MONO_LETTER_WIDTH + ONE_LINE_CELL_PADDING > width;
+  const isBelow = isCommandBelowTerm(cell);
   const textWidth = isConfiguration ? width - CONFIGURATION_PADDING : width;
   const maxLetters = (isBelow ? textWidth - 2 : textWidth - 8 - digits * MONO_LETTER_WIDTH) / MONO_LETTER_WIDTH;
   const shown = abbreviateCommand(command, maxLetters);

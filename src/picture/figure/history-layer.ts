@@ -40,15 +40,14 @@ export function createHistoryLayer(
     measureSessions: (tableWidth) => (hasSessions ? measureSessionColumn(spec, tableWidth) : 0),
     formatCommandNumber: (entry) => formatCommandNumber(entry, view),
     getCardGrid: (grid, address) => getCardGrid(catchUp, grid, address),
-    draw: (grid, rows, { footY, captionY, hasCounts, hasTwoTallies }) => {
+    draw: (grid, rows, { footY, captionY, hasTwoTallies }) => {
       // Two tallies are the point of their moment, and have crosses and ties of their own.
       const searches = hasTwoTallies ? [] : trail.searches.filter(({ follower }) => follower !== catchUp?.envelope.to);
-      const mayUseFoot = footY !== undefined && !hasCounts && searches.length === 1;
 
       const atSessions: TableNote[] = [drawSessionColumn(grid, rows, view), drawEviction(grid, rows, view)];
       const atEntries: TableNote[] = [
         drawSkippedEntries(grid, rows, view),
-        ...searches.map((search) => drawSearch(search, grid, rows, subject, mayUseFoot)),
+        ...searches.map((search) => drawSearch(search, grid, rows, subject)),
       ];
       if (catchUp !== undefined) atEntries.push(drawCatchUp(catchUp, grid, rows, subject));
 

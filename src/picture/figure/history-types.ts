@@ -9,7 +9,6 @@ interface HistorySpace {
   /** The middles of the lines below the logs, if they may be used. */
   readonly footY: number | undefined;
   readonly captionY: number | undefined;
-  readonly hasCounts: boolean;
   readonly hasTwoTallies: boolean;
 }
 

@@ -1,5 +1,6 @@
 import { MIN_TWO_LINE_CELL_HEIGHT, MONO_LETTER_WIDTH } from '../layout/log-grid.ts';
 import type { Box } from '../layout/point.ts';
+import { countDisplayColumns } from '../layout/text-metrics.ts';
 import { drawEntryCell, type EntryCell } from './entry-cell.ts';
 import { drawEmptyLogCell } from './log-row.ts';
 import { type FigureMark, groupAt } from './mark.ts';
@@ -7,7 +8,7 @@ import { type FigureMark, groupAt } from './mark.ts';
 export const MIN_COMMAND_LETTERS = 3;
 const REPLACED_CELL_HEIGHT = 20;
 const SHARED_CELL_GAP = 2;
-const SHARED_CELL_PADDING = 6;
+const SHARED_CELL_PADDING = 4;
 
 /** A cell of the log grid. Its term is 0 if the log has no entry there. */
 export interface LogCell extends Box, EntryCell {
@@ -18,36 +19,45 @@ export interface LogCell extends Box, EntryCell {
   readonly replacedCommand?: string;
 }
 
-/** An entry stands to the right of or above the one that it has replaced. That one keeps its command only if both fit. */
-export function drawLogCell(cell: EntryCell & Pick<LogCell, 'replacedTerm' | 'replacedCommand'>): FigureMark[] {
-  const { width, height, letters = MIN_COMMAND_LETTERS, replacedTerm, replacedCommand = '' } = cell;
+type ReplacingCell = EntryCell & Pick<LogCell, 'replacedTerm' | 'replacedCommand'>;
+
+/** An entry stands to the right of or above the one that it has replaced, whose command comes before its own. */
+export function drawLogCell(cell: ReplacingCell): FigureMark[] {
+  const { width, height, replacedTerm, replacedCommand = '' } = cell;
   if (cell.term === 0) return drawEmptyLogCell(cell);
-  if (replacedTerm === undefined) return drawEntryCell(cell);
+  const replaced = replacedTerm === undefined ? null : sizeReplacedEntry(cell, replacedTerm);
+  if (replaced === null) return drawEntryCell(cell);
 
-  const half = (width - SHARED_CELL_GAP) / 2;
-  const termWidth = String(Math.max(cell.term, replacedTerm)).length * MONO_LETTER_WIDTH;
-
-  const fitsBothCommands =
-    height >= MIN_TWO_LINE_CELL_HEIGHT && half >= letters * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
-  const oldWidth = fitsBothCommands ? half : Math.min(half, termWidth + 2 * SHARED_CELL_PADDING);
-  const isStacked = oldWidth < termWidth + SHARED_CELL_PADDING;
-  if (isStacked && height < MIN_TWO_LINE_CELL_HEIGHT) return drawEntryCell(cell);
-
-  // Two bare terms of one size would read as two entries.
-  const besideHeight = fitsBothCommands ? height : Math.min(height, REPLACED_CELL_HEIGHT);
-  const oldSize = isStacked ? { width, height: height / 2 } : { width: oldWidth, height: besideHeight };
-  const command = fitsBothCommands ? replacedCommand : '';
-  const old = drawEntryCell({
-    ...oldSize,
-    term: replacedTerm,
-    command,
-    letters,
-    isConfiguration: false,
-    look: 'removed',
-  });
-  const x = isStacked ? 0 : oldWidth + SHARED_CELL_GAP;
+  const old = drawEntryCell({ ...replaced, command: replacedCommand, isConfiguration: false, look: 'removed' });
+  const isStacked = replaced.width === width;
+  const x = isStacked ? 0 : replaced.width + SHARED_CELL_GAP;
   return [
-    groupAt({ x: 0, y: height - oldSize.height }, old, { className: 'replaced-entry' }),
+    groupAt({ x: 0, y: height - replaced.height }, old, { className: 'replaced-entry' }),
     groupAt({ x, y: 0 }, drawEntryCell({ ...cell, width: width - x, height: isStacked ? height / 2 : height })),
   ];
+}
+
+/** Returns the first way of sharing a cell that has space for both commands, for the old one, or for both terms. */
+function sizeReplacedEntry(cell: ReplacingCell, term: number): Omit<EntryCell, 'command' | 'look'> | null {
+  const { width, height, letters = MIN_COMMAND_LETTERS, replacedCommand = '' } = cell;
+  const isTall = height >= MIN_TWO_LINE_CELL_HEIGHT;
+  const shared = width - SHARED_CELL_GAP;
+  const termWidth = String(Math.max(cell.term, term)).length * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
+  const stacked = { term, letters, width, height: height / 2 };
+
+  if (replacedCommand !== '') {
+    const commandWidth =
+      Math.max(letters, countDisplayColumns(replacedCommand)) * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
+    if (isTall && shared >= 2 * commandWidth) return { term, letters, width: shared / 2, height };
+    if (shared >= termWidth + commandWidth)
+      return isTall
+        ? stacked
+        : { term, width: commandWidth, height: Math.min(height, REPLACED_CELL_HEIGHT), isCommandOnly: true };
+  }
+
+  // Two bare terms of one size would read as two entries.
+  if (shared >= 2 * termWidth)
+    return { term, width: Math.min(shared / 2, 2 * termWidth), height: Math.min(height, REPLACED_CELL_HEIGHT) };
+  if (isTall) return stacked;
+  return shared >= 2 * termWidth - SHARED_CELL_PADDING ? { term, width: shared / 2, height } : null;
 }

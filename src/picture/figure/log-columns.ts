@@ -221,7 +221,7 @@ function defineProgressColumn(field: 'nextIndex' | 'matchIndex'): ColumnDefiniti
     draw: (cell, { leader }) => {
       const { address } = cell.row;
       const isFollower = leader !== null && followersOf(leader).includes(address);
-      return drawCentred(cell, isFollower ? (leader[field][address] ?? 0) : '', { ink: 'accent-text' });
+      return drawCentred(cell, isFollower ? (leader[field][address] ?? 0) : '');
     },
   };
 }
@@ -369,7 +369,7 @@ export function drawSideHeadings(grid: LogGrid, y: number, context: ColumnContex
     marks.push(
       captionAt(matchColumn.x, y - OWNER_OFFSET, owner, {
         anchor: 'middle',
-        ink: 'accent-text',
+        ink: 'text',
         isStrong: true,
         className: 'progress-owner',
       }),

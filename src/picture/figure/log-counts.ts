@@ -89,16 +89,34 @@ function isLockEnough({ isLocked, tally, isOlderTerm }: StoredCount): boolean {
 }
 
 /** Shortens "2 of 5" to "2/5". A count that is wider than its column would seem to be about the neighbours too. */
-function shortenIfTooWide(count: StoredCount, lines: readonly string[], { columnWidth }: LogGrid): readonly string[] {
+function shortenIfTooWide(count: StoredCount, lines: readonly string[], space: number): readonly string[] {
   const { tally, isLocked, isOlderTerm } = count;
   const isPlain = tally.halves.length === 1 && !isLocked && !isOlderTerm;
-  const fits = estimateTextWidth(lines.join(''), FontSize.caption) <= columnWidth - 2 * LABEL_GAP;
+  const fits = estimateTextWidth(lines.join(''), FontSize.caption) <= space - 2 * LABEL_GAP;
   return isPlain && !fits ? tally.halves.map(({ counted, voters }) => `${counted.length}/${voters.length}`) : lines;
 }
 
 /** Returns how many caption lines the counts use in addition to their own. */
 export function countExtraCountLines(counts: readonly StoredCount[], { notes }: LogGrid): number {
   return Math.min(notes, counts.some(({ tally, isOlderTerm }) => isOlderTerm || tally.halves.length > 1) ? 1 : 0);
+}
+
+/** Neighbouring entries that share one lock and one count. `index` is the first of them. */
+interface Stretch extends StoredCount {
+  lastIndex: number;
+}
+
+function mergeAlike(counts: readonly StoredCount[], talliedIndex: number | undefined, text: Messages): Stretch[] {
+  const getLook = (count: StoredCount): string =>
+    [count.term, count.isLocked, count.index === talliedIndex, ...listLabelParts(count, text)].join();
+
+  const stretches: Stretch[] = [];
+  for (const count of counts) {
+    const open = stretches.at(-1);
+    if (open?.lastIndex === count.index - 1 && getLook(open) === getLook(count)) open.lastIndex = count.index;
+    else stretches.push({ ...count, lastIndex: count.index });
+  }
+  return stretches;
 }
 
 interface CountOptions {
@@ -133,15 +151,19 @@ export function drawStoredCounts(
 
   if (occupied !== null) reserve(occupied.x, occupied.width);
 
-  const byPriority = counts.toSorted((a, b) => Math.abs(a.index - focusIndex) - Math.abs(b.index - focusIndex));
+  const getDistance = ({ index, lastIndex }: Stretch): number =>
+    Math.max(0, index - focusIndex, focusIndex - lastIndex);
+  const byPriority = mergeAlike(counts, talliedIndex, text).sort((a, b) => getDistance(a) - getDistance(b));
   const marks = byPriority.map((count): FigureMark => {
-    const { index, term, isLocked } = count;
-    const box = getLogCellBox(grid, 0, index);
+    const { index, lastIndex, term, isLocked } = count;
+    const space = (lastIndex - index + 1) * grid.columnWidth;
+    const cell = getLogCellBox(grid, 0, index);
+    const box = { ...cell, width: cell.width + space - grid.columnWidth };
     const middle = box.x + box.width / 2;
     const parts = listLabelParts(count, text);
     const whole = parts.join(text.common.signs.part);
     const lines = hasSecondLine ? parts : [whole];
-    const [first = '', ...rest] = shortenIfTooWide(count, lines, grid);
+    const [first = '', ...rest] = shortenIfTooWide(count, lines, space);
     const second = rest.join(text.common.signs.part);
 
     const lockWidth = isLocked ? LOCK_WIDTH : 0;
@@ -166,7 +188,7 @@ export function drawStoredCounts(
     const start = centre - firstWidth / 2;
     // A lock that its count pushes below the previous column would read as that entry's.
     const isLockDisplaced = isLockEnough(count) && start + LOCK_HALF_WIDTH < box.x;
-    const fits = index === focusIndex || width <= grid.columnWidth - LABEL_GAP;
+    const fits = getDistance(count) === 0 || width <= space - LABEL_GAP;
     const hasLabel = fits && !isLockDisplaced && index !== talliedIndex;
     if (hasLabel && reserve(centre - width / 2 - gap, width + gap)) {
       if (isLocked) inside.push(drawLock(start + LOCK_HALF_WIDTH, y));
@@ -174,9 +196,12 @@ export function drawStoredCounts(
       if (second !== '') inside.push(captionAt(centre, y + CAPTION_LINE_HEIGHT - 3, second, { anchor: 'middle' }));
     } else if (isLocked && reserve(middle - LOCK_HALF_WIDTH, 2 * LOCK_HALF_WIDTH)) inside.push(drawLock(middle, y));
 
+    const labels = Array.from({ length: lastIndex - index + 1 }, (_, nth) =>
+      text.table.stored(index + nth, term, whole, isLocked),
+    );
     const attributes = {
       role: 'img',
-      'aria-label': text.table.stored(index, term, whole, isLocked),
+      'aria-label': labels.join(text.common.signs.saying),
       'data-index': index,
     };
     return groupAt({ x: 0, y: 0 }, inside, { key: `count ${index}`, className: 'stored-count', attributes });

@@ -103,7 +103,7 @@ export interface LogComparison {
   readonly label: string;
   /** The relation alone, in a long and a short form: "term 2 < 3" and "2 < 3". Empty if an entry is missing. */
   readonly relations: readonly string[];
-  /** Whether it is a consistency check that passed, as nearly all do. */
+  /** Whether it adds little: a consistency check that passed, as nearly all do, or a conflict, whose cell shows both terms. */
   readonly isRoutine?: boolean;
 }
 
@@ -147,6 +147,7 @@ function findConflictComparison(
     own: { address: server, index: fact.fromIndex },
     label,
     relations: listRelations(labels.term, existingTerm, '≠', newTerm),
+    isRoutine: true,
   };
 }
 

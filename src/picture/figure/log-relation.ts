@@ -3,6 +3,8 @@ import type { Address } from '../../engine/simulation/types.ts';
 import { COUNT_LINE_HEIGHT, getLogCellBox, type LogGrid } from '../layout/log-grid.ts';
 import { type Box, boxAround, type Point } from '../layout/point.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { isCommandBelowTerm } from './entry-cell.ts';
+import type { LogCell } from './log-cell.ts';
 import type { LogComparison } from './log-facts.ts';
 import { type FigureMark, labelAt } from './mark.ts';
 
@@ -17,14 +19,19 @@ export interface PlacedRelation {
 
 interface Row {
   readonly address: Address;
-  /** An empty cell has term 0. */
-  readonly cells: readonly (Box & { readonly index: number; readonly term: number })[];
+  readonly cells: readonly LogCell[];
 }
 
 const PADDING = 10;
 const HEIGHT = 19;
+/** A relation of this height fits between the words of two rows, if those are at least this far apart. */
+const BETWEEN_ROWS = { height: 14, minRowHeight: 26 };
 
-/** Takes the empty cells behind one of the two entries, or else the foot of the deciding server's column. */
+function hasTwoLines(cell: LogCell): boolean {
+  return cell.replacedTerm !== undefined || (cell.command !== '' && isCommandBelowTerm(cell));
+}
+
+/** Takes the empty cells behind one of the two entries, or else the edge of the deciding server's cell, or else the foot of its column. */
 export function placeRelation(
   { own, theirs, relations, isRoutine }: LogComparison,
   grid: LogGrid,
@@ -35,9 +42,12 @@ export function placeRelation(
   if (longest === undefined || (isRoutine && !focused.some(({ index }) => index === own.index))) return null;
 
   const measure = (relation: string): number => estimateTextWidth(relation, grid.fontSize) + PADDING;
-  const draw = (relation: string, middle: Point, isBelowLogs: boolean): PlacedRelation => {
-    const box = boxAround(middle, { width: measure(relation) / 2, height: Math.min(HEIGHT, grid.rowHeight) / 2 });
-    const label = labelAt(middle, relation, grid.fontSize, { ink: 'paper', className: 'log-relation' });
+  const draw = (relation: string, middle: Point, isBelowLogs: boolean, height = HEIGHT): PlacedRelation => {
+    const box = boxAround(middle, { width: measure(relation) / 2, height: Math.min(height, grid.rowHeight) / 2 });
+    const label = labelAt(middle, relation, Math.min(grid.fontSize, height - 2), {
+      ink: 'paper',
+      className: 'log-relation',
+    });
     return { box, isBelowLogs, marks: [{ kind: 'rect', ...box, radius: box.height / 2, fill: 'accent-text' }, label] };
   };
 
@@ -49,9 +59,15 @@ export function placeRelation(
       return draw(relation, { x: next.x + measure(relation) / 2, y: next.y + next.height / 2 }, false);
   }
 
-  if (!grid.hasCountLine || own.index < grid.first || own.index > grid.last) return null;
+  if (own.index < grid.first || own.index > grid.last) return null;
   const column = getLogCellBox(grid, 0, own.index);
   const half = measure(longest) / 2;
   const x = clamp(column.x + column.width / 2, half, grid.right - half);
-  return draw(longest, { x, y: grid.bottom + COUNT_LINE_HEIGHT - HEIGHT / 2 }, true);
+
+  if (grid.rowHeight >= BETWEEN_ROWS.minRowHeight && !rows.some(({ cells }) => cells.some(hasTwoLines))) {
+    // The edge that faces the other entry.
+    const row = rows.findIndex(({ address }) => address === own.address) + Number(theirs.address > own.address);
+    return draw(longest, { x, y: grid.top + row * grid.rowHeight }, false, BETWEEN_ROWS.height);
+  }
+  return grid.hasCountLine ? draw(longest, { x, y: grid.bottom + COUNT_LINE_HEIGHT - HEIGHT / 2 }, true) : null;
 }

@@ -229,7 +229,7 @@ function drawFooter(
 
   return {
     counts: isCountLineTaken ? [] : drawStoredCounts(grid, counts, countOptions, text),
-    explanation: drawComparison(table, comparison, relation, history) ?? drawKey(table, history),
+    explanation: drawComparison(table, comparison, relation, history) ?? drawKey(table, drawn, history),
   };
 }
 
@@ -242,7 +242,7 @@ function drawHistory(table: Table): HistoryDrawing {
   const isFootFree = grid.hasCountLine && tallyDrawing?.pairLine !== 'counts';
   const footY = isFootFree ? grid.bottom + COUNT_LINE_HEIGHT / 2 : undefined;
   const captionY = listFreeCaptionLines(table).find((y) => y > grid.bottom + COUNT_LINE_HEIGHT);
-  const space = { footY, captionY, hasCounts: table.counts.length > 0, hasTwoTallies: (table.tallies?.shown ?? 0) > 1 };
+  const space = { footY, captionY, hasTwoTallies: (table.tallies?.shown ?? 0) > 1 };
   return history?.draw(grid, rows, space) ?? { marks: [], hasFoot: false, hasCaption: false };
 }
 
@@ -442,12 +442,12 @@ function computeGridRequirements(
 }
 
 /**
- * Returns the index to keep in view: a violating, truncated or focused entry, or else the end of the committed or
+ * Returns the index to keep in view: a violating, truncated or focused entry, the headline's, or else the end of the committed or
  * common prefix.
  */
 function getAnchorIndex(options: LogViewOptions, equal: number, committed: CommittedPrefix | null): number {
-  const { broken = [], focus } = options;
-  const subject = broken[0]?.index ?? listErased(options)[0]?.fromIndex ?? focus?.entries[0]?.index;
+  const { broken = [], focus, subjectIndex } = options;
+  const subject = broken[0]?.index ?? listErased(options)[0]?.fromIndex ?? focus?.entries[0]?.index ?? subjectIndex;
   return subject ?? Math.max(equal, committed?.index ?? 0);
 }
 
@@ -563,27 +563,29 @@ function drawComparison(
   ];
 }
 
-/** Draws a solid cell in the colour of the last solid cell in view, or else of the first one that may follow. */
+/** Draws a solid cell in the colour of the last solid cell in view. */
 function drawSolidCellSymbol({ counts, rows }: Table): FigureMark {
   const commitIndex = Math.max(0, ...rows.filter(({ isUp }) => isUp).map(({ member }) => member.raft.commitIndex));
   const term = (counts.findLast(({ index }) => index <= commitIndex) ?? counts[0])?.term ?? 0;
   return { kind: 'rect', x: -8, y: -6, width: 16, height: 12, radius: 3, fill: `term-${term}` };
 }
 
-/** Draws the key below the table. Its two items appear together or not at all. */
-function drawKey(table: Table, { hasFoot, hasCaption }: HistoryDrawing): FigureMark[] {
+/** Draws the key below the table. It has only the marks that are in view, and all of those or none. */
+function drawKey(table: Table, drawn: LogsDrawing['rows'], { hasFoot, hasCaption }: HistoryDrawing): FigureMark[] {
   const { counts, text, width } = table;
-  if (counts.length === 0 || table.omitsKey || hasFoot || hasCaption) return [];
+  // Whoever has got to a folded log or to a joint configuration has read the key long ago.
+  const isAdvanced = table.grid.first > 1 || counts.some(({ tally }) => tally.halves.length > 1);
+  if (counts.length === 0 || table.omitsKey || isAdvanced || hasFoot || hasCaption) return [];
 
-  const pair = [
-    { symbol: drawSolidCellSymbol(table), label: text.table.key.solid },
-    { symbol: drawLock(0, 0), label: describeLock(table) },
-  ];
+  const shown: { symbol: FigureMark; label: string }[] = [];
+  if (drawn.some(({ cells }) => cells.some(({ look }) => look === 'committed')))
+    shown.push({ symbol: drawSolidCellSymbol(table), label: text.table.key.solid });
+  if (counts.some(({ isLocked }) => isLocked)) shown.push({ symbol: drawLock(0, 0), label: describeLock(table) });
 
   const lines = listFreeCaptionLines(table);
   let x = 0;
   let line = 0;
-  const items = pair.flatMap(({ symbol, label }) => {
+  const items = shown.flatMap(({ symbol, label }) => {
     const itemWidth = estimateTextWidth(label, FontSize.caption) + KEY_SYMBOL_WIDTH;
     if (x + itemWidth > width) {
       x = 0;
@@ -595,7 +597,7 @@ function drawKey(table: Table, { hasFoot, hasCaption }: HistoryDrawing): FigureM
       ? groupAt(position, [symbol, captionAt(KEY_LABEL_OFFSET, 0, label)], { className: 'table-key' })
       : [];
   });
-  return items.length === pair.length ? items : [];
+  return items.length === shown.length ? items : [];
 }
 
 /** A lock beyond a server's commitIndex looks like a contradiction, so the key then says why it is none. */
@@ -624,7 +626,8 @@ function drawPositionedLogCell(cell: LogCell): FigureMark {
 /** Returns all marks of the table as one flat list, for non-interactive rendering. */
 export function flattenLogsDrawing({ backdrop, rows, marks, pointers }: LogsDrawing): FigureMark[] {
   const rowMarks = rows.flatMap(({ head, cells }) => [...head, ...cells.map(drawPositionedLogCell)]);
-  return [...backdrop, ...rowMarks, ...marks, ...pointers];
+  // A key is unique only within its own row or layer.
+  return [...backdrop, ...rowMarks, ...marks, ...pointers].map(({ key: _, ...mark }) => mark);
 }
 
 const MARGIN = 14;

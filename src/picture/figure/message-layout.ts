@@ -55,6 +55,8 @@ export interface MessageEmphasis {
   readonly isSubject?: (envelope: ClusterEnvelope) => boolean;
   /** Those that would distract from it are faint, and have no words. */
   readonly isAside?: (envelope: ClusterEnvelope) => boolean;
+  /** Set beside accented arrows, whose label other names would compete with. */
+  readonly namesOnlySubject?: boolean;
 }
 
 /** The moment whose messages are drawn. */

@@ -12,7 +12,9 @@ import { drawArrowhead } from './message-marks.ts';
 export const TRAIL_TEXT = { ink: 'accent-text', isStrong: true } as const;
 
 /** Candidate positions of an arrow's name as fractions of its path, best first. */
-const NAME_FRACTIONS = [0.5, 0.35, 0.65];
+const NAME_FRACTIONS = [0.5, 0.35, 0.65, 0.2, 0.8];
+/** Leaves space for a later message on the same path. */
+const NAME_GAP = 7;
 
 export function listReceived(events: readonly TraceEvent[], name: string): ClusterEnvelope[] {
   return events.flatMap(({ fact }) => {
@@ -51,7 +53,7 @@ export function addMessageTrail(
 }
 
 function addName(notes: AnnotationLayout, name: string, paths: readonly MessagePath[]): void {
-  const labels = buildTextAnnotationVariants(name, TRAIL_TEXT).slice(0, 2);
+  const labels = buildTextAnnotationVariants(name, TRAIL_TEXT);
 
   for (const label of labels) {
     for (const path of paths) {
@@ -59,7 +61,8 @@ function addName(notes: AnnotationLayout, name: string, paths: readonly MessageP
       for (const fraction of NAME_FRACTIONS) {
         const right = ((getDirectionOnPath(path, fraction) + 90) * Math.PI) / 180;
         const reach = (Math.abs(Math.cos(right)) * label.width + Math.abs(Math.sin(right)) * label.height) / 2;
-        if (notes.addAt(polarToPoint(getPointOnPath(path, fraction), reach + 3, right), 'trail-name', label)) return;
+        if (notes.addAt(polarToPoint(getPointOnPath(path, fraction), reach + NAME_GAP, right), 'trail-name', label))
+          return;
       }
     }
   }

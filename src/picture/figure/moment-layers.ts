@@ -33,6 +33,7 @@ export function createRingLayer(view: MomentView): RingLayer | undefined {
     accented: messages,
     isSubject,
     isAside,
+    namesOnlySubject: messages.length > 0 && topic.kind !== 'event' && view.timeline.spec.lesson === undefined,
     addMarks: (notes, moment, context) => [
       ...addSubjectMarks(notes, view, context),
       ...addTrail(notes, moment, context),
@@ -71,7 +72,7 @@ function findSubjectComparison(view: MomentView, text: Messages): LogComparison 
   const comparison = findLogComparison(timeline.eventsOf(subject.step), then, text.logs.verdicts);
   if (comparison === null) return undefined;
 
-  // Nearly every request passes its consistency check, so that is news only to whoever looks at the event or the entry.
+  // A routine comparison is news only to whoever looks at the event or the entry.
   const focused = 'stop' in topic ? (topic.stop.focus?.entries ?? []) : [];
   const isAskedFor = topic.kind === 'event' || focused.some(({ index }) => index === comparison.own.index);
   if (comparison.isRoutine === true && !isAskedFor) return undefined;

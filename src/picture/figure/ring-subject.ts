@@ -4,10 +4,11 @@ import { isSameMessage } from '../../engine/simulation/choice.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import type { MomentView } from '../../run/moment/moment-view.ts';
 import { getHostPosition } from '../layout/cluster-layout.ts';
+import { buildPartitionLines } from '../layout/partition-shapes.ts';
 import { expandBox } from '../layout/point.ts';
 import { clientBox, OUTER_RADIUS } from '../layout/ring.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
-import { drawLostMessage } from './connections.ts';
+import { drawLostMessage, PARTITION_LINE_STYLE } from './connections.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import type { FigureMark } from './mark.ts';
 import { getMessageName } from './message-appearance.ts';
@@ -23,7 +24,12 @@ export function addSubjectMarks(notes: AnnotationLayout, view: MomentView, conte
   const events = timeline.eventsOf(subject.step);
   const losses =
     subject.step === step ? events.flatMap((event) => drawLostMessage(event, notes, context, timeline)) : [];
-  return [...highlightHost(view, context), ...losses, ...addArrows(notes, view, events, context)];
+  return [
+    ...highlightHost(view, context),
+    ...highlightPartition(view, context),
+    ...losses,
+    ...addArrows(notes, view, events, context),
+  ];
 }
 
 /** Only where no arrow points at it, as after a crash or a timeout. A stop has its focus for that. */
@@ -35,6 +41,12 @@ function highlightHost({ subject, messages }: MomentView, { scene }: ClusterDraw
   if (!isClient(subject.host))
     return [{ kind: 'circle', ...centre, radius: OUTER_RADIUS * scene.ring.scale + 2, ...style }];
   return [{ kind: 'rect', ...expandBox(clientBox(centre, scene.ring), HIGHLIGHT_MARGIN), radius: 10, ...style }];
+}
+
+function highlightPartition({ subject }: MomentView, { scene }: ClusterDrawContext): FigureMark[] {
+  if (subject?.fact?.kind !== 'partition') return [];
+  const style = { ...PARTITION_LINE_STYLE, stroke: 'accent', thickness: 2.5 } as const;
+  return buildPartitionLines(scene).map(({ points }) => ({ kind: 'line', points, ...style }));
 }
 
 /** The trail and a lookup in a small protocol have arrows of their own. */

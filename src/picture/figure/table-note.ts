@@ -20,7 +20,7 @@ export function describeMarks(marks: readonly FigureMark[], className: string, l
   return groupAt(ORIGIN, marks, { className, attributes: { role: 'img', 'aria-label': label } });
 }
 
-/** Outlines the cells of a row from `first` to `last`, to show what a line below the logs is about. */
+/** Outlines the cells of a row from `first` to `last`, to show what a note is about. */
 export function outlineCells(grid: LogGrid, row: number, first: number, last = first): FigureMark {
   const start = getLogCellBox(grid, row, first);
   const end = getLogCellBox(grid, row, last);

@@ -7,7 +7,7 @@ import { drawCellSign, getSignPosition, MIN_SIGNED_CELL_WIDTH } from './cell-sig
 import { drawEntryCell } from './entry-cell.ts';
 import type { LogRowData } from './log-facts.ts';
 import { type FigureMark, groupAt, labelAt } from './mark.ts';
-import { captionAt, type FigureInput } from './subject.ts';
+import type { FigureInput } from './subject.ts';
 import { describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
 
 /** Draws the trail in the server table: a leader's search for the match, and why a follower got a snapshot. */
@@ -16,20 +16,16 @@ type Words = Pick<FigureInput, 'name' | 'text'>;
 
 /** The distance between a sign's middle and the arrows to its neighbours. */
 const ARROW_CLEARANCE = 9;
-/** A cell of this width has space for a sign beside its entry and the one that it has replaced. */
-const ROOMY_CELL_WIDTH = 60;
 const TAG_PADDING = 6;
-const NAME_INSET = 5;
 /** A snapshot's card gives up this much of its height to a strip of small cells. */
 const STRIP_HEIGHT = 15;
 
-/** The signs stand at the follower's cells. If those are narrow, the signs go below the logs, where one search fits. */
+/** The signs stand at the follower's cells. */
 export function drawSearch(
   search: MatchSearch,
   grid: LogGrid,
   rows: readonly LogRowData[],
   { name, text }: Words,
-  mayUseFoot: boolean,
 ): TableNote {
   const { rejected, matched } = search;
   const row = rows.findIndex(({ address }) => address === search.follower);
@@ -39,31 +35,18 @@ export function drawSearch(
 
   const rejections = text.trail.rejected(follower, rejected.join(text.common.signs.name));
   const label = matched === null || matched === 0 ? rejections : text.trail.matched(rejections, matched);
-  const draw = (place: (cell: Box) => Point, scale = 1): FigureMark => {
-    const points = indexes.map((index) => place(getLogCellBox(grid, row, index)));
-    const marks = points.flatMap((point, nth) => [
-      ...drawStepBack(points[nth - 1], point),
-      { ...drawCellSign(indexes[nth] === matched ? 'matched' : 'rejected', point), scale },
-    ]);
-    return describeMarks(marks, 'trail-search', label);
-  };
 
-  // A single rejection leaves the lines below the logs to its reason.
-  const isWalk = rejected.length > 1;
-  if (!isWalk || !mayUseFoot || grid.columnWidth >= ROOMY_CELL_WIDTH) {
-    const scale = Math.min(1, grid.columnWidth / MIN_SIGNED_CELL_WIDTH);
-    return { marks: [draw(getSignPosition, scale)], caption: isWalk ? label : undefined };
-  }
+  const scale = Math.min(1, grid.columnWidth / MIN_SIGNED_CELL_WIDTH);
+  const points = indexes.map((index) => getSignPosition(getLogCellBox(grid, row, index)));
+  const marks = points.flatMap((point, nth) => [
+    ...drawStepBack(points[nth - 1], point),
+    { ...drawCellSign(indexes[nth] === matched ? 'matched' : 'rejected', point), scale },
+  ]);
+  // Between narrow cells, the signs alone do not show which row they belong to.
+  if (scale < 1) marks.unshift(outlineCells(grid, row, Math.min(...indexes), Math.max(...indexes)));
 
-  const replies = text.trail.replies(follower);
-  const firstX = getLogCellBox(grid, row, Math.min(...indexes)).x;
-  const title = estimateTextWidth(replies, FontSize.caption) + NAME_INSET < firstX ? replies : follower;
-  const drawFoot = (y: number): FigureMark[] => [
-    outlineCells(grid, row, Math.min(...indexes), Math.max(...indexes)),
-    captionAt(firstX - NAME_INSET, y, title, { anchor: 'end', ink: 'accent-text', isStrong: true }),
-    draw(({ x, width }) => ({ x: x + width / 2, y })),
-  ];
-  return { marks: [], caption: label, drawFoot };
+  // A single rejection leaves the line below the logs to its reason.
+  return { marks: [describeMarks(marks, 'trail-search', label)], caption: rejected.length > 1 ? label : undefined };
 }
 
 function drawStepBack(from: Point | undefined, to: Point): FigureMark[] {

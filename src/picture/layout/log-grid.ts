@@ -56,7 +56,7 @@ const COLUMN_COUNT_STEPS = [3, 4, 6, 8, 12, 16];
 /** Optional columns are dropped if they would leave space for fewer entries than this. */
 export const MIN_VISIBLE_ENTRIES = 4;
 
-/** Unless this many entries fit with their commands, a long log shows only terms, and so more entries. */
+/** Unless this many entries fit with their commands, a long log gets narrow cells. */
 const MIN_ENTRIES_WITH_COMMANDS = 8;
 
 /** A table narrower than this uses lower rows, and short headings and captions. */
@@ -357,9 +357,15 @@ function layOutIndexColumns(available: number, cells: CellWidths, needs: LogGrid
   const foldWidth = getFoldWidth(lastIndex);
   const maxWidth = Math.max(isFixed ? MAX_FIXED_COLUMN_WIDTH : 76, full + 24);
   const differing = conflictIndex === null ? 0 : lastIndex - conflictIndex + 2;
-  const dropsCommands = available - foldWidth < MIN_ENTRIES_WITH_COMMANDS * compact;
-  const mustAllShow = isWhole || dropsCommands || lastIndex <= MIN_VISIBLE_ENTRIES || differing >= lastIndex;
-  const minWidth = dropsCommands ? termOnly + TERM_CELL_SLACK : compact;
+
+  // A scene's text may refer to any index, and a conflict is about terms. Elsewhere the newest commands say more.
+  const prefersTerms = isFixed || conflictIndex !== null || (isWhole && lastIndex <= MAX_UNFOLDED_ENTRIES);
+  const isNarrow = available - foldWidth < MIN_ENTRIES_WITH_COMMANDS * compact;
+  const dropsCommands = isNarrow && prefersTerms;
+  const mustAllShow =
+    (isWhole && prefersTerms) || dropsCommands || lastIndex <= MIN_VISIBLE_ENTRIES || differing >= lastIndex;
+  const narrowWidth = prefersTerms ? termOnly + TERM_CELL_SLACK : cells.fitCommand(needs.letters) + CELL_GAP;
+  const minWidth = isNarrow ? narrowWidth : compact;
 
   if (lastIndex * (mustAllShow ? termOnly : minWidth) <= available) {
     const fitting = Math.floor(available / full);

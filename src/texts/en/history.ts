@@ -6,7 +6,6 @@ export const trail = {
     `${follower} needed entry ${index}, which is in ${leader}’s snapshot`,
   needed: 'needed',
   deleted: 'deleted',
-  replies: (follower: string) => `${follower}’s replies`,
   snapshot: 'snapshot',
   refused: (message: string) => `${message} refused`,
   earlier: (message: string) => `earlier: ${message}`,

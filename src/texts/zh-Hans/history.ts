@@ -6,7 +6,6 @@ export const trail: Messages['trail'] = {
   catchUp: (follower, index, leader) => `${follower} 需要的条目 ${index} 已在 ${leader} 的快照中`,
   needed: '需要',
   deleted: '已删除',
-  replies: (follower) => `${follower} 的应答`,
   snapshot: '快照',
   refused: (message) => `${message} 被拒绝`,
   earlier: (message) => `此前：${message}`,

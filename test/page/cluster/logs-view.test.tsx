@@ -113,6 +113,9 @@ it('renders one screenful of a log of ten thousand entries, starting at its end'
   act(() => app().openScenario(long, { kind: 'custom' }));
   expect(screen.getAllByRole('gridcell').length).toBeLessThan(60);
   expect(within(row('S1')).getByRole('gridcell', { name: cellAt(10_000) })).toBeInTheDocument();
+  expect(screen.queryByRole('slider')).toBeNull();
+
+  fireEvent.wheel(row('S1'), { deltaX: -1 });
   fireEvent.change(screen.getByRole('slider', { name: en.logs.firstInSight }), { target: { value: 1 } });
   expect(within(row('S1')).getByRole('gridcell', { name: cellAt(1) })).toBeInTheDocument();
 });
@@ -202,7 +205,8 @@ it('shows in the first chapter that the entries which the servers have run are c
   await openSceneAt('same-log');
   goToNextStop(3);
   render(<LogsView />);
-  expect(document.querySelectorAll('.stored-count .lock')).toHaveLength(3);
+  expect(document.querySelectorAll('.stored-count')).toHaveLength(1);
+  expect(document.querySelectorAll('.stored-count .lock')).toHaveLength(1);
 });
 
 it('says that a refused vote compared the terms of the last entries, which are not the servers’ terms', () => {

@@ -91,3 +91,36 @@ it('masks roles and terms while a presented question asks who leads', () => {
   for (const view of document.querySelectorAll('.cluster-view, .logs-view'))
     expect(view.innerHTML).not.toMatch(/leader|follower/);
 });
+
+const submit = (at: number, command: string) => ({ at, do: 'submit', client: 'C1', command, server: 'S1' }) as const;
+
+it('shows the last commands of a long log, with one lock for them all', () => {
+  openDefaultRun({ actions: Array.from({ length: 24 }, (_, nth) => submit(200 + 10 * nth, `set n ${nth + 1}`)) });
+  seekToMs(700);
+  expect(read('.log-table .entry-command')).toEqual(expect.arrayContaining(['n=22', 'n=23', 'n=24']));
+  expect(read('.stored-count .lock')).toHaveLength(1);
+});
+
+it('has no key for marks that are not there, and no second line that repeats the first', () => {
+  openDefaultRun({ actions: [submit(200, 'set n 1')] });
+  seekToMs(218);
+  expect(read('.table-key')).toEqual([]);
+  seekToMs(230);
+  expect(read('.table-key')).toEqual([en.table.key.lockNotKnown]);
+  expect(read('.headline-below')).toEqual([]);
+});
+
+it('shows the command that has been overwritten', () => {
+  open(
+    'servers: A B C',
+    'A wins',
+    'A commits a=1, b=1',
+    'A appends c=8',
+    'A is isolated',
+    'B wins',
+    'B commits c=9',
+    'the network heals',
+    'B replicates to A',
+  );
+  expect(read('.replaced-entry').join()).toContain('c=8');
+});

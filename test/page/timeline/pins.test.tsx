@@ -91,7 +91,7 @@ it('merges close pins into one that names the first, and fans out', async () => 
     [1, 2, 3, 4].map((value) => ({ ...command, at: 700 + value, command: `set x ${value}` })),
     0,
   );
-  await userEvent.click(screen.getByRole('button', { name: /^x=\d \+\d$/ }));
+  await userEvent.click(screen.getByRole('button', { name: /^\d actions$/ }));
   expect(pinLabels()).toEqual(expect.arrayContaining(['x=1', 'x=2', 'x=3', 'x=4']));
 });
 
