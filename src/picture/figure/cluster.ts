@@ -1,6 +1,6 @@
 import { formatConfigurationLabel } from '../../engine/cluster/command-text.ts';
 import { isServerHost, listServerHosts } from '../../engine/cluster/hosts.ts';
-import type { ClusterEnvelope, ClusterHost, World } from '../../engine/cluster/types.ts';
+import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { formsRing, isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
@@ -120,8 +120,6 @@ export type ClusterOverlay = (
 
 /** What a moment at rest adds to the ring: its subject and its trail. */
 export interface RingLayer extends Required<MessageEmphasis> {
-  /** The delivered messages that get an arrow. */
-  readonly accented: readonly ClusterEnvelope[];
   readonly addMarks: ClusterOverlay;
 }
 
@@ -170,7 +168,7 @@ export function buildClusterAnnotations(
   for (const { raft } of servers.filter(({ up }) => up)) addTransferBadge(notes, raft, setting);
   const labelsTimers = !isWithinScript(spec, world.step);
   for (const host of world.hosts) {
-    if (labelsTimers) addFrozenAnnotation(notes, host, setting);
+    if (labelsTimers || host.paused) addFrozenAnnotation(notes, host, setting);
     if (!isServerHost(host)) continue;
     const forms = buildTextAnnotationVariants(buildHostFigure(host, setting).beside, STRONG_TEXT);
     notes.add(host.address, 'role-word', forms);

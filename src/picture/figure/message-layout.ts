@@ -53,8 +53,10 @@ const MIN_OPACITY = 0.3;
 export interface MessageEmphasis {
   /** The messages that the moment is about are on top. */
   readonly isSubject?: (envelope: ClusterEnvelope) => boolean;
-  /** Those that would distract from it are faint, and have no words. */
+  /** Those that would distract from it are small and faint, and show no words or answer. */
   readonly isAside?: (envelope: ClusterEnvelope) => boolean;
+  /** The delivered messages that get an accented arrow. The replies to their sender need no arrow of their own. */
+  readonly accented?: readonly ClusterEnvelope[];
   /** Set beside accented arrows, whose label other names would compete with. */
   readonly namesOnlySubject?: boolean;
 }
@@ -159,7 +161,7 @@ function dropCoveredLabels(messages: readonly PlacedMessage[]): PlacedMessage[] 
 
 function placeStack(
   { envelopes, fraction }: Pick<PlacedMessage, 'envelopes' | 'fraction'>,
-  { world, usPerMs = 0, isAside }: MessageMoment,
+  { world, usPerMs = 0, isAside, accented = [] }: MessageMoment,
   context: ClusterDrawContext,
 ): PlacedMessage {
   const [{ from, to, roadUs }] = envelopes;
@@ -174,9 +176,11 @@ function placeStack(
   const opacity = mayFade ? clamp(roadUs / usPerMs / UNHURRIED_FLIGHT_MS, MIN_OPACITY, 1) : 1;
 
   const at = getPointOnPath(lane, fraction);
-  const placed = { envelopes, look, pointer, lane, fraction, at, hasLineAhead: pointer !== 'stopped', opacity };
   const isFaint = isAside !== undefined && envelopes.every(isAside);
-  return isFaint ? { ...placed, look: withoutLabel(look), opacity: MIN_OPACITY } : placed;
+  const isOnWayBack = look.reply && accented.some((request) => request.from === to);
+  const hasLineAhead = pointer !== 'stopped' && !isFaint && !isOnWayBack;
+  const placed = { envelopes, look, pointer, lane, fraction, at, hasLineAhead, opacity };
+  return isFaint ? { ...placed, look: { ...toPlainMark(look), answer: null }, opacity: MIN_OPACITY } : placed;
 }
 
 const cacheAppearance = createWeakCache<ClusterEnvelope, MessageAppearance>();

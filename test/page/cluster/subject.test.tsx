@@ -110,6 +110,19 @@ it('has no key for marks that are not there, and no second line that repeats the
   expect(read('.headline-below')).toEqual([]);
 });
 
+it('draws no second arrow for the replies to the subject’s messages', () => {
+  openDefaultRun({ actions: [submit(200, 'set n 1')] });
+  seekToMs(230);
+  expect(read('.message-body').length).toBeGreaterThan(0);
+  expect(read('.road-arrived').length).toBeGreaterThan(0);
+  expect(read('.arrowhead')).toHaveLength(read('.road-arrived').length);
+});
+
+it('labels a server that a script has paused', () => {
+  open('servers: A B C', 'A wins', 'A pauses');
+  expect(read('.frozen-word')).toEqual([en.common.paused]);
+});
+
 it('shows the command that has been overwritten', () => {
   open(
     'servers: A B C',

@@ -121,3 +121,10 @@ it.each([3, 5, 7])('starts again with %i servers, which can be undone', async (s
   act(() => app().undo());
   expect(listServerAddresses(world())).toHaveLength(4);
 });
+
+it.each([false, true])('starts again without changing whether the run plays: %s', async (playing) => {
+  open();
+  if (playing) act(() => app().play());
+  await userEvent.keyboard('m3');
+  expect(app()).toMatchObject({ playing, cursor: { step: 0 } });
+});

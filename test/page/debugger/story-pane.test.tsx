@@ -65,6 +65,18 @@ it('ends with its last row, not with the heartbeats that a crashed server is goi
   expect(pauses.map(([, ms]) => ms)).toEqual(['316']);
 });
 
+it('draws the rows of the future paler', () => {
+  openDefaultRun(RUN);
+  seekToMs(460);
+  show();
+  const countPale = () => document.querySelectorAll('.story-future').length;
+  const atEnd = countPale();
+
+  seekToMs(250);
+  expect(countPale()).toBeGreaterThan(atEnd + 2);
+  expect(countPale()).toBeLessThan(rows().length);
+});
+
 describe('the story of a short run', () => {
   beforeEach(() => {
     openDefaultRun(RUN);

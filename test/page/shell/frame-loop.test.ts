@@ -30,15 +30,19 @@ it('requests no frames after it was stopped', () => {
   expect(request).not.toHaveBeenCalled();
 });
 
-it('skips the frame that closely follows a step, and makes up for its time', () => {
+it.each([
+  ['skips the frame after a step in fast playback, and makes up for its time', 1, [0, 32, 32]],
+  ['skips no frame at the automatic pace', null, [0, 16, 16, 16, 16]],
+])('%s', (_name, speed, elapsed) => {
   const waiting: FrameRequestCallback[] = [];
   vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => waiting.push(callback));
   resetAppStore({ raftlight: 1, servers: 3 });
+  appStore.setState({ speed });
   const frames = vi.spyOn(appStore.playhead, 'frame').mockImplementation(() => {
     appStore.getState().seekStep(appStore.getState().cursor.step + 1);
   });
   vi.spyOn(appStore.playhead, 'isMoving', 'get').mockReturnValue(true);
   onTestFinished(startFrameLoop());
   for (const now of [0, 16, 32, 48, 64]) for (const draw of waiting.splice(0, 1)) draw(now);
-  expect(frames.mock.calls).toEqual([[0], [32], [32]]);
+  expect(frames.mock.calls.flat()).toEqual(elapsed);
 });
