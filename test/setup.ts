@@ -36,7 +36,7 @@ afterEach(async () => {
   localStorage.clear();
   sessionStorage.clear();
   const { language, languageOfLink, speed } = appStore.getInitialState();
-  appStore.setState({ ...createViewState(), playing: false, language, languageOfLink, speed });
+  appStore.setState({ ...createViewState(), playing: false, breakpoints: [], language, languageOfLink, speed });
   await vi.dynamicImportSettled();
 });
 

@@ -101,6 +101,7 @@ export class Playhead {
   constructor(api: StoreApi<AppStore>) {
     this.api = api;
     api.subscribe((state, before) => {
+      if (!state.playing) this.remainderUs = 0;
       if (state.playing !== before.playing || state.cursor !== before.cursor || state.branchId !== before.branchId) {
         if (state.cursor !== before.cursor) this.atUs = state.cursor.atUs;
         this.setGlide(null);

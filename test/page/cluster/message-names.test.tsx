@@ -44,6 +44,7 @@ describe.each([
 
     const shown: { atUs: number; name: string }[] = [];
     while (appStore.playhead.displayUs < END_US) {
+      expect(app().playing).toBe(true);
       act(() => appStore.playhead.frame(FRAME_MS));
       for (const { textContent } of document.querySelectorAll('.message-name'))
         shown.push({ atUs: appStore.playhead.displayUs, name: textContent });
