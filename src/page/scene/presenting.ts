@@ -181,7 +181,8 @@ export async function rewindToPreviousStop(): Promise<void> {
   const before = isAtFirstStop() ? getAdjacentScene(appStore.getState(), -1) : null;
   if (before !== null) {
     await openPreviousScene(before);
-    return reopenQuestion();
+    reopenQuestion();
+    return;
   }
 
   playStep(() => {

@@ -195,7 +195,7 @@ it.each(SEEDS)('the accent is on the headline at twelve pauses of free play with
   const actions = [...faults, ...commands].sort((a, b) => a.at - b.at);
   openDefaultRun({ seed, actions, raft: { preVote: seed % 3 === 0 }, network: { lossPercent: 10 * (seed % 2) } });
 
-  for (const atMs of fc.sample(fc.integer({ min: 150, max: 1700 }), { seed, numRuns: 12, unbiased: true })) {
+  for (const atMs of fc.sample(fc.noBias(fc.integer({ min: 150, max: 1700 })), { seed, numRuns: 12 })) {
     seekToMs(atMs);
     expectAccentOnlyOn(listToldSteps(), `${atMs} ms`);
   }
