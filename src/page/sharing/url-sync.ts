@@ -132,11 +132,16 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   // Drop what an earlier visit in this tab left, or a reload before the link has opened would restore it instead.
   if (saved === null) clearUnloadState();
   const state = saved ?? parseEntryState(history.state);
+  let mayHaveActed = isStarted;
+  const noteInput = (): void => {
+    mayHaveActed = true;
+  };
+  for (const type of ['click', 'keydown']) addEventListener(type, noteInput, { capture: true, once: true });
   if (isStarted && !hasUserProgress(saved)) entry.shown = appStore.getState();
   else await open(location.hash, state);
   follow();
-  // Changes that the user made while this module was loading are not in the URL yet.
-  if (isStarted || parseRouteHash(location.hash) !== appStore.getState().route) update(0);
+  // Changes that the user made while this module or the link was loading are not in the URL yet.
+  if (mayHaveActed || parseRouteHash(location.hash) !== appStore.getState().route) update(0);
   await restoreQuestions(state?.questions);
 }
 
