@@ -2,6 +2,7 @@ import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Operation } from '../../raft/command.ts';
+import { getHiddenValues } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
@@ -64,11 +65,12 @@ function findFallbackServer(context: CommandContext): Address | null {
 /** Crashes the selected server, else the leader. Null if there is neither, so that the user has to choose. */
 export function getCrashCommand(context: CommandContext): UiCommand | null {
   const selected = findSelectedServer(context);
-  // The leader's name would give away a question that is answered by choosing servers.
+  // The leader's name would give away a question that is answered by choosing servers, or that hides the roles.
   const question = getDisplayedQuestion(context.store);
   const asksForServers =
     question?.stage === 'asked' && question.json.tap !== undefined && 'servers' in question.json.tap;
-  const leader = asksForServers ? null : pickLeader(context.world, null);
+  const hidesRoles = getHiddenValues(context.store).role.length > 0;
+  const leader = asksForServers || hidesRoles ? null : pickLeader(context.world, null);
   const host = selected?.up === true ? selected : listServers(context).find(({ address }) => address === leader);
   return host === undefined ? null : createCrashOrRestart(host, context);
 }

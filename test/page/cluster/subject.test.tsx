@@ -2,6 +2,7 @@ import { act, render } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
+import { ActionBar } from '../../../src/page/commands/action-bar.tsx';
 import { Headline } from '../../../src/page/headline/headline.tsx';
 import { seekToStop } from '../../../src/page/scene/presenting.ts';
 import { revealAnswerWithoutGuess } from '../../../src/page/scene/quiz.ts';
@@ -90,6 +91,15 @@ it('masks roles and terms while a presented question asks who leads', () => {
   present('who is leader?');
   for (const view of document.querySelectorAll('.cluster-view, .logs-view'))
     expect(view.innerHTML).not.toMatch(/leader|follower/);
+});
+
+it('does not offer to crash the leader while a presented question asks who leads', () => {
+  render(<ActionBar />);
+  present('who is leader?');
+  expect(read('button')).not.toContain(en.actionBar.crash('A'));
+
+  act(() => goToLine(3));
+  expect(read('button')).toContain(en.actionBar.crash('A'));
 });
 
 const submit = (at: number, command: string) => ({ at, do: 'submit', client: 'C1', command, server: 'S1' }) as const;
