@@ -83,6 +83,7 @@ export function StoryCanvas({
   const shown = [...drawing.items.entries()].filter(
     ([position, item]) => position === current || isVisible(item, visible),
   );
+  const futureTop = step < Infinity ? drawing.items[current + 1]?.top : undefined;
 
   const choose = ({ item }: DrawnItem, position: number, click: MouseEvent<HTMLElement>): void => {
     const step = findClickedLogStep(sheet, click) ?? targets[position] ?? null;
@@ -94,6 +95,9 @@ export function StoryCanvas({
     <div className="story-canvas" style={{ width: layout.width, height: drawing.bottom }}>
       <SvgCanvas width={layout.width} height={drawing.bottom} aria-hidden="true">
         <SvgMarks marks={drawing.lanes} />
+        {futureTop !== undefined && (
+          <rect className="story-future-lanes" y={futureTop} width={layout.width} height={drawing.bottom - futureTop} />
+        )}
         <SvgMarks marks={drawing.header} />
         {shown.map(([position, { marks, drawUntil }]) => (
           <g key={keys[position]} className={step < Infinity && position > current ? 'story-future' : undefined}>
