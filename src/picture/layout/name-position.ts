@@ -4,7 +4,7 @@ import { type ClusterLayout, getAreasOccupiedByHosts, getHostPosition, isAreaFre
 import { FontSize } from './font-size.ts';
 import { doesLaneCross, getMessageLane, listLanesOfHost, type MessageLane } from './message-lane.ts';
 import { getDirectionOnPath, getPointOnPath } from './message-path.ts';
-import { type Box, boxAround, boxesOverlap, expandBox, minBy, type Point, polarToPoint } from './point.ts';
+import { type Box, boxAround, boxesOverlap, expandBox, minBy, type Point, polarToPoint, type Size } from './point.ts';
 import { SERVER_RADIUS } from './ring.ts';
 import { estimateTextWidth } from './text-metrics.ts';
 
@@ -71,24 +71,37 @@ function listPositions(
   const countCrossing = (lanes: readonly MessageLane[], box: Box): number =>
     lanes.filter((other) => doesLaneCross(other, box)).length;
 
-  const positions: NamePosition[] = [];
+  return listCentres(lane, half, gap).flatMap((centre) => {
+    const box = boxAround(centre, half);
+    if (!isAreaFree(box, hosts)) return [];
+
+    const cost =
+      COSTS.tagIsNear * Number(tagAreas.some((area) => boxesOverlap(area, box))) +
+      COSTS.ownLaneCrosses * countCrossing(ownLanes, box) +
+      COSTS.ownLanePasses * countCrossing(ownLanes, expandBox(box, PASSING_GLYPH.width, PASSING_GLYPH.height)) +
+      COSTS.otherLaneCrosses * countCrossing(allLanes, box);
+    return { centre, box, cost };
+  });
+}
+
+/** A name stands at a right angle to its lane, or level with a steep one, where it fits between two servers. */
+function listCentres(lane: MessageLane, half: Size, gap: number): Point[] {
+  const perpendicular: Point[] = [];
+  const level: Point[] = [];
+
   // The right side comes first, because the oncoming lane is on the left.
   for (const side of [90, -90]) {
     for (const fraction of FRACTIONS) {
+      const point = getPointOnPath(lane, fraction);
       const angle = ((getDirectionOnPath(lane, fraction) + side) * Math.PI) / 180;
       const across = Math.abs(Math.cos(angle)) * (half.width + PASSING_GLYPH.width);
       const down = Math.abs(Math.sin(angle)) * (half.height + PASSING_GLYPH.height);
-      const centre = polarToPoint(getPointOnPath(lane, fraction), across + down + gap, angle);
-      const box = boxAround(centre, half);
-      if (!isAreaFree(box, hosts)) continue;
+      const reach = across + down + gap;
 
-      const cost =
-        COSTS.tagIsNear * Number(tagAreas.some((area) => boxesOverlap(area, box))) +
-        COSTS.ownLaneCrosses * countCrossing(ownLanes, box) +
-        COSTS.ownLanePasses * countCrossing(ownLanes, expandBox(box, PASSING_GLYPH.width, PASSING_GLYPH.height)) +
-        COSTS.otherLaneCrosses * countCrossing(allLanes, box);
-      positions.push({ centre, box, cost });
+      perpendicular.push(polarToPoint(point, reach, angle));
+      const isSteep = Math.abs(Math.cos(angle)) > Math.SQRT1_2;
+      if (isSteep) level.push({ x: point.x + reach / Math.cos(angle), y: point.y });
     }
   }
-  return positions;
+  return [...perpendicular, ...level];
 }
