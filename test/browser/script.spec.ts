@@ -274,7 +274,9 @@ for (const closesEditor of [false, true]) {
 test('soft line breaks become lines, from an on-screen keyboard and from the clipboard', async ({ page }) => {
   await openPage(page, '');
   await click(page, en.actionBar.script);
-  await getEditor(page).fill('servers: 5\vS2 wins');
+  await expect(getEditor(page)).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText('servers: 5\vS2 wins');
   await getEditor(page).evaluate((editor) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', '\vS2 crashes\u2028S3 wins');

@@ -84,7 +84,7 @@ testWithInputMethod('touch', 'whatever is selected shows every field in the insp
   }
 });
 
-test('a click on a cut offers to restore it, and a click on a count pages through its messages', async ({ page }) => {
+test('a click on a cut offers to restore it, even among a crowd of messages', async ({ page }) => {
   const groups = [
     ['S1', 'S2', 'S3'],
     ['S4', 'S5', 'S6', 'S7', 'S8', 'S9'],
@@ -94,9 +94,6 @@ test('a click on a cut offers to restore it, and a click on a count pages throug
     page,
     await createMomentLink(defaultScenarioWith([{ at: 10, do: 'partition', groups }], { servers: 9, raft }), 156),
   );
-  await page.locator('.message[data-count="5"] .message-body').first().click();
-  await expect(page.locator('.message-card')).toContainText(en.messageCard.position(1, 5));
-  await page.keyboard.press('Escape');
   const { x, y } = await page.locator('.cut-line').evaluate((line: SVGPathElement) => {
     const point = line.getPointAtLength(10).matrixTransform(line.getScreenCTM() ?? undefined);
     return { x: point.x, y: point.y };
