@@ -29,7 +29,8 @@ import { CUT_SIGN_RADIUS, getOutwardAngle, LARGE_CLUSTER_SIZE, SERVER_RADIUS } f
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import { type ColourToken, circleMark, type FigureMark, groupAt, roundToTenth, strokedPathMark } from './mark.ts';
-import { getFractionOfLane, isCrowd, listDrawnMessages } from './message-layout.ts';
+import { getGlyphHalfSize } from './message-glyph.ts';
+import { getAppearanceOnLane, getFractionOfLane, isCrowd, listDrawnMessages } from './message-layout.ts';
 
 const LOSS_CROSS_RADIUS = 7;
 const SELF_POINTER_RADIUS = 12;
@@ -142,7 +143,14 @@ export function listArrowPoints(world: World, ended: readonly ClusterEnvelope[],
   const inFlight = listDrawnMessages(world, context);
   const envelopes = isCrowd(inFlight) ? ended : [...ended, ...inFlight];
 
-  return envelopes.flatMap(({ from, to }) => getMessageLane(context.scene, from, to).points);
+  return envelopes.flatMap((envelope) => {
+    const { points } = getMessageLane(context.scene, envelope.from, envelope.to);
+    if (envelope.message.type !== 'Telling' || ended.includes(envelope)) return points;
+
+    // A small protocol's glyph holds its message's name, and so sweeps a band on both sides of its arrow.
+    const { width } = getGlyphHalfSize(getAppearanceOnLane(envelope, context));
+    return points.flatMap(({ x, y }) => [-width, 0, width].map((offset) => ({ x: x + offset, y })));
+  });
 }
 
 /** Draws the path of a message that an event has lost, up to a cross. */
