@@ -59,3 +59,16 @@ test.runIf(atLevel('ci'))('a forecast misses a timeout that needs a split vote i
   // With this seed, the judge asks whether S4 will time out.
   expect(judgeScript(script, 1415).answers).toContainEqual({ kind: 'will', answer: 'rare exception' });
 });
+
+test('a leader that steps down by CheckQuorum is not said to learn of the newer term', () => {
+  const steps = ['S3 tries to win with S1', 'S1 tries to win with S2', 'S3 tries to step down'];
+  const { answers, disagreements } = judgeReasons({
+    serverCount: 3,
+    settings: ['dissertation'],
+    broken: [],
+    logs: [],
+    steps,
+  });
+  expect(disagreements).toEqual([]);
+  expect(answers).toContainEqual({ kind: 'losesQuorum', answer: 'checked' });
+});

@@ -72,7 +72,11 @@ export function stepDown(driver: ScriptDriver, { server }: InstructionArguments[
   const { currentTerm } = driver.state(server);
   if (listReachablePeers(driver, server).some((other) => driver.state(other).currentTerm > currentTerm)) {
     leaveOffice(driver, server, []);
-    driver.remarks.push({ key: 'learnsTerm', server, value: driver.state(server).currentTerm });
+
+    // CheckQuorum can make the leader step down before it has heard of the newer term.
+    const termAfter = driver.state(server).currentTerm;
+    if (termAfter > currentTerm) driver.remarks.push({ key: 'learnsTerm', server, value: termAfter });
+    else driver.remarks.push({ key: 'losesQuorum', server });
     return;
   }
 
