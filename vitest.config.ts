@@ -1,4 +1,3 @@
-import { ssrModuleExportsKey } from 'vite/module-runner';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { scenes } from './scripts/lib/scenes.mjs';
 
@@ -47,20 +46,6 @@ const uncachedFolderImports: Plugin = {
   },
 };
 
-/**
- * Under Vitest, each use of an import calls a getter on the exporting module's namespace object. V8 keeps that object in
- * dictionary mode, so it cannot inline the engine's many small functions. An object that is enumerated as a prototype
- * gets fast properties. The added statement has no other effect.
- */
-const fastExports: Plugin = {
-  name: 'fast-exports',
-  enforce: 'post',
-  transform: {
-    filter: { id: /\.tsx?$/ },
-    handler: (code) => ({ code: `${code}\nfor (const _ in Object.create(${ssrModuleExportsKey}));`, map: null }),
-  },
-};
-
 // Separate from vite.config.ts, whose build plugins import the engine and take seconds to load.
 export default defineConfig(({ mode }) => {
   // An npm script cannot set a variable in a way that works in every shell, so it passes a mode instead.
@@ -82,7 +67,7 @@ export default defineConfig(({ mode }) => {
     test: {
       maxWorkers: '100%', // by default one core is left free, which is half of a small machine
       projects: projects.map((project) => ({
-        plugins: [scenes(), uncachedFolderImports, fastExports],
+        plugins: [scenes(), uncachedFolderImports],
         test: { ...shared, ...project },
       })),
     },
