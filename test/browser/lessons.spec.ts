@@ -35,6 +35,18 @@ test('a lesson steps in both directions, asks a question, and takes the answer f
   await expect.poll(() => getCursorStep(page)).toBe(step);
 });
 
+test.describe('on a small phone', () => {
+  test.use({ viewport: { width: 360, height: 740 }, hasTouch: true });
+
+  test('all six tabs of Paxos fit', async ({ page }) => {
+    await openScenePage(page, '#/scene/paxos-and-raft?stop=3');
+
+    await expect(page.getByRole('tab')).toHaveCount(6);
+    const overflow = await page.getByRole('tablist').evaluate((list) => list.scrollWidth - list.clientWidth);
+    expect(overflow).toBe(0);
+  });
+});
+
 test('a Raft page loads no code of the small protocols', { tag: '@release' }, async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => {
