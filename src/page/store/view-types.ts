@@ -68,7 +68,7 @@ export type MenuTarget =
   /** The top bar's main menu, or its menu of tools. */
   | { readonly kind: 'page'; readonly menu?: 'tools' }
   | { readonly kind: 'speed' }
-  /** The mark whose card is open, if it cannot be a selection: a tally's seat or a table value, for example. */
+  /** The open card of a mark that is not selectable, such as a tally's seat or a table value. */
   | { readonly kind: 'mark'; readonly mark: PointedMark }
   | { readonly kind: 'actions'; readonly menu: ActionMenuName }
   | { readonly kind: 'messages'; readonly refs: readonly MessageRef[] };

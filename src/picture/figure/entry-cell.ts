@@ -61,7 +61,8 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
   const outline = { ...box, ...expandBox(box, -OUTLINE_INSET) };
   if (look === 'removed') {
     const ghost = { ...outline, stroke: 'line-strong', thickness: 1.5, dash: [2, 4] } as const;
-    // The stroke is lighter than the text, so both stay visible. A halo around the text would hide it in a narrow cell.
+    // The stroke has less contrast than the text, so the text stays legible. A halo around the text would hide the
+    // stroke in a narrow cell.
     const points = [
       { x: 2, y: height - 2 },
       { x: width - 2, y: 2 },
