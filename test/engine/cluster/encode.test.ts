@@ -5,7 +5,7 @@ import { encodeWorld, stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { parseOrThrow } from '../../run-timeline.ts';
-import { hashInternalState } from './internal-hash.ts';
+import { hashInternalState, haveSameInternalState } from './internal-hash.ts';
 
 /** A run with a bit of everything: loss, slow disks, a paused server, a held message, a frozen timer, a cut. */
 function busySpec(): ClusterSpec {
@@ -60,7 +60,7 @@ describe('stateHash', () => {
       const resumed = openClusterRun(spec, straight.world());
       straight.advance();
       resumed.advance();
-      expect(hashInternalState(resumed.world())).toBe(hashInternalState(straight.world()));
+      expect(haveSameInternalState(resumed.world(), straight.world())).toBe(true);
     }
   });
 
@@ -70,7 +70,7 @@ describe('stateHash', () => {
     const explaining = openClusterRun(spec, null, true);
     for (let step = 0; step < 200; step++) {
       expect(quiet.advance()).toBe(explaining.advance());
-      expect(hashInternalState(quiet.world())).toBe(hashInternalState(explaining.world()));
+      expect(haveSameInternalState(quiet.world(), explaining.world())).toBe(true);
     }
   });
 
@@ -117,5 +117,6 @@ describe('stateHash', () => {
     const drawn: World = { ...world, timerDraws: world.timerDraws.map((count) => count + 1) };
     expect(stateHash(drawn)).toBe(stateHash(world));
     expect(hashInternalState(drawn)).not.toBe(hashInternalState(world));
+    expect(haveSameInternalState(drawn, world)).toBe(false);
   });
 });

@@ -1,4 +1,5 @@
 import { canonicalJson, type Json } from '../../../src/base/canonical.ts';
+import { isDeepEqual } from '../../../src/base/deep-equal.ts';
 import { hash64 } from '../../../src/base/hash.ts';
 import { encodeWorld } from '../../../src/engine/cluster/encode.ts';
 import type { World } from '../../../src/engine/cluster/types.ts';
@@ -12,6 +13,11 @@ import type { Server } from '../../../src/raft/server.ts';
  */
 export function hashInternalState(world: World): string {
   return hash64(canonicalJson(encodeInternal(world)));
+}
+
+/** Compares the values that `hashInternalState` covers, without the cost of serializing and hashing them. */
+export function haveSameInternalState(a: World, b: World): boolean {
+  return isDeepEqual(encodeInternal(a), encodeInternal(b));
 }
 
 function encodeInternal(world: World): Json {

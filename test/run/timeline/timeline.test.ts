@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { createEngine, openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, TraceEvent, World } from '../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
@@ -6,7 +6,7 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { StepMark } from '../../../src/run/timeline/step-index.ts';
 import { CHECKPOINT_INTERVAL_STEPS, Timeline } from '../../../src/run/timeline/timeline.ts';
-import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
+import { haveSameInternalState } from '../../engine/cluster/internal-hash.ts';
 import { sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
@@ -22,7 +22,8 @@ function simulateDirectly(spec: ClusterSpec, steps: number): World[] {
 }
 
 function expectSame(world: World, other: World | undefined): void {
-  expect(hashInternalState(world)).toBe(other && hashInternalState(other));
+  assert(other !== undefined);
+  expect(haveSameInternalState(world, other), `the worlds at step ${world.step} are the same`).toBe(true);
 }
 
 const run = (spec: ClusterSpec, steps = STEPS) => runTimeline(spec, { steps });
@@ -86,7 +87,7 @@ describe('seeking', () => {
     const single = Timeline.of(spec);
     while (single.steps < 600) single.extendTo({ maxSteps: 1 });
     for (const other of [slices, single]) {
-      expect(hashInternalState(other.worldAt(600))).toBe(hashInternalState(whole.worldAt(600)));
+      expectSame(other.worldAt(600), whole.worldAt(600));
     }
   });
 });
@@ -194,7 +195,7 @@ describe('branches', () => {
     branch.extendTo({ steps: 600 });
     expect(branch.eventsOf(301)[0]?.fact.type).toBe('Crashed');
     for (const step of [0, 1, 150, 191, 192, 193, 299, 300]) {
-      expect(hashInternalState(branch.worldAt(step))).toBe(hashInternalState(parent.worldAt(step)));
+      expectSame(branch.worldAt(step), parent.worldAt(step));
     }
     for (const step of [301, 450, 600]) expectSame(parent.worldAt(step), worlds[step]);
   });
@@ -211,7 +212,7 @@ describe('branches', () => {
     }
     const fresh = run(timeline.spec, 400);
     for (const step of [119, 120, 121, 122, 192, 260, 261, 262, 400]) {
-      expect(hashInternalState(timeline.worldAt(step))).toBe(hashInternalState(fresh.worldAt(step)));
+      expectSame(timeline.worldAt(step), fresh.worldAt(step));
     }
   });
 

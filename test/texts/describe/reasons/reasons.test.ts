@@ -63,6 +63,7 @@ describe('the reason names the broken rule', () => {
 
   it('but not when the user is meant to discover it', () => {
     const all = reasons({ ...together, broken: ['voteTwice'], secret: true }, (fact) => 'decision' in fact);
-    expect(JSON.stringify(all)).not.toMatch(anyOf(en.brokenRules.voteTwice, en.decisions.whys.electionWon));
+    // One text per line, because a pattern that starts with a placeholder backtracks over the whole line.
+    expect(JSON.stringify(all, null, 1)).not.toMatch(anyOf(en.brokenRules.voteTwice, en.decisions.whys.electionWon));
   });
 });
