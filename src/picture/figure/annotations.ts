@@ -161,12 +161,14 @@ export const STRONG_TEXT = { ink: 'text', isStrong: true } as const;
 
 const FONT_SIZE = FontSize.label;
 const LINE_HEIGHT = 15;
+/** The position after a comma, except inside a list of names such as "P3, P4, P5". */
+const PHRASE_BOUNDARY = /(?<=, |，)(?![A-Z]\d+(?:,|$))/;
 
 /** Returns variants of a text annotation in order of preference: wrapped ever narrower. */
 export function buildTextAnnotationVariants(content: string, style: Partial<TextMark> = {}): Annotation[] {
   if (content === '') return [];
   // A narrow form breaks at a comma if it can, so that "waits for x=1, retry 2" keeps its phrases whole.
-  const phrases = content.split(/(?<=, |，)/);
+  const phrases = content.split(PHRASE_BOUNDARY);
   return [170, 110, 70, 44]
     .map((maxWidth, nth) =>
       nth === 0 ? wrapWholeWords(content, maxWidth) : phrases.flatMap((phrase) => wrapWholeWords(phrase, maxWidth)),
