@@ -323,7 +323,7 @@ export const markKinds = {
     title: '{server} is a voter ({value})',
     sentence: 'The count is hidden while the question is open.',
   },
-  decidingSeat: { name: 'Deciding vote', sentence: 'The black ring marks the answer that completed the majority.' },
+  decidingSeat: { name: 'Deciding vote', sentence: 'The outer ring marks the answer that completed the majority.' },
   tie: {
     name: 'Shared server',
     title: 'Both counts depend on {server}',

@@ -236,7 +236,7 @@ export const markKinds = {
     sentence: '{server} 不是投票者，没有投这一票，或者当时没有存下该条目。',
   },
   hiddenSeat: { name: '投票者', title: '{server} 是投票者（{value}）', sentence: '问题尚未回答时，计数是隐藏的。' },
-  decidingSeat: { name: '决定性的一票', sentence: '黑色外圈标出凑成多数派的那个应答。' },
+  decidingSeat: { name: '决定性的一票', sentence: '外圈标出凑成多数派的那个应答。' },
   tie: {
     name: '共同的服务器',
     title: '两次计数都依赖 {server}',
