@@ -69,7 +69,7 @@ export function TopBar({ children }: { readonly children?: ReactNode }) {
   const routes = LINKED_ROUTES.filter((route) => tools.length === 0 || tools.some(({ parts }) => parts?.[route]));
 
   const hasBackButton = currentRoute !== undefined && !isFirstVisit;
-  // A phone has space for the name or the Back button, but not for both.
+  // A phone has space for the product name or the Back button, but not for both.
   const showsName = currentRoute !== undefined && !(isPhone && hasBackButton);
 
   return (

@@ -116,7 +116,7 @@ export function getPathBetweenHosts(
   if (!isLineObstructed(lane.start, lane.end, obstacles, OUTER_RADIUS * ring.scale))
     return createMessagePath(a, b, options);
 
-  // The server at the path's end counts too: a control point behind it would take the path through its disc.
+  // Also checks the server at the end of the path, because a strongly curved path can pass through that server's disc.
   const measureIntrusion = (path: MessagePath): number => {
     const points = PATH_SAMPLES.map((fraction) => getPointOnPath(path, fraction));
     const nearest = Math.min(...points.flatMap((point) => ring.places.map((server) => distance(point, server))));

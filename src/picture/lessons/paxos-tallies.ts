@@ -23,9 +23,12 @@ const NAME_WIDTH = 80;
 const MAX_NAME_LETTERS = 9;
 const MAX_VALUE_LETTERS = 7;
 const LINE_HEIGHT = 16;
-/** The heights above and below the rows. */
+/** The space reserved above and below the rows. */
 const MARGINS = { header: 76, footer: 112 };
-/** For a low space such as a slide. The heading has one line, and the reason displaces the messages in transit. */
+/**
+ * Used where height is limited, as on a slide. The heading gets one line, and the footer shows either the reason or the
+ * messages in transit.
+ */
 const COMPACT_MARGINS = { header: 58, footer: 76 };
 const ROW_HEIGHT = { min: 38, max: 60 };
 const MAX_SEAT_RADIUS = 12;
