@@ -25,7 +25,8 @@ export function describeSettingChanges(before: Scenario, after: Scenario, text: 
   const rewritten = Object.entries(after.rules ?? {}).filter(([name, source]) => oldSources.get(name) !== source);
 
   // A lab exercise asks which rule is broken, so it must not be named.
-  const disclosedRules = before.secret === true ? [] : rules;
+  const isSecret = before.secret === true || after.secret === true;
+  const disclosedRules = isSecret && rules.length > 0 ? [variant.secretRule] : rules;
 
   return [
     ...disclosedRules,

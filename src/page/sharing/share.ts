@@ -58,6 +58,7 @@ import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types
 import { branchFromOriginal, describeOriginal, loadOriginal, type OriginalRun } from './link-original.ts';
 import { describeBeside, getCursorIn, getScreen, openBeside, showScreen } from './link-screen.ts';
 import { formatRouteLink } from './route-link.ts';
+import { hideSecretRules, revealsSecretRule } from './secret-rules.ts';
 
 /** The result of opening a link or file. The caller turns it into a notice. */
 export type OpenLinkResult =
@@ -208,7 +209,10 @@ async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWor
   // Yield between parsing, opening and hashing, since each is slow for a large scenario.
   yield;
   if (navigation.isSuperseded()) return SUPERSEDED;
-  if (read.ok) return yield* openLinkScreen(read.value.screen, yield* openLink(read.value, navigation), navigation);
+  if (read.ok) {
+    const link = hideSecretRules(read.value, getMessages(appStore.getState().language).shell.branchName);
+    return yield* openLinkScreen(link.screen, yield* openLink(link, navigation), navigation);
+  }
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
 }
@@ -269,7 +273,8 @@ async function* openRunLink(link: RunLink, navigation: Navigation): AsyncWork<Op
   const problem = yield* validateQuestions(link.scenario);
   if (problem !== null) return { kind: 'problem', message: problem };
 
-  const original = yield* loadValidOriginal(link);
+  const loaded = yield* loadValidOriginal(link);
+  const original = loaded !== null && revealsSecretRule(loaded.scenario, link.scenario) ? null : loaded;
   const source: ScenarioOrigin = link.ownScene === undefined ? { kind: 'link' } : { kind: 'own', id: link.ownScene };
   if (!navigation.open(original?.scenario ?? link.scenario, original?.source ?? source)) return SUPERSEDED;
   if (original !== null) branchFromOriginal(original, link);
@@ -280,7 +285,7 @@ async function* openRunLink(link: RunLink, navigation: Navigation): AsyncWork<Op
   const result = yield* verifyFingerprint(step, link.fingerprint);
   if (result.kind !== 'fine') return result;
   if (link.choicesDiffer === true) return { kind: 'differs', step };
-  return link.original !== undefined && original === null ? { kind: 'badOriginal' } : result;
+  return link.original !== undefined && loaded === null ? { kind: 'badOriginal' } : result;
 }
 
 async function* loadValidOriginal({ scenario, original }: RunLink): AsyncWork<OriginalRun | null> {

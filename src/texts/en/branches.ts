@@ -27,6 +27,7 @@ export const branches = {
     flag: (setting: string, isOn: boolean) => `${setting} ${isOn ? 'on' : 'off'}`,
     value: (setting: string, value: string) => `${setting}: ${value}`,
     rule: (rule: string, isBroken: boolean) => `${isBroken ? 'broken' : 'fixed'}: ${rule}`,
+    secretRule: 'a hidden change to the rules',
     raftRule: (rule: string) => `Raft’s own ${rule} rule`,
     customRule: (rule: string) => `a custom ${rule} rule`,
     customRules: 'Custom rules (clear one to use Raft’s own)',

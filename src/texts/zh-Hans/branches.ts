@@ -29,6 +29,7 @@ export const branches: Messages['branches'] = {
     flag: (setting, isOn) => `${setting}：${isOn ? '开' : '关'}`,
     value: (setting, value) => `${setting}：${value}`,
     rule: (rule, isBroken) => `${isBroken ? '破坏' : '修复'}：${rule}`,
+    secretRule: '未公开的规则改动',
     raftRule: (rule) => `Raft 自己的 ${rule} 规则`,
     customRule: (rule) => `自定义的 ${rule} 规则`,
     customRules: '自定义规则（取消勾选即使用 Raft 自己的规则）',
