@@ -4,6 +4,7 @@ import { type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/br
 import { isClient } from '../../engine/simulation/types.ts';
 import { toMessageRef } from '../../engine/simulation/world.ts';
 import { findTimePastRow } from '../../run/story/navigation.ts';
+import { ClusterView } from '../../run/timeline/cluster-view.ts';
 import {
   isRoutineDecision,
   listDecisionsAt,
@@ -132,8 +133,14 @@ function openFlippedBranch(step: number, check: StepDecision, isLasting: boolean
 }
 
 /** Says what a rule's yes or no means. */
-export function describeOutcome(rule: StepDecision['decision']['rule'], outcome: boolean, text: Messages): string {
-  return text.workbench.outcomes[rule][outcome ? 0 : 1];
+export function describeOutcome(
+  rule: StepDecision['decision']['rule'],
+  outcome: boolean,
+  { workbench }: Messages,
+  hasPreVote = false,
+): string {
+  const labels = hasPreVote ? workbench.preVoteOutcomes[rule] : undefined;
+  return (labels ?? workbench.outcomes[rule])[outcome ? 0 : 1];
 }
 
 /** An open menu is rebuilt on every change of the store, and each broken rule costs a replay. */
@@ -150,7 +157,10 @@ function listDecisionCommands(step: number, context: CommandContext): UiCommand[
   const flips = [...new Map(checks.map((check) => [check.decision.rule, check])).values()].flatMap((check) =>
     [false, true].map((isLasting) => {
       const { rule, outcome } = check.decision;
-      const label = text.workbench[isLasting ? 'flipAlways' : 'flipOnce'](describeOutcome(rule, !outcome, text));
+      const { preVote } = new ClusterView(timeline.spec, timeline.worldAt(step)).config(check.server);
+      const label = text.workbench[isLasting ? 'flipAlways' : 'flipOnce'](
+        describeOutcome(rule, !outcome, text, preVote),
+      );
       return createCommand(`decide.${rule}.${isLasting}`, label, () => flipDecision(step, check, isLasting, context), {
         reasonIfNot: findActionRefusal(context, [toFlippingAction(check, isLasting)]),
       });

@@ -1,5 +1,3 @@
-import { TIMER_NAMES, type World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -37,12 +35,4 @@ export function formatVolatileState(server: Server, text: Messages, name: HostNa
     ['commitIndex', String(server.commitIndex)],
     ['lastApplied', String(server.lastApplied)],
   ]);
-}
-
-/** Returns the remaining time of a server's timer in microseconds, or null if the timer is not running. */
-export function timerLeftUs(world: World, server: Address, timer: number): number | null {
-  const hostIndex = world.hosts.findIndex((host) => host.address === server);
-  const index = hostIndex * TIMER_NAMES.length + timer;
-  const due = world.timerDueUs[index] ?? Infinity;
-  return due === Infinity ? null : Math.max(0, due - world.nowUs);
 }

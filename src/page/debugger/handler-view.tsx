@@ -1,3 +1,4 @@
+import { ClusterView } from '../../run/timeline/cluster-view.ts';
 import './handler.css';
 import { type ReactNode, useMemo, useState } from 'react';
 import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent, type WireMessage } from '../../engine/cluster/types.ts';
@@ -159,6 +160,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
 
   const { workbench, common } = text;
   const { rule, outcome } = check.decision;
+  const { preVote } = new ClusterView(timeline.spec, timeline.worldAt(step)).config(check.server);
   const hasPassed = REJECTING_RULES.has(rule) ? !outcome : outcome;
   // A cross beside a routine answer would read as a failure.
   const failedMark = isRoutineDecision(check.decision) ? '·' : '✗';
@@ -175,7 +177,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
       </span>
       <div>
         <span>
-          {describeOutcome(rule, outcome, text)}{' '}
+          {describeOutcome(rule, outcome, text, preVote)}{' '}
           <Button
             className="handler-source"
             aria-label={text.ruleAndSource(rule)}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
-import { formatMs } from '../../base/time.ts';
+import { formatMs, usToMs } from '../../base/time.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { listSortedKeyValues, machineFromSnapshotData } from '../../engine/cluster/machine.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
@@ -9,6 +9,7 @@ import { type ClusterHost, ELECTION_TIMER, HEARTBEAT_TIMER, type World } from '.
 import type { ProcessMember } from '../../engine/protocols/process.ts';
 import { getClockRate, type HostClock, readClockAt } from '../../engine/simulation/clock.ts';
 import { getWriteProgress } from '../../picture/figure/annotations.ts';
+import { getTimerRemainingUs } from '../../picture/figure/hosts.ts';
 import { getReplicationFlow } from '../../picture/figure/log-facts.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import type { WaitingRead } from '../../raft/extensions/state.ts';
@@ -26,13 +27,7 @@ import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 import { useHostNamer, useText } from '../store/text.ts';
-import {
-  formatPersistentState,
-  formatSnapshotState,
-  formatVolatileState,
-  type ServerValueTable,
-  timerLeftUs,
-} from './changes.ts';
+import { formatPersistentState, formatSnapshotState, formatVolatileState, type ServerValueTable } from './changes.ts';
 import { SINGLE_VALUE_SERVER_FIELDS, useServerStateEditor } from './edit-form.tsx';
 import {
   DiskAndMemoryState,
@@ -136,9 +131,14 @@ function TimerValue({
   readonly timer: number;
 }) {
   const { inspector } = useText();
+  const atUs = useAppState(({ playing, cursor }) =>
+    playing || cursor.step !== world.step ? world.nowUs : cursor.atUs,
+  );
   if (host.frozen[timer] === true) return inspector.frozen;
-  const left = timerLeftUs(world, host.address, timer);
-  return left === null ? inspector.stopped : inspector.left(formatMs(left));
+
+  const hostIndex = world.hosts.findIndex(({ address }) => address === host.address);
+  const remainingUs = getTimerRemainingUs(world, hostIndex, timer, atUs);
+  return remainingUs === null ? inspector.stopped : inspector.left(String(Math.ceil(usToMs(remainingUs))));
 }
 
 const FOLLOWER_VALUES = ['matchIndex', 'nextIndex'] as const;

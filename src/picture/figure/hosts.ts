@@ -362,15 +362,20 @@ function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMa
 
 /** Returns the virtual microseconds left on a server's election timer, or 0 if it does not run. */
 export function getElectionTimerRemainingUs(world: World, hostIndex: number, atUs: number): number {
+  return getTimerRemainingUs(world, hostIndex, ELECTION_TIMER, atUs) ?? 0;
+}
+
+/** Returns the virtual microseconds left on a server's timer, or null if it is not set. */
+export function getTimerRemainingUs(world: World, hostIndex: number, timer: number, atUs: number): number | null {
   const host = world.hosts[hostIndex];
-  if (!isServerHost(host) || !host.up) return 0;
-  const index = hostIndex * TIMER_NAMES.length + ELECTION_TIMER;
+  if (!isServerHost(host) || !host.up) return null;
+  const index = hostIndex * TIMER_NAMES.length + timer;
   const due = world.timerDueUs[index] ?? Infinity;
   if (due !== Infinity) return Math.max(0, due - atUs);
   const parked = world.timerParkedUs[index] ?? -1;
-  if (parked < 0) return 0;
+  if (parked < 0) return null;
   // A frozen timer stores its remaining time. A paused host stores the due time, since its timers keep running.
-  return host.frozen[ELECTION_TIMER] === true ? parked : Math.max(0, parked - atUs);
+  return host.frozen[timer] === true ? parked : Math.max(0, parked - atUs);
 }
 
 const MAX_LISTED_OPERATIONS = 2;

@@ -29,6 +29,7 @@ interface EvaluatedRule<R extends RuleId> {
   readonly decisive: ComparisonName | undefined;
   readonly values: RuleValues<R>;
   readonly self: Address | null;
+  readonly startsPreVote: boolean;
 }
 
 /** The explanation key for each rule, or a function that selects one from the decision. */
@@ -40,7 +41,7 @@ const EXPLANATION_BY_RULE: {
   staleResponseRule: ({ decisive }) => (decisive === 'roleHasChanged' ? 'roleHasChanged' : 'oldResponse'),
   currentLeaderRule: 'termHasLeader',
 
-  electionTimeoutRule: 'timerRanOut',
+  electionTimeoutRule: ({ startsPreVote }) => (startsPreVote ? 'timerRanOutWithPreVote' : 'timerRanOut'),
   voteRule: explainVote,
   electionRule: ({ outcome, values }) => {
     if (values.oldVoters !== undefined) return outcome ? 'bothHalvesAgree' : 'oneHalfIsMissing';
@@ -118,7 +119,8 @@ const EXPLANATION_BY_RULE: {
     return decisive === 'isLastRound' ? 'nextRound' : 'newServerIsReady';
   },
   removedLeaderRule: 'leaderWasRemoved',
-  removedServerElectionRule: 'removedServerMayWin',
+  removedServerElectionRule: ({ startsPreVote }) =>
+    startsPreVote ? 'removedServerMayWinWithPreVote' : 'removedServerMayWin',
 
   transferTargetRule: ({ outcome, decisive }) => {
     if (outcome) return 'targetCanLead';
@@ -192,8 +194,15 @@ function formatExplanation(
     | keyof Explanations
     | ((evaluated: EvaluatedRule<RuleId>) => keyof Explanations);
   const decisive = explainComparisons(decision).find(({ weight }) => weight === 'decides')?.comparison;
+  const startsPreVote = fact.type === 'RoleChanged' && fact.to === 'pre-candidate';
   // Evaluate the rule as correct Raft would, regardless of what the server actually decided.
-  const evaluated = { outcome: evaluate(rule, values), decisive, values, self } as unknown as EvaluatedRule<RuleId>;
+  const evaluated = {
+    outcome: evaluate(rule, values),
+    decisive,
+    values,
+    self,
+    startsPreVote,
+  } as unknown as EvaluatedRule<RuleId>;
   const why = typeof choice === 'string' ? choice : choice(evaluated);
 
   const compose = (...sentences: readonly string[]): string =>

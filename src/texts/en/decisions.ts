@@ -13,6 +13,8 @@ const whys = {
     'Term {leaderTerm} already has a leader. There can be only one per term, so {who} can no longer win and becomes a follower.',
 
   timerRanOut: '{who}’s election timer has run out. It is a voter and is not the leader, so it starts an election.',
+  timerRanOutWithPreVote:
+    '{who}’s election timer has run out. It is a voter and is not the leader, so it asks for pre-votes.',
   otherTerm: '{candidateId} asks for a vote in term {requestTerm}, but {who} is in term {currentTerm}.',
   votedForItself:
     '{who} started an election for term {currentTerm} and voted for itself. A server votes only once per term.',
@@ -134,6 +136,8 @@ const whys = {
     '{who} is not a voter in the configuration at index {configurationIndex} and stayed on as leader only to commit that configuration. The other servers now continue on their own.',
   removedServerMayWin:
     '{who} stopped being a voter in the last configuration change, but does not know whether that change is committed. It may be the only server that can win, so it starts an election, in which its own vote does not count.',
+  removedServerMayWinWithPreVote:
+    '{who} stopped being a voter in the last configuration change, but does not know whether that change is committed. It may be the only server that can win, so it asks for pre-votes. Its own pre-vote does not count.',
 
   targetIsUpToDate:
     'The target stores everything up to index {matchIndex}, and {who}’s log ends at index {lastLogIndex}. No voter has a newer log, so the target can win an election now.',

@@ -88,6 +88,12 @@ const outcomes: { readonly [R in RuleId]: readonly [yes: string, no: string] } =
   ],
 };
 
+/** With PreVote, these rules start a pre-vote instead of an election. */
+const preVoteOutcomes: Partial<typeof outcomes> = {
+  electionTimeoutRule: ['Ask for pre-votes.', 'Do not ask for pre-votes.'],
+  removedServerElectionRule: ['Removed: ask for pre-votes anyway.', 'Removed: do not ask for pre-votes.'],
+};
+
 /** Texts for the debugger's workbench and its event pane. */
 export const workbench = {
   areas: { story: 'Story', now: 'Now', event: 'Event', side: 'Now and Event panes' },
@@ -101,6 +107,7 @@ export const workbench = {
   message: (kind: string, sender: string) => `${kind} from ${sender}`,
   checks: 'Checks and changes',
   outcomes,
+  preVoteOutcomes,
   notInFigure: (figure: number) => `* Not in Figure ${figure} of the Raft paper.`,
   joint: (old: string, voters: string) => `old {${old}} and new {${voters}}`,
   configuration: 'configuration',

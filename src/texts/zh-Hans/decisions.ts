@@ -11,6 +11,7 @@ const whys = {
   termHasLeader: '任期 {leaderTerm} 已有领导者。一个任期最多有一个领导者，所以 {who} 不再能胜出，改为跟随。',
 
   timerRanOut: '{who} 的选举定时器到期了。它有投票权，也不是领导者，所以参选。',
+  timerRanOutWithPreVote: '{who} 的选举定时器到期了。它有投票权，也不是领导者，所以请求预投票。',
   otherTerm: '{candidateId} 在任期 {requestTerm} 拉票，但 {who} 在任期 {currentTerm}。',
   votedForItself: '{who} 自己参选过任期 {currentTerm}，已投票给自己。服务器在一个任期内只投一次票。',
   votedForOther: '{who} 在任期 {currentTerm} 已投票给 {votedFor}。服务器在一个任期内只投一次票。',
@@ -119,6 +120,8 @@ const whys = {
     '{who} 在索引 {configurationIndex} 的配置中没有投票权，它领导到这个配置提交为止。现在其他服务器可以继续，不需要它。',
   removedServerMayWin:
     '{who} 在上次配置变更中失去了投票权，但不知道那个变更是否已提交。也许只有它的日志能胜出，所以它参选，其中不计自己的票。',
+  removedServerMayWinWithPreVote:
+    '{who} 在上次配置变更中失去了投票权，但不知道那个变更是否已提交。也许只有它的日志能胜出，所以它请求预投票，其中不计自己的票。',
 
   targetIsUpToDate:
     '目标存有到索引 {matchIndex} 的一切，而 {who} 的日志止于索引 {lastLogIndex}。没有投票者的日志比它更新，所以目标现在能赢得选举。',

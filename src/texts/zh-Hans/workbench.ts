@@ -67,6 +67,10 @@ export const workbench: Messages['workbench'] = {
     leaseRule: ['租约有效：无需询问多数派即可读取。', '没有有效的租约：先询问多数派。'],
     monotonicReadRule: ['客户端没有见过更新的状态：回答读请求。', '客户端见过更新的状态：读请求等待。'],
   },
+  preVoteOutcomes: {
+    electionTimeoutRule: ['请求预投票。', '不请求预投票。'],
+    removedServerElectionRule: ['已被移除，但仍请求预投票。', '已被移除：不请求预投票。'],
+  },
   notInFigure: (figure) => `* Raft 论文的图 ${figure} 中没有这些字段。`,
   joint: (old, voters) => `旧 {${old}} 和新 {${voters}}`,
   configuration: '配置',

@@ -5,6 +5,7 @@ import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { describeMenuTarget } from '../../../src/page/commands/commands.ts';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
 import { createCommandContext } from '../../../src/page/store/command.ts';
+import { getElectionTimerRemainingUs } from '../../../src/picture/figure/hosts.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { ANY, anyOf, consecutive, exactly, inOrder, patternOf } from '../../message-patterns.ts';
@@ -157,4 +158,23 @@ it('names the message in the menu of its arrival', () => {
     createCommandContext(world(), app()),
   );
   expect(title).toMatch(exactly(en.workbench.receives(ANY, 'RequestVote', 'S1')));
+});
+
+it('says that a server with PreVote asks for pre-votes when its timer runs out', () => {
+  openDefaultRun({ raft: { preVote: true } });
+  seekToFirstEvent('RoleChanged');
+  const { container } = render(<Inspector />);
+  expect(container).not.toHaveTextContent(/starts? an election/i);
+  expect(container).toHaveTextContent(/asks for pre-votes.*Ask for pre-votes/);
+});
+
+it.each(['running', 'frozen'])('reads the election timer of a %s server as the picture does', (status) => {
+  seekToMs(300);
+  if (status === 'frozen') applyActions({ do: 'pause', server: 3 });
+  seekToMs(333);
+  select({ kind: 'server', id: 3 });
+  const { container } = render(<Inspector />);
+
+  const remainingMs = Math.ceil(getElectionTimerRemainingUs(world(), 2, 333_000) / 1000);
+  expect(value(container, en.inspector.electionTimer)).toBe(en.inspector.left(String(remainingMs)));
 });
