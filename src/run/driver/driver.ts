@@ -16,10 +16,10 @@ import {
 import { isSameMessage } from '../../engine/simulation/choice.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import { toMessageRef } from '../../engine/simulation/world.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { Configuration, ServerId } from '../../raft/configuration.ts';
 import type { Log } from '../../raft/log.ts';
 import { findVoteObjection } from '../../raft/rules/votes.ts';
-import type { Leader, Server } from '../../raft/server.ts';
+import { type Leader, peersOf, type Server } from '../../raft/server.ts';
 import { hasEntry, type LogMoment } from '../logs/entry-copies.ts';
 import type { LogSurvey } from '../logs/entry-verdict.ts';
 import { serverRunningCondition } from '../preconditions/condition.ts';
@@ -291,6 +291,16 @@ export class ScriptDriver extends RunDriver {
 
   view(): ClusterView {
     return new ClusterView(this.engine.spec, this.run.world());
+  }
+
+  /** Returns the configuration whose majority a server counts. Only a broken rule makes it differ from the latest one. */
+  configurationOf(server: Server): Configuration {
+    return this.engine.spec.broken.length === 0 ? server.configuration : this.view().configurationOf(server);
+  }
+
+  /** Lists the other voters of that configuration. */
+  listCountedPeers(server: Server): ServerId[] {
+    return peersOf({ id: server.id, configuration: this.configurationOf(server) });
   }
 
   isRunning(address: Address): boolean {

@@ -7,6 +7,7 @@ import { resolvePlaceholders } from './placeholders.ts';
 import { isAction } from './procedures/actions.ts';
 import { explainHeldRequests, playAndExplain } from './procedures/assumptions.ts';
 import { answerQuestion } from './procedures/questions.ts';
+import { explainSideEffects } from './procedures/side-effects.ts';
 import { answerForecast, answerWhoWillWin } from './procedures/will-questions.ts';
 import type { Answer, Remark } from './remarks.ts';
 import { type DriverStart, startDriver } from './start.ts';
@@ -137,7 +138,12 @@ function* playInstruction(
   instruction: Instruction,
   clause: Clause,
 ): Work<readonly Remark[] | null> {
-  if (isAction(instruction)) return yield* playAndExplain(driver, instruction);
+  if (isAction(instruction)) {
+    const before = clause.mood === 'trial' ? driver.copy() : null;
+    const refusal = yield* playAndExplain(driver, instruction);
+    if (before !== null && refusal === null) driver.remarks.push(...explainSideEffects(before, driver, instruction));
+    return refusal;
+  }
 
   const isAboutWinners = instruction.kind === 'canWin' || instruction.kind === 'whoCanWin';
   if (clause.isForecast !== true || !isAboutWinners) return yield* answerQuestion(driver, instruction);

@@ -21,6 +21,7 @@ export const scriptTexts = {
     otherClients: 'A script has only one client, so C1 also stands for {subjects}.',
     startingCommands: 'A script’s starting logs have only terms, so their commands have become no-ops.',
     role: 'In the script, {subjects} {count:ends|end} in a different role.',
+    votes: 'In the script, {subjects} {count:ends|end} with different votes or pre-votes.',
     termOrder: 'The script does not keep which servers end in newer terms.',
     commitIndex: 'In the script, {subjects} {count:ends|end} with a different commit index.',
   },
@@ -101,6 +102,13 @@ export const scriptTexts = {
     noRedirect: 'It does not know of a leader to redirect the client to.',
     trialWorks: 'Yes, it works in a trial run.',
     trialFails: 'No, it fails in a trial run from this point.',
+    alsoCommitsOwnEntry:
+      'But {server} also has to commit entry {value} from its own term, because copies of an older term’s entry do not count.',
+    alsoCommitsEarlier: '{server} also commits everything before that, from index {value}.',
+    alsoCopiesEarlier: 'For this, {server} also has to send earlier entries to {others}.',
+    alsoDeletes: '{others} also {count:deletes entries from its log|delete entries from their logs}.',
+    countsOwnEntry:
+      'Copies of an older term’s entry do not count, so {server} has to commit entry {value} from its own term.',
     timesOutFirst: '{server} times out first.',
     requestsWait:
       'The requests have not arrived yet: each one stays in flight until you add a line such as “… votes for {server}”.',
@@ -133,6 +141,7 @@ export const scriptTexts = {
     brokenRule: 'The broken rule {value} decides this: under Raft’s rule, the step would work from here.',
     howToDisrupt: 'To give it that term, write “{server} becomes candidate in term {value}” before this line.',
     howToTimeOut: 'To play one, write “{server} times out”.',
+    howToRestart: 'Only a frozen server can resume. Write “{server} restarts” instead.',
     winsWithDelayed: '{server} can win if it gets the delayed messages from {others}.',
     inDelayedMessage: 'But {server}’s delayed message to {others} still carries {value}.',
     onlyKnownCommits:

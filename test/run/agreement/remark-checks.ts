@@ -208,6 +208,7 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   advice: (run, { quoted }) => run.reach(...quoted, run.line.played.text) !== null,
   howToRepeat: playsNext,
   howToTimeOut: playsNext,
+  howToRestart: (run, { quoted }) => run.reach(...quoted) !== null,
   howToDisrupt: (run, { quoted, server, value }) =>
     run.reach(...quoted, run.line.played.text, `S${server} is in term ${value}`) !== null,
   howToStartAsLeader: (run, { quoted, server, value }) =>
@@ -379,6 +380,11 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   committedUpTo: hasCommitIndex,
   lacksQuorum: (run, { server }) => !isMajority(run.is(server), (id) => canFollow(run, server, id)),
   needsOwnEntry: (run, { server }) => run.is(server).log.lastTerm < run.is(server).currentTerm,
+  countsOwnEntry: (run, { server, value }) => {
+    const { log, currentTerm, commitIndex } = run.is(server);
+    const index = Number(value);
+    return commitIndex < index && log.termAt(index) === currentTerm && log.termAt(index - 1) !== currentTerm;
+  },
   onlyKnownCommits: (run) => run.line.spec.broken.some((rule) => getBrokenRule(rule).falls !== undefined),
   unnoticedCommit: (run, { value }) =>
     run.line.trace.every(({ fact }) => fact.type !== 'Applied' || formatCommandLabel(fact.command) !== value),
@@ -464,6 +470,10 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   assumesFixedMembers: ANSWER,
   trialWorks: ANSWER,
   trialFails: ANSWER,
+  alsoCommitsOwnEntry: ANSWER,
+  alsoCommitsEarlier: ANSWER,
+  alsoCopiesEarlier: ANSWER,
+  alsoDeletes: ANSWER,
   canWin: ANSWER,
   cannotWin: ANSWER,
   nobodyCanWin: ANSWER,

@@ -21,7 +21,7 @@ export function explainAbsentVoters(
   leader: Leader,
   isAwaited: (voter: ServerId) => boolean = () => true,
 ): Remark[] {
-  return explainAbsences(driver, leader, peersOf(leader).filter(isAwaited));
+  return explainAbsences(driver, leader, driver.listCountedPeers(leader).filter(isAwaited));
 }
 
 /** These voters get the snapshot in place of a heartbeat, and only a line that copies entries delivers that. */
@@ -41,6 +41,6 @@ export function explainMissingQuorum(
 ): Remark[] {
   const isAvailable = (voter: ServerId): boolean =>
     !isAwaited(voter) || explainAbsences(driver, leader, [voter]).length === 0;
-  const available = [leader.id, ...peersOf(leader).filter(isAvailable)];
-  return isQuorum(leader.configuration, available) ? [] : explainAbsentVoters(driver, leader, isAwaited);
+  const available = [leader.id, ...driver.listCountedPeers(leader).filter(isAvailable)];
+  return isQuorum(driver.configurationOf(leader), available) ? [] : explainAbsentVoters(driver, leader, isAwaited);
 }

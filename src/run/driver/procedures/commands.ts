@@ -112,16 +112,28 @@ export function isAppended(driver: ScriptDriver, { server }: { readonly server: 
   return entry !== null && driver.entries.isIn(driver.state(server).log, entry);
 }
 
-function explainFirstUnmet(conditions: readonly WhyNotCondition[]): Remark[] {
-  const condition = conditions.find(({ holds }) => !holds);
-  return condition === undefined ? [] : [{ key: 'condition', condition }];
+function listCommitConditions(driver: ScriptDriver, leader: Leader, { index, term }: KnownEntry): WhyNotCondition[] {
+  return leaderCommitConditions(driver.view(), { conditions: [], leader, isActual: true }, index, term);
+}
+
+/** Returns the index of the leader's own entry whose copies it counts in place of an older term's entry, if any. */
+export function findRequiredOwnIndex(driver: ScriptDriver, leader: Leader, entry: KnownEntry): number | null {
+  const { log, currentTerm, commitIndex } = leader;
+  if (entry.term >= currentTerm || entry.index <= commitIndex) return null;
+
+  const conditions = listCommitConditions(driver, leader, entry);
+  const isRequired = conditions.some(({ claim, holds }) => claim.key === 'ownTermEntry' && holds);
+  return isRequired ? log.firstIndexOfTermAt(log.lastIndex) : null;
 }
 
 /** An entry's term comes before the number of its copies, because more copies would not help. */
-export function explainUncommitted(driver: ScriptDriver, leader: Leader, { index, term }: KnownEntry): Remark[] {
-  return explainFirstUnmet(
-    leaderCommitConditions(driver.view(), { conditions: [], leader, isActual: true }, index, term),
-  );
+export function explainUncommitted(driver: ScriptDriver, leader: Leader, entry: KnownEntry): Remark[] {
+  const condition = listCommitConditions(driver, leader, entry).find(({ holds }) => !holds);
+  if (condition === undefined) return [];
+
+  const reason: Remark = { key: 'condition', condition };
+  const ownIndex = findRequiredOwnIndex(driver, leader, entry);
+  return ownIndex === null ? [reason] : [{ key: 'countsOwnEntry', server: leader.id, value: ownIndex }, reason];
 }
 
 export function commitEntry(
@@ -146,7 +158,7 @@ export function commitEntry(
 
   const leader = driver.requireLeader(server);
   const recipients = others.length > 0 ? others : listDefaultRecipients(driver, server);
-  const learners = recipients.filter((other) => leader.configuration.learners.includes(other));
+  const learners = recipients.filter((other) => driver.configurationOf(leader).learners.includes(other));
   const reasons = explainUncommitted(driver, leader, entry);
   const lacksCopies = reasons.some((reason) => reason.key === 'condition' && reason.condition.claim.key === 'stored');
   if (!lacksCopies) throw new Refusal(...reasons);

@@ -43,11 +43,6 @@ function listReachablePeers(driver: ScriptDriver, server: ServerId): ServerId[] 
   return peersOf(driver.state(server)).filter((other) => driver.reaches(server, other));
 }
 
-/** Lists the peers at which a server's requests arrive, even if their replies are lost. */
-function listAskedPeers(driver: ScriptDriver, server: ServerId): ServerId[] {
-  return peersOf(driver.state(server)).filter((other) => driver.canSend(server, other));
-}
-
 /** A leader has no election timer, so it must first hear of a newer term, if possible from one of `preferred`. */
 export function leaveOffice(driver: ScriptDriver, server: ServerId, preferred: readonly ServerId[]): void {
   if (!leads(driver, server)) return;
@@ -93,7 +88,7 @@ export function stepDown(driver: ScriptDriver, { server }: InstructionArguments[
 function waitForQuorum(driver: ScriptDriver, server: ServerId): boolean {
   const { checkQuorum, electionTimeoutUs } = driver.view().config(server);
   const reachable = listReachablePeers(driver, server);
-  if (!checkQuorum || isQuorum(driver.state(server).configuration, [server, ...reachable])) return false;
+  if (!checkQuorum || isQuorum(driver.configurationOf(driver.state(server)), [server, ...reachable])) return false;
 
   const untilUs = driver.run.nowUs + electionTimeoutUs;
   while (leads(driver, server) && driver.run.nowUs <= untilUs) {
@@ -106,10 +101,10 @@ function waitForQuorum(driver: ScriptDriver, server: ServerId): boolean {
 
 /** Says why a server has no vote in a candidate's election, if that is so. */
 export function explainMissingVote(driver: ScriptDriver, server: ServerId, candidate: ServerId): Remark[] {
-  if (driver.state(candidate).configuration.learners.includes(server)) return [{ key: 'isLearner', server }];
+  const configuration = driver.configurationOf(driver.state(candidate));
+  if (configuration.learners.includes(server)) return [{ key: 'isLearner', server }];
   if (driver.state(server).mayVote === 'onceCaughtUp') return [{ key: 'mustCatchUp', server }];
-  if (server === candidate && !isVoter(driver.state(server).configuration, server))
-    return [{ key: 'outsideOwnConfiguration', server }];
+  if (server === candidate && !isVoter(configuration, server)) return [{ key: 'outsideOwnConfiguration', server }];
   return [];
 }
 
@@ -179,6 +174,32 @@ function poll(
   for (const reply of [...grants, ...late]) returnReply(reply);
 }
 
+/**
+ * Polls the named voters, or else all at which the requests arrive, even if their replies are lost. Under a broken rule,
+ * a candidate can count voters that its latest configuration lacks. Those are polled only if the others do not decide.
+ */
+function pollNamedOrAll(
+  driver: ScriptDriver,
+  server: ServerId,
+  named: readonly ServerId[],
+  order: ReplyOrder = 'refusalsFirst',
+  fate: MessageFate | null = null,
+): void {
+  if (named.length > 0) {
+    poll(driver, server, named, order, fate);
+    return;
+  }
+
+  const before = driver.state(server);
+  const peers = peersOf(before).filter((other) => driver.canSend(server, other));
+  poll(driver, server, peers, order, fate);
+
+  const removed = driver
+    .listCountedPeers(before)
+    .filter((other) => !peers.includes(other) && driver.canSend(server, other));
+  if (removed.length > 0 && driver.state(server).role === before.role) poll(driver, server, removed, order, fate);
+}
+
 /** Lists the refusals that a candidate has got since a step, or in its current term. */
 function listRefusals(driver: ScriptDriver, server: ServerId, voters: readonly ServerId[], since: number): Ballot[] {
   const { currentTerm } = driver.state(server);
@@ -230,10 +251,11 @@ function explainDefeat(driver: ScriptDriver, { server, others, term }: Election)
   if (driver.events.some((event) => event.server === server && isMajorityIgnored(event)))
     return [{ key: 'ignoresMajority', server }, ...explainJointVotes(driver, server)];
 
-  const asked = others.length > 0 ? others : peersOf(driver.state(server));
+  const asked = others.length > 0 ? others : driver.listCountedPeers(driver.state(server));
   const refusals = listRefusals(driver, server, asked, driver.since);
   // A refusal is not the main reason if even all votes within reach would be too few.
-  const hasChance = isQuorum(driver.state(server).configuration, [server, ...listReachablePeers(driver, server)]);
+  const reachable = asked.filter((voter) => driver.reaches(server, voter));
+  const hasChance = isQuorum(driver.configurationOf(driver.state(server)), [server, ...reachable]);
   if (refusals.length > 0 && (hasChance || others.length > 0))
     return [...toRemarks(driver, refusals), ...explainJointVotes(driver, server)];
 
@@ -259,9 +281,8 @@ function advanceToTerm(
   waits: boolean,
   preVoteOrder: ReplyOrder,
 ): void {
-  const voters = others.length > 0 ? others : listAskedPeers(driver, server);
   for (let lastTerm = -1; ; ) {
-    if (driver.state(server).role === 'pre-candidate') poll(driver, server, voters, preVoteOrder);
+    if (driver.state(server).role === 'pre-candidate') pollNamedOrAll(driver, server, others, preVoteOrder);
 
     const { role, currentTerm } = driver.state(server);
     if (role !== 'candidate' || term === null || currentTerm >= term || currentTerm === lastTerm) return;
@@ -274,11 +295,11 @@ function advanceToTerm(
 /** Runs elections until the server wins, or another one would not help. */
 function campaign(driver: ScriptDriver, election: Election): void {
   const { server, others, term, fate } = election;
-  const voters = others.length > 0 ? others : listAskedPeers(driver, server);
+  const voters = others.length > 0 ? others : driver.listCountedPeers(driver.state(server));
   const tryToWin = (): boolean => {
     advanceToTerm(driver, election, true, 'refusalsFirst');
     if (driver.state(server).role === 'candidate')
-      poll(driver, server, voters, others.length > 0 ? 'allOrNone' : 'refusalsFirst', fate);
+      pollNamedOrAll(driver, server, others, others.length > 0 ? 'allOrNone' : 'refusalsFirst', fate);
     return leads(driver, server);
   };
 
@@ -301,7 +322,7 @@ function campaign(driver: ScriptDriver, election: Election): void {
 
 /** Asks every voter within reach in the election that a candidate has started, and refuses unless it wins. */
 export function finishElection(driver: ScriptDriver, server: ServerId): void {
-  if (isCampaigning(driver, server)) poll(driver, server, listAskedPeers(driver, server));
+  if (isCampaigning(driver, server)) pollNamedOrAll(driver, server, []);
   if (!leads(driver, server)) throw new Refusal(...explainDefeat(driver, { server, others: [], term: null }));
 }
 
@@ -372,7 +393,7 @@ export function becomeCandidate(driver: ScriptDriver, instruction: InstructionAr
   const state = driver.state(server);
   driver.campaigns.set(server, { stage, state });
   if (state.role === 'pre-candidate') driver.remarks.push({ key: 'preCandidate', server });
-  if (fate !== null) poll(driver, server, listAskedPeers(driver, server), 'grantsFirst', fate);
+  if (fate !== null) pollNamedOrAll(driver, server, [], 'grantsFirst', fate);
   else if (state.role === 'candidate' && stage === 'requests') driver.remarks.push({ key: 'requestsWait', server });
 }
 

@@ -49,7 +49,8 @@ export function pause(driver: ScriptDriver, { server }: InstructionArguments['pa
 
 export function resume(driver: ScriptDriver, { server }: InstructionArguments['resume']): void {
   const { up, paused } = driver.run.host(server);
-  if (!paused) throw new Refusal({ key: up ? 'notPaused' : 'isDown', server });
+  if (!up) throw new Refusal({ key: 'isDown', server }, { key: 'howToRestart', server });
+  if (!paused) throw new Refusal({ key: 'notPaused', server });
   restart(driver, { server, crashesFirst: false });
 }
 

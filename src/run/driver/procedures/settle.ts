@@ -1,6 +1,6 @@
 import { HEARTBEAT_TIMER } from '../../../engine/cluster/types.ts';
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
-import { followersOf, type Leader, peersOf } from '../../../raft/server.ts';
+import { followersOf, type Leader } from '../../../raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { Refusal } from '../remarks.ts';
 import { elect } from './elections.ts';
@@ -121,8 +121,8 @@ function canWin(driver: ScriptDriver, server: ServerId): boolean {
 
   const state = driver.state(server);
   const isLoyal = (other: ServerId): boolean => (preVote || stickiness) && led.includes(other);
-  const voters = peersOf(state).filter((other) => driver.reaches(server, other) && !isLoyal(other));
-  if (!isQuorum(state.configuration, [server, ...voters])) return false;
+  const voters = driver.listCountedPeers(state).filter((other) => driver.reaches(server, other) && !isLoyal(other));
+  if (!isQuorum(driver.configurationOf(state), [server, ...voters])) return false;
 
   try {
     elect(driver.fork(), { server, others: [], term: null });

@@ -4,7 +4,7 @@ import { type ClusterEnvelope, type ClusterRun, ELECTION_TIMER } from '../../../
 import { toMessageRef } from '../../../engine/simulation/world.ts';
 import { isQuorum, isVoter, membersOf, type ServerId } from '../../../raft/configuration.ts';
 import type { Log } from '../../../raft/log.ts';
-import { type Leader, peersOf } from '../../../raft/server.ts';
+import type { Leader } from '../../../raft/server.ts';
 import { dryRunRaftStep } from '../../timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { type FreeRun, type FreeRunObserver, runFreely } from '../free-run.ts';
@@ -113,7 +113,7 @@ function isNewLeader(driver: ScriptDriver, server: ServerId): boolean {
 }
 
 function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
-  const { id: server, log, commitIndex, currentTerm, configuration } = leader;
+  const { id: server, log, commitIndex, currentTerm } = leader;
   const followers = listFollowers(driver, leader);
   const listeners = listListeners(driver, leader);
   const led = [...followers, ...listeners].sort((a, b) => a - b);
@@ -128,7 +128,7 @@ function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
 
   if (commitIndex > 0) remarks.push({ key: 'committedUpTo', server, value: commitIndex });
   if (listeners.length > 0) remarks.push({ key: 'replyIsCut', server, others: listeners });
-  if (!isQuorum(configuration, [server, ...followers])) remarks.push({ key: 'lacksQuorum', server });
+  if (!isQuorum(driver.configurationOf(leader), [server, ...followers])) remarks.push({ key: 'lacksQuorum', server });
   else if (commitIndex < log.lastIndex && log.lastTerm < currentTerm) remarks.push({ key: 'needsOwnEntry', server });
   return remarks;
 }
@@ -142,10 +142,10 @@ function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<Electi
 
   const findReason = (server: ServerId): LeaderlessReason => {
     const state = driver.state(server);
-    const reachable = peersOf(state).filter((other) => driver.reaches(server, other));
+    const reachable = driver.listCountedPeers(state).filter((other) => driver.reaches(server, other));
     if (disruptors.has(server)) return 'disrupts';
     if (!timedOut.has(server)) return 'withoutVote';
-    if (!isQuorum(state.configuration, [server, ...reachable])) return 'withoutMajority';
+    if (!isQuorum(driver.configurationOf(state), [server, ...reachable])) return 'withoutMajority';
 
     const ignoresTimeout = dryRunRaftStep(driver.view(), state, { type: 'ElectionTimerFired' }).server === state;
     return ignoresTimeout && driver.engine.spec.broken.length > 0 ? 'withoutRetry' : 'withoutVotes';

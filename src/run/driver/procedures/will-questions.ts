@@ -1,5 +1,6 @@
 import type { Work } from '../../../base/work.ts';
 import { getRaftState, listRaftStates } from '../../../engine/cluster/hosts.ts';
+import { findCurrentLeader, highestTerm } from '../../../engine/cluster/leader.ts';
 import type { ClusterRun, TraceEvent, WireMessage } from '../../../engine/cluster/types.ts';
 import { LEADER_PLACEHOLDER } from '../../../engine/simulation/types.ts';
 import { membersOf, type ServerId } from '../../../raft/configuration.ts';
@@ -16,6 +17,7 @@ import { playAction } from './actions.ts';
 import { appendOperation, getClient, isNew, toOperation } from './commands.ts';
 import { hasVoted, startElectionIfFollower } from './elections.ts';
 import { findFinishedRead } from './reads.ts';
+import { explainRequiredOwnEntry } from './side-effects.ts';
 import { explainDefeat } from './winners.ts';
 
 /** Questions with "will", which are answered by letting copies of the cluster run by themselves. */
@@ -95,9 +97,22 @@ export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): 
 
   const keys = { yes: 'willHappen', no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
   driver.remarks.push({ key: keys[answer] }, ...start.remarks, ...explainAssumptions(driver));
+  if (answer === 'yes') driver.remarks.push(...explainOwnEntries(driver, line));
   if (answer === 'no') driver.remarks.push(...explainObstacle(driver, line));
   driver.answers.push(answer);
   return true;
+}
+
+/** Names the entry of its own term that a leader needs for the line's commit, unless that leader has been replaced. */
+function explainOwnEntries(driver: ScriptDriver, line: readonly Clause[]): Remark[] {
+  const leader = findCurrentLeader(driver.run)?.raft;
+  if (leader?.currentTerm !== highestTerm(driver.run)) return [];
+
+  return line
+    .flatMap(({ instructions }) => instructions)
+    .filter((instruction) => instruction.kind === 'commit')
+    .filter(({ server }) => server === leader.id || server === LEADER_PLACEHOLDER)
+    .flatMap((commit) => explainRequiredOwnEntry(driver, { ...commit, server: leader.id }));
 }
 
 function explainAssumptions(driver: ScriptDriver): Remark[] {
