@@ -7,6 +7,7 @@ import type { ServerId } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from '../driver/run-driver.ts';
 import { getLeaderCommit, type StoryStep, startsElection, winsElection } from '../story/story-step.ts';
+import { getPoll } from '../timeline/tally.ts';
 import { ClientAnswers } from './client-answers.ts';
 import type { RunExcerpt } from './transcribe.ts';
 
@@ -22,6 +23,8 @@ export interface RunDifference {
     /** Starting logs have only terms, so their commands have become no-ops. */
     | 'startingCommands'
     | 'role'
+    /** The votes or pre-votes that a server has collected in its open election. */
+    | 'votes'
     | 'termOrder'
     | 'commitIndex';
   /** Whom or what it is about. */
@@ -112,6 +115,11 @@ function compareStates(start: World, end: World, scriptEnd: World): RunDifferenc
 
   const countOlderTerms = (server: Server, all: readonly Server[]): number =>
     all.filter((other) => other.currentTerm < server.currentTerm).length;
+  const inOtherRole = listDiffering(({ role }) => role);
+  const formatVotes = (server: Server): string | undefined =>
+    getPoll(server)
+      ?.granted.toSorted((a, b) => a - b)
+      .join();
   const withCommands = listRaftStates(start).filter(({ log }) =>
     log.toArray().some(({ command }) => command.kind !== 'noop'),
   );
@@ -121,9 +129,10 @@ function compareStates(start: World, end: World, scriptEnd: World): RunDifferenc
       'startingCommands',
       withCommands.map(({ id }) => id),
     ),
+    aboutHosts('role', inOtherRole),
     aboutHosts(
-      'role',
-      listDiffering(({ role }) => role),
+      'votes',
+      listDiffering(formatVotes).filter((id) => !inOtherRole.includes(id)),
     ),
     aboutHosts('termOrder', listDiffering(countOlderTerms)),
     aboutHosts(

@@ -98,12 +98,16 @@ function* writeWithFinalState(
   interventions: Interventions,
 ): Work<Result<Attempt, Unwritable>> {
   const plain = yield* writeAtDetail(excerpt, opening, detail, interventions);
-  if (!plain.ok || count(plain.value, FINAL_STATE) === 0) return plain;
+  if (!plain.ok || count(plain.value, [...FINAL_STATE, 'votes']) === 0) return plain;
 
   const moves = [...interventions.moves, ...listFinalStateMoves(excerpt, plain.value.end)];
   const fuller = yield* writeAtDetail(excerpt, opening, detail, { ...interventions, moves });
   if (!fuller.ok || count(fuller.value, OMISSIONS) > count(plain.value, OMISSIONS)) return plain;
-  return count(fuller.value, FINAL_STATE) < count(plain.value, FINAL_STATE) ? fuller : plain;
+
+  // Votes only break a tie, because they are compared only where the roles agree.
+  const isTied = count(fuller.value, FINAL_STATE) === count(plain.value, FINAL_STATE);
+  const kinds = isTied ? (['votes'] as const) : FINAL_STATE;
+  return count(fuller.value, kinds) < count(plain.value, kinds) ? fuller : plain;
 }
 
 /** Fails with `timing` if the script has another outcome than the run. */

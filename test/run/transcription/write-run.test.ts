@@ -126,6 +126,36 @@ test('the candidates of a minority keep their terms, and followers their commit 
   expect(differences).toMatchObject([{ kind: 'addedElection', hosts: [2, 4] }]);
 });
 
+/** S1 asks for votes at 10 ms, and only S2 can answer. */
+const MINORITY = {
+  ...LED_BY_S1,
+  servers: 5,
+  actions: ['S3', 'S4', 'S5'].map((server) => ({ at: 1, do: 'crash', server })),
+};
+
+test.each([
+  [25, 'S1 requests votes from S2, reply delayed'],
+  [35, 'S1 requests votes from S2'],
+])('a run that ends at %i ms of an open election ends with the line "%s"', (untilMs, line) => {
+  const { text, differences } = writeScenario(MINORITY, untilMs);
+  expect(text.trimEnd().split('\n').at(-1)).toBe(line);
+  expect(differences).toEqual([]);
+});
+
+test('a candidate keeps the vote of a server that has moved on to a newer term', () => {
+  const actions = [...MINORITY.actions, { at: 40, do: 'cut', from: 'S2', to: 'S1' }];
+  const timers = { scriptMs: { S1: [10, 300], S2: [100, 100] } };
+  const { text, differences } = writeScenario({ ...MINORITY, actions, timers }, 140);
+  expect(text).toMatch(/^S1 requests votes from S2$.*^S2 becomes candidate/ms);
+  expect(differences).toEqual([]);
+});
+
+test('the notes name a server whose pre-votes the script lacks', () => {
+  const timers = { scriptMs: { S1: [200], S2: [300] } };
+  const { differences } = writeScenario({ ...MINORITY, timers, raft: { preVote: true } }, 230);
+  expect(differences).toMatchObject([{ kind: 'votes', hosts: [1] }]);
+});
+
 test.each([
   [125, 'S1 replicates k=1 to S2, S3, reply delayed'],
   [135, "S1 commits k=1, client's reply delayed"],
