@@ -108,11 +108,21 @@ function holdsEntry(host: ClusterHost | null, { index, term }: EntryCopy): boole
 /** Returns the step that gave the cluster its first copy of an entry, or null if it has had none by `lastStep`. */
 function* findCreationStep(timeline: Timeline, entry: EntryCopy, lastStep: number): Work<number | null, null> {
   const exists: StateReader = ({ hosts }) => hosts.some((host) => holdsEntry(host, entry));
+  const isAuthor = (host: ClusterHost): boolean => {
+    const state = getRaftState(host);
+    return state?.role === 'leader' && state.currentTerm === entry.term && holdsEntry(host, entry);
+  };
+
+  // A message in flight can bring back an entry that every log has lost, so only its leader's append ends the search.
+  let earliestStep: number | null = null;
   for (const change of searchChanges(timeline, exists, lastStep, StepMark.logChanged)) {
-    if (change?.after === true) return change.step;
+    if (change?.after === true) {
+      if (timeline.worldAt(change.step).hosts.some(isAuthor)) return change.step;
+      earliestStep = change.step;
+    }
     yield null;
   }
-  return exists(getQueryScopeAt(timeline, 0)) ? 0 : null;
+  return exists(getQueryScopeAt(timeline, 0)) ? 0 : earliestStep;
 }
 
 function* findLockStep(timeline: Timeline, { index, term }: EntryCopy, lastStep: number): Work<number | null, null> {

@@ -3,8 +3,10 @@ import { expect, it } from 'vitest';
 import { BROKEN_RULE_NAMES } from '../../../src/engine/broken-rules/broken-rules.ts';
 import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
+import type { World } from '../../../src/engine/cluster/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import { parseBreakpoint } from '../../../src/run/query/breakpoint.ts';
+import { isCoveredByCommitPoint } from '../../../src/run/timeline/commitments.ts';
 import { findHitsBetween } from '../../../src/run/timeline/query-scan.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import {
@@ -64,6 +66,15 @@ function listHits(timeline: Timeline, source: string): number[] {
   return findHitsBetween(timeline, parsed.query, 0, timeline.steps).map(({ step }) => step);
 }
 
+/** Returns the step since which an entry has been committed, unless a server found out in the same step. */
+function findUnnoticedCommit({ commitments, spec }: Timeline, worlds: readonly World[], index: number, term: number) {
+  const known = worlds.findIndex(({ step }) => isCoveredByCommitPoint(commitments.at(step), index, term));
+  const committed = (known < 0 ? worlds : worlds.slice(0, known)).map((world) =>
+    isCoveredByCommitPoint(commitments.getActualCommitPoint(spec, world), index, term),
+  );
+  return committed.at(-1) === true ? committed.lastIndexOf(false) + 1 : undefined;
+}
+
 const FIELDS = SERVERS.flatMap((id): ServerField[] => [
   ...(['role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const).map((field) => ({
     server: id,
@@ -119,7 +130,9 @@ it.each(SEEDS)('the history of an entry agrees with the states of run %i', (seed
 
       for (const { kind, step } of milestones) {
         const isTrue = {
-          created: past[step]?.some(has) === true && past[step - 1]?.some(has) === false,
+          created:
+            past[step]?.some((raft) => has(raft) && raft.role === 'leader' && raft.currentTerm === term) === true &&
+            past[step - 1]?.some(has) === false,
           stored: copy?.step === step && copy.after === true,
           removed: copy?.step === step && copy.after === false,
           locked: step <= now && isOnMajority(step) && past[step]?.some(knows) === false,
@@ -134,6 +147,9 @@ it.each(SEEDS)('the history of an entry agrees with the states of run %i', (seed
       const told = milestones.map(({ step }) => step);
       expect(milestones.map(({ kind }) => kind)).toContain('created');
       expect(told).toContain(copy?.step);
+      expect(milestones.find(({ kind }) => kind === 'locked')?.step).toBe(
+        findUnnoticedCommit(timeline, worlds.slice(0, now + 1), index, term),
+      );
       if (copy?.after === true && news !== undefined) expect(told).toContain(news.step);
     }
   }
