@@ -1,7 +1,9 @@
 import { createWeakCache } from '../../base/memoize.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
+import { getRaftState, listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { Address } from '../../engine/simulation/types.ts';
+import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { followersOf } from '../../raft/server.ts';
+import { listScriptLines } from '../timeline/source-map.ts';
 import { isQuietStep } from '../timeline/step-index.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { getImportance, Importance } from './facts/importance.ts';
@@ -83,16 +85,40 @@ function listFollowers(step: StoryStep, leader: Address | null): Record<'all' | 
   return { all, reached: all.filter((follower) => canExchange(step, server.id, follower)) };
 }
 
+type CopyFact = Extract<StoryFact, { kind: 'stores' }>;
+
+/** Lists the servers that have the entries at the end of the script's line. It leaves the timeline unextended. */
+function listHoldersAfterLine({ entries, steps: [step] }: CopyFact, timeline: Timeline): Address[] {
+  const lastStep = listScriptLines(timeline.spec).find(({ line }) => line === step.scriptLine)?.lastStep ?? step.step;
+  const lookahead = timeline.branchWithActionList(step.step, timeline.spec.actions);
+  lookahead.extendTo({ steps: lastStep });
+  return listRaftStates(lookahead.worldAt(lookahead.steps))
+    .filter(({ log }) => log.termAt(entries.last) === entries.log.termAt(entries.last))
+    .map(({ id }) => id);
+}
+
+/** Lists the hosts that have a message on its way to or from the leader. */
+function listActivePeers({ leader, steps: [step] }: CopyFact, timeline: Timeline): Address[] {
+  return messagesInFlight(timeline.worldAt(step.step))
+    .filter(({ from, to, doomed }) => !doomed && (from === leader || to === leader))
+    .map(({ from, to }) => (from === leader ? to : from));
+}
+
+const cacheCopyTargets = createWeakCache<CopyFact, readonly Address[]>();
+
 /** A headline appears with the first copy and does not grow, so it names every follower that the leader is copying to. */
-export function getCopyReceivers({
-  leader,
-  entries,
-  steps: [step],
-}: Extract<StoryFact, { kind: 'stores' }>): readonly Address[] | 'all' {
+export function getCopyReceivers(fact: CopyFact, timeline: Timeline): readonly Address[] | 'all' {
+  const { leader, entries } = fact;
+  const [step] = fact.steps;
   const { all, reached } = listFollowers(step, leader);
+  const listTargets = step.scriptLine === null ? listActivePeers : listHoldersAfterLine;
+  const targets = cacheCopyTargets(fact, [timeline.spec], () =>
+    listTargets(fact, timeline).filter((target) => reached.includes(target)),
+  );
+
   const receivers = step.hosts.filter((host) => {
     const lacksEntries = (getRaftState(host)?.log.lastIndex ?? 0) < entries.last;
-    return host.address === step.host || (reached.includes(host.address) && lacksEntries);
+    return host.address === step.host || (targets.includes(host.address) && lacksEntries);
   });
   return receivers.length > 1 && receivers.length === all.length ? 'all' : receivers.map(({ address }) => address);
 }
@@ -101,7 +127,7 @@ export function getCopyReceivers({
 function getTopic(fact: StoryFact): string {
   const term = getRaftState(fact.steps[0].after)?.currentTerm;
   if (fact.kind === 'erases') return getContentKey([fact.kind, fact.entries]);
-  if (fact.kind === 'stores') return getContentKey([fact.kind, fact.entries.last, term]);
+  if (fact.kind === 'stores') return getContentKey([fact.kind, fact.entries.last, term, fact.steps[0].scriptLine]);
   if (fact.kind === 'refuses') return getContentKey([fact.kind, fact.candidate, term]);
   if (fact.kind === 'finishes' || fact.kind === 'wins' || fact.kind === 'stepsDown')
     return `${fact.kind} ${fact.steps[0].step}`;

@@ -1,11 +1,12 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { Headline } from '../../../src/page/headline/headline.tsx';
 import { Sentence } from '../../../src/page/headline/sentence.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
-import { app, openDefaultRun, seekToMs } from '../page.tsx';
+import { app, applyActions, openDefaultRun, seekToMs, world } from '../page.tsx';
 
 const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' }] as const;
 const looks = () =>
@@ -60,4 +61,13 @@ it.each([
 it('does not break an equation across lines', () => {
   openDefaultRun();
   expect(render(<Sentence>It has y = 9.</Sentence>).container.textContent).toBe('It has y\u00a0=\u00a09.');
+});
+
+it('does not say that an entry is copied to a follower whose request was dropped', () => {
+  openDefaultRun({ actions }, 215);
+  const toS3 = messagesInFlight(world()).filter(({ to }) => to === 3);
+  applyActions(...toS3.map((message) => ({ do: 'drop', message }) as const));
+  seekToMs(232);
+  render(<Headline />);
+  expect(screen.getByRole('heading')).toHaveTextContent('S1 copies x=7 to S2, S4 and S5.');
 });

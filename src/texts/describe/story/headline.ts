@@ -126,7 +126,7 @@ function shortenCopy(fact: Extract<StoryFact, { kind: 'stores' }>, context: Stor
       reason: fillTemplate(headlines.sentEarlier[fact.senderChange], values),
     };
 
-  const receivers = getCopyReceivers(fact);
+  const receivers = getCopyReceivers(fact, context.timeline);
   if (receivers === 'all') return { main: fillTemplate(headlines.copiesToAll, values) };
   if (receivers.length > MAX_NAMED_FOLLOWERS) return { main: fillTemplate(headlines.copiesToSeveral, values) };
   return { main: describeFact({ ...fact, hosts: receivers }, context) };
