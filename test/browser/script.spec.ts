@@ -33,7 +33,7 @@ test('the logs of a slide are on the projector in four inputs, and a refused lin
   );
 
   await page.keyboard.press('ArrowRight');
-  await expect(page.locator('.headline-main')).toHaveText('C wins');
+  await expect(page.locator('.headline-main')).toHaveText(en.scriptTexts.stops.notElected.replace('{server}', 'C'));
   await expect(page.locator('.headline')).toContainText(en.scenePlayback.attempt);
   await expect(page.locator('.headline')).toContainText('more up to date');
 });

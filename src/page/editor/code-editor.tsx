@@ -75,6 +75,15 @@ function leave({ dom }: EditorView): boolean {
   return true;
 }
 
+function changesOnlyLine({ changes, startState, state }: ViewUpdate, line: number): boolean {
+  const { from, to } = startState.doc.line(line);
+  let isWithinLine = state.doc.lines === startState.doc.lines;
+  changes.iterChangedRanges((start, end) => {
+    if (start < from || end > to) isWithinLine = false;
+  });
+  return isWithinLine;
+}
+
 function reportUpdate(update: ViewUpdate, onTyping: TypingListener): void {
   const { state, startState, transactions } = update;
   if (transactions.some((transaction) => transaction.annotation(Transaction.remote) === true)) return;
@@ -83,7 +92,7 @@ function reportUpdate(update: ViewUpdate, onTyping: TypingListener): void {
   const lineBefore = getCaretLine(startState);
   if (update.docChanged) {
     const text = state.doc.toString();
-    const isTyping = state.doc.lines === startState.doc.lines && line === lineBefore;
+    const isTyping = line === lineBefore && changesOnlyLine(update, line);
     const isEnter = line === lineBefore + 1 && text.length === startState.doc.length + 1;
     onTyping(isTyping ? line : null);
     saveScript(text, startState.doc.toString());

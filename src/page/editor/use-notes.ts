@@ -58,7 +58,10 @@ function listMistakeNotes(text: string, { scriptEditor }: Messages): LineNote[] 
   const lastLine = text.trimEnd().split('\n').length;
 
   return problems.map(({ line, message }, index) => {
-    const actions = listCorrectActions(text, line ?? 1, scriptEditor.correct);
+    const actions = [
+      ...listCorrectActions(text, line ?? 1, scriptEditor.correct),
+      ...listSetupActions(text, line ?? 1, scriptEditor),
+    ];
     const note: LineNote = { line: line ?? 1, kind: 'mistake', mark: '?', message, actions };
     const stopsScript = index === 0 && !isRefused && note.line < lastLine;
     return stopsScript ? { ...note, title: scriptEditor.stops } : note;
@@ -77,6 +80,21 @@ function listCorrectActions(text: string, line: number, label: string): NoteActi
 
   const corrected = lines.with(line - 1, written.split(typed).join(meant)).join('\n');
   return [{ label, key: corrected, run: () => editScript({ text: corrected, line }) }];
+}
+
+/** The missing line goes before the first step or narration, so a title and a code fence stay above it. */
+function listSetupActions(text: string, line: number, labels: Messages['scriptEditor']): NoteAction[] {
+  const setup = getDraft(text).missingSetup.get(line);
+  if (setup === undefined) return [];
+
+  const { lines, narration } = splitLines(text);
+  const firstLine = Math.min(lines[0]?.line ?? line, narration[0]?.line ?? line);
+  const completed = text
+    .split('\n')
+    .toSpliced(firstLine - 1, 0, setup)
+    .join('\n');
+  const label = fillTemplate(labels.addSetup, { setup });
+  return [{ label, key: completed, run: () => editScript({ text: completed, line: line + 1 }) }];
 }
 
 function toVerdictNote(

@@ -11,6 +11,8 @@ export interface ScriptDraft extends CompiledDraft {
   readonly scenario: Scenario;
   /** The lines that were probably meant, by the number of the mistyped line. */
   readonly corrections: ReadonlyMap<number, string>;
+  /** The `servers:` line that the script lacks, by the number of each line that needs it. */
+  readonly missingSetup: ReadonlyMap<number, string>;
 }
 
 export function* readDraft(written: string): Work<ScriptDraft> {
@@ -21,10 +23,13 @@ export function* readDraft(written: string): Work<ScriptDraft> {
   const scenario = { ...played, script: { lines: [], losses: [], ...played.script, text } };
 
   const corrections = new Map<number, string>();
+  const missingSetup = new Map<number, string>();
   for (const problem of problems) {
+    if (problem.key === 'undeclaredServer') missingSetup.set(problem.line, `servers: ${problem.expected}`);
+
     const isTypo = problem.key === 'unknownWord' || problem.key === 'unknownServer';
     if (isTypo && 'nearest' in problem && typeof problem.nearest === 'string')
       corrections.set(problem.line, problem.nearest);
   }
-  return { script, problems, scenario, corrections };
+  return { script, problems, scenario, corrections, missingSetup };
 }

@@ -40,6 +40,7 @@ export type ProblemKey =
   | 'noCount'
   | 'unknownQuestion'
   | 'unknownServer'
+  | 'undeclaredServer'
   | 'aboutEvents'
   | 'lateSetup'
   | 'twice'

@@ -11,7 +11,7 @@ import { ScriptError, type ScriptProblem } from './problems.ts';
 import { parseTitledHeader, rejectGuessedLabel } from './setup/headings.ts';
 import { isNamelessLog, parseIndexRow, rejectNamelessLog } from './setup/index-row.ts';
 import { parseSetupLine, type SetupLine, SYMBOLIC_NAME } from './setup/lines.ts';
-import { readServers, type ScriptServers } from './setup/servers.ts';
+import { adviseServerCount, readServers, type ScriptServers } from './setup/servers.ts';
 import { readBrokenRules, readCustomRules, readSwitches } from './setup/settings.ts';
 import { readStartingState } from './setup/starting-state.ts';
 import { parseWordHeader, rejectOwnTerm, rejectServersAsColumns } from './setup/table-shapes.ts';
@@ -37,7 +37,12 @@ export function* readLines(
   const servers = readServers(setup, instructionSources, problems);
   const { writtenNames, memberCount } = servers;
   const failWithProblems = () =>
-    fail(problems.toSorted((a, b) => a.line - b.line).map((problem) => addCast(problem, sources, writtenNames)));
+    fail(
+      problems
+        .toSorted((a, b) => a.line - b.line)
+        .map((problem) => adviseServerCount(problem, setup, instructionSources))
+        .map((problem) => addCast(problem, sources, writtenNames)),
+    );
   if (problems.length > 0) return failWithProblems();
 
   const startingState = readStartingState(setup, writtenNames.slice(0, memberCount), problems);

@@ -13,7 +13,7 @@ import { type DescribedScript, describeScript, describeScriptProblems, VERDICT_M
 import { describeViolationDetails } from './violations.ts';
 
 /** A draft with its verdicts and mistakes in words. */
-export interface DescribedDraft extends Pick<ScriptDraft, 'scenario' | 'corrections'> {
+export interface DescribedDraft extends Pick<ScriptDraft, 'scenario' | 'corrections' | 'missingSetup'> {
   /** Null if nothing comes before the first mistake. */
   readonly script: DescribedScript | null;
   readonly problems: readonly ScenarioProblem[];

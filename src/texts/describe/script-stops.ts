@@ -31,7 +31,7 @@ export function listScriptStops(script: DescribedScript, texts: TextTemplates): 
     // What is committed does not tell who wins, but the table of verdicts does.
     const hidesNothing = played.question === 'canWin' && !isAnsweredByVerdicts(script.compiled, played.line);
     const createStop = (said: string | null): RunStop => ({
-      ...createLineStop(played, splitLine(played, said, names), texts),
+      ...createLineStop(played, splitLine(played, said, names), names, texts),
       ...(hidesNothing && { focus: { hides: 'nothing' } }),
       ...(hidesNothing && isRaft && focusOnElection(played)),
     });
@@ -155,12 +155,31 @@ function capitalize(line: string, names: readonly string[]): string {
   return isOrdinary ? line.charAt(0).toUpperCase() + line.slice(1) : line;
 }
 
-function createLineStop(played: DescribedLine, parts: LineParts, texts: TextTemplates): RunStop {
+function createLineStop(
+  played: DescribedLine,
+  parts: LineParts,
+  names: readonly string[],
+  texts: TextTemplates,
+): RunStop {
   const { line, lastStep: afterStep, status, verdict } = played;
   if (status === 'answered') return createQuestionStop(played, parts, texts);
 
   const outcome = status === 'done' ? verdict : fillTemplate(texts.scriptTexts.stops.refused, { reason: verdict });
-  return { afterStep, line, text: toText(parts.said || played.text), outcome, isAttempt: status !== 'done', parts };
+  const headline = status === 'refused' ? describeRefusedLine(played, names, texts) : parts.said || played.text;
+  return { afterStep, line, text: toText(headline), outcome, isAttempt: status !== 'done', parts };
+}
+
+/** A refused line and its `say:` state something that has not happened, so neither can be the headline. */
+function describeRefusedLine({ clauses, text }: DescribedLine, names: readonly string[], texts: TextTemplates): string {
+  const { stops } = texts.scriptTexts;
+  const [first, ...rest] = clauses.flatMap(({ instructions }) => instructions);
+  // With a term, voters or further steps, the line can fail although the server wins.
+  const isPlainElection =
+    first?.kind === 'elect' && first.term === null && first.others.length === 0 && rest.length === 0;
+  const server = isPlainElection ? names[first.server - 1] : undefined;
+  return server === undefined
+    ? fillTemplate(stops.lineFails, { line: text })
+    : fillTemplate(stops.notElected, { server });
 }
 
 function createQuestionStop(played: DescribedLine, parts: LineParts, texts: TextTemplates): RunStop {

@@ -71,6 +71,7 @@ export const scriptEditor = {
   },
   typeLogs: 'You can also type just logs, such as “A: 1 1 2”.',
   correct: 'Correct it',
+  addSetup: 'Add “{setup}”',
   empty: 'New script',
   saved: 'Your recent scripts',
   writtenRun: 'This script retells your run, without its timing.',

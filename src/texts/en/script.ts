@@ -263,6 +263,8 @@ export const scriptTexts = {
   },
   /** A script as the stops of a scene. */
   stops: {
+    notElected: '{server} does not win the election.',
+    lineFails: 'This line fails: “{line}”',
     refused: 'Raft does not allow this. {reason}',
     whoCanWin: 'Who can win an election?',
     chooseLastSafe: '{question} Choose the last one.',
@@ -328,7 +330,9 @@ export const scriptTexts = {
       'A no-op has not been appended yet. To add one after each election, begin with “with: noOpOnElection”.',
     noMajority: 'Name the servers, as in “{A} replicates to {B}” or “{A} becomes leader with {B}”.',
     unknownServer:
-      'There is no server “{found}”. This script has “servers: {expected}”. To change the names, start the script with a line like that.',
+      'There is no server “{found}”. This script’s servers are “{expected}”. To change them, list them in a “servers:” line at the start.',
+    undeclaredServer:
+      'There is no server “{found}”, because a script has three servers by default. Add “servers: {expected}” at the start.',
     whichLeader:
       'There is no single leader here. Name the one you mean, as in “{A} replicates to {B}” or “{A} adds {D}”.',
     itself: 'This line needs two different servers. Change one of the names.',

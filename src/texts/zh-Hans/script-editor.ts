@@ -69,6 +69,7 @@ export const scriptEditor = {
   },
   typeLogs: '也可以只写日志，例如“A: 1 1 2”。',
   correct: '改正',
+  addSetup: '添加“{setup}”',
   empty: '新建脚本',
   saved: '您最近的脚本',
   writtenRun: '这个脚本重述您的运行，但不含其时序。',

@@ -244,6 +244,8 @@ export const scriptTexts = {
     no: '不能，{count}',
   },
   stops: {
+    notElected: '{server} 没有赢得选举。',
+    lineFails: '这一行失败了：“{line}”',
     refused: 'Raft 不允许这样。{reason}',
     whoCanWin: '谁能赢得选举？',
     chooseLastSafe: '{question} 请选择其中最后一个。',
@@ -300,7 +302,8 @@ export const scriptTexts = {
       '这是步骤，不是问题。请去掉问号，或用“can”尝试该步骤，例如“can {A} commit x=1?”。要询问状态，请写“is {A} leader?”或“what is {A}’s role?”。',
     unknownNoOp: '还没有空操作条目。如需每次选举后追加一条，请以“with: noOpOnElection”开头。',
     noMajority: '请写出服务器的名字，例如“{A} replicates to {B}”或“{A} becomes leader with {B}”。',
-    unknownServer: '没有服务器“{found}”。这个脚本相当于“servers: {expected}”；在开头写这样一行可以设定名字。',
+    unknownServer: '没有服务器“{found}”。这个脚本的服务器是“{expected}”。要更改，请在开头的“servers:”行中列出它们。',
+    undeclaredServer: '没有服务器“{found}”，因为脚本默认只有三台服务器。请在开头加上“servers: {expected}”。',
     whichLeader: '此时领导者不是恰好一个。请写出所指的那一个，例如“{A} replicates to {B}”或“{A} adds {D}”。',
     itself: '同一台服务器不能同时是这一行的双方。请写另一台。',
     unknownEntry: '还没有条目“{found}”。请先让领导者追加它，例如“{A} appends x=1”。',

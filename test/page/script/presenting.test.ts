@@ -191,3 +191,20 @@ it('opens a demonstration with its broken rule, and names no event number at its
   goToLine(script.split('\n').length);
   expect(readHeadline()).toContain(en.narration.brokenNow(en.invariants.leaderCompleteness.title));
 });
+
+it.each([
+  ['C wins', 'C does not win the election.'],
+  ['say: C takes over.\nC wins', 'C does not win the election.'],
+  ['C commits k=2', 'This line fails: “C commits k=2”'],
+])('does not state the refused line “%s” as a fact', (line, headline) => {
+  present(`servers: A B C\nA wins\nA appends k=1\nA replicates to B\n${line}`);
+  expect(pressToEnd().at(-1)).toContain(`| ${headline} |`);
+});
+
+it('names only the followers that a line copies an entry to', () => {
+  openText('servers: A B C D\nA wins\nA appends k=1\nA replicates to C');
+  expect(readHeadline()).toContain('A copies k=1 to C.');
+
+  openText('servers: A B C D E F G\nA wins\nA appends k=1\nA replicates to C\nA replicates to D');
+  expect(readHeadline()).toContain('A copies k=1 to D.');
+});

@@ -91,6 +91,22 @@ function arrange(names: readonly string[]): string[] {
   });
 }
 
+/** If a script has only the default servers and uses one such as S5, advises the count that covers all its lines. */
+export function adviseServerCount(
+  problem: ScriptProblem,
+  setup: readonly SetupLine[],
+  instructions: readonly SourceLine[],
+): ScriptProblem {
+  if (problem.key !== 'unknownServer' || !/^s[4-9]\b/i.test(String(problem.found))) return problem;
+  if (setup.some(({ kind }) => kind === 'servers' || kind === 'log')) return problem;
+  // A server that a line adds must not be a member from the start.
+  if (instructions.some(({ text }) => listAddedServers(text).length > 0)) return problem;
+
+  const mentions = [...setup, ...instructions].flatMap(({ text }) => text.match(/\bs[4-9]\b/gi) ?? []);
+  const numbers = [String(problem.found), ...mentions].map((name) => Number(name[1]));
+  return { ...problem, key: 'undeclaredServer', expected: Math.max(...numbers) };
+}
+
 export function readServers(
   setup: readonly SetupLine[],
   instructions: readonly SourceLine[],
