@@ -25,11 +25,9 @@ async function pipeThrough(
   stream: CompressionStream | DecompressionStream,
   limit: number,
 ): Promise<Uint8Array | null> {
-  const writer = stream.writable.getWriter();
   // A failed write also fails the reader, which handles the error.
   const ignore = (): void => undefined;
-  writer.write(new Uint8Array(bytes)).catch(ignore);
-  writer.close().catch(ignore);
+  writeInChunks(bytes, stream.writable.getWriter()).catch(ignore);
 
   const reader = (stream.readable as ReadableStream<Uint8Array>).getReader();
   const chunks: Uint8Array[] = [];
@@ -44,6 +42,16 @@ async function pipeThrough(
     }
     chunks.push(value);
   }
+}
+
+/** A browser inflates each chunk in full before any of it can be read, and a chunk can grow a thousandfold. */
+const CHUNK_BYTES = 4096;
+
+async function writeInChunks(bytes: Uint8Array, writer: WritableStreamDefaultWriter<BufferSource>): Promise<void> {
+  for (let start = 0; start < bytes.length; start += CHUNK_BYTES) {
+    await writer.write(bytes.slice(start, start + CHUNK_BYTES));
+  }
+  await writer.close();
 }
 
 function concatChunks(chunks: readonly Uint8Array[], length: number): Uint8Array {

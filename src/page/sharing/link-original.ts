@@ -30,7 +30,7 @@ export function* describeOriginal(state: AppState): Work<LinkOriginal | null, nu
   const forkStep = Math.min(...lineage.slice(0, lineage.indexOf(original)).map((branch) => branch.forkStep));
   const { step, atUs, tie } = original.cursor;
   const cursor = { step, atUs, ...(tie !== undefined && { tie }) };
-  return { run, forkStep, cursor, fingerprint: yield* computeFingerprint(original.timeline, step) };
+  return { run, forkStep, cursor, fingerprint: yield* computeFingerprint(original.timeline, cursor) };
 }
 
 function describeRun(state: AppState, original: Branch): LinkOriginal['run'] | null {
@@ -48,9 +48,9 @@ function describeRun(state: AppState, original: Branch): LinkOriginal['run'] | n
   );
 }
 
-/** Simulates as far as needed, and yields its progress from 0 to 1. */
-function* computeFingerprint(timeline: Timeline, step: number): Work<string, number> {
-  while (timeline.extendTo({ steps: step, maxSteps: STEPS_PER_BUDGET_CHECK }) > 0) yield timeline.steps / step;
+/** Simulates up to the cursor's step or time, whichever comes first, and yields its progress from 0 to 1. */
+function* computeFingerprint(timeline: Timeline, { step, atUs }: RunCursor): Work<string, number> {
+  while (timeline.extendTo({ steps: step, atUs, maxSteps: STEPS_PER_BUDGET_CHECK }) > 0) yield timeline.steps / step;
 
   const hashing = stateHashIncrementally(timeline.worldAt(Math.min(step, timeline.steps)));
   let next = hashing.next();
@@ -76,7 +76,7 @@ export async function* loadOriginal(whatIf: Scenario, original: LinkOriginal): A
   const scenario = parsed.value;
   await loadLesson(scenario);
   const timeline = Timeline.of(scenarioToSpec(scenario));
-  if ((yield* computeFingerprint(timeline, cursor.step)) !== fingerprint) return null;
+  if ((yield* computeFingerprint(timeline, cursor)) !== fingerprint) return null;
 
   const source: ScenarioOrigin = isScene ? { kind: 'scene', id: run.scene, variant: run.variant } : { kind: 'link' };
   return { scenario, source, timeline, forkStep, cursor: { ...cursor, ...clampCursorToRun(timeline, cursor) } };

@@ -22,9 +22,11 @@ function translatePhrase(phrase: string): string[] {
  */
 export function parseBreakpoint(source: string, servers?: QueryServers): QueryParseResult {
   const asCondition = parseCondition(source, servers);
-  if ('query' in asCondition) return asCondition;
+  if ('query' in asCondition || asCondition.problem.type === 'tooLong') return asCondition;
 
-  const readings = translatePhrase(source.trim()).map((condition) => parseCondition(condition, servers));
+  // The patterns would backtrack over a long run of spaces.
+  const phrase = source.trim().replace(/\s+/g, ' ');
+  const readings = translatePhrase(phrase).map((condition) => parseCondition(condition, servers));
   const reading = readings.find((each) => 'query' in each) ?? readings[0];
   if (reading === undefined) return asCondition;
   if ('query' in reading) return reading;

@@ -10,6 +10,9 @@ export interface QueryCompletion {
   readonly words: readonly string[];
 }
 
+/** Matching the text before the caret takes quadratic time, so nothing is suggested beyond this position. */
+const MAX_CARET = 2000;
+
 /**
  * Returns the names that are valid at the caret and start with the word being typed.
  * With `claims`, the query may start with `always`, `sometimes` or `eventually`.
@@ -20,6 +23,8 @@ export function getQueryCompletions(
   servers: QueryServers,
   claims = false,
 ): QueryCompletion {
+  if (caret > MAX_CARET) return { from: caret, words: [] };
+
   const before = source.slice(0, caret);
   const word = /"?[A-Za-z_][A-Za-z0-9_-]*$|"$/.exec(before)?.[0] ?? '';
   const from = caret - word.length;

@@ -64,6 +64,7 @@ export type QueryNode = { readonly at: number; readonly length: number } & (
   | { readonly type: 'reckon'; readonly sign: ArithmeticSign; readonly left: QueryNode; readonly right: QueryNode }
 );
 
+const MAX_LENGTH = 20_000;
 const MAX_DEPTH = 40;
 /** A chain such as `1 + 1 + …` nests without brackets, by one level for each sign. */
 const MAX_SIGNS = 1000;
@@ -79,6 +80,10 @@ interface QuerySyntaxTree {
  * QueryError. `isValue` is passed to `tokenize`.
  */
 export function parseQuerySyntax(source: string, isValue?: (word: string) => boolean): QuerySyntaxTree {
+  if (source.length > MAX_LENGTH) {
+    throw new QueryError({ type: 'tooLong', limit: MAX_LENGTH, at: MAX_LENGTH, length: source.length - MAX_LENGTH });
+  }
+
   const tokens = tokenize(source, isValue);
   if (tokens[0]?.kind === 'name' && tokens[0].text === 'if') {
     const near = IF_RETURNS_TRUE.exec(formatOnOneLine(source))?.[1]?.trim() ?? null;

@@ -46,7 +46,7 @@ const INVALID_SIGN = /=>|=<|\/\*/y;
 const SIGN = /&&|\|\||[=!]==?|<[=>]|>=|\/\/|[=<>!+\-*/().,;[\]≠≥≤∧∨¬−–×÷]/y;
 
 /** A number, followed by an operator or by nothing but punctuation. */
-const DIVISOR = /^\s*\d+\s*(?:[\p{P}\s\u200b-\u200d\u2060]*(?:$|#|\/\/)|[-+*/<>=!&|)\],;≠≥≤∧∨−×÷]|(?:and|or)\b)/iu;
+const DIVISOR = /^\s*\d+(?:[\p{P}\s\u200b-\u200d\u2060]*(?:$|#|\/\/)|\s*(?:[-+*/<>=!&|)\],;≠≥≤∧∨−×÷]|(?:and|or)\b))/iu;
 /** A number and an operator that also occurs in prose, as in `// 3 is enough`. Captures the next word. */
 const DIVISOR_OR_PROSE = /^\s*\d+\s*(?:–|is\s+not\b|is\b)\s*([\w.]+|\()/i;
 /** Punctuation that ends a query after a divisor, such as the colon of a Python condition. */

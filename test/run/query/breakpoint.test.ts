@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseBreakpoint } from '../../../src/run/query/breakpoint.ts';
 import { parseCondition, parseSceneQuery } from '../../../src/run/query/compile.ts';
+import { getQueryCompletions } from '../../../src/run/query/complete.ts';
 import { findHitsBetween } from '../../../src/run/timeline/query-scan.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
@@ -42,4 +43,16 @@ it.each([
   expect(
     'query' in parsed && findHitsBetween(timeline, parsed.query, 0, timeline.steps).map(({ step }) => step),
   ).toEqual(steps);
+});
+
+it('refuses an overlong phrase by its length, and suggests nothing for it', () => {
+  const padding = ' '.repeat(20_000);
+  expect(parseBreakpoint(`${padding}S2 becomes leader`, 3)).toMatchObject({ problem: { type: 'tooLong' } });
+  expect(getQueryCompletions(padding, padding.length, 3).words).toEqual([]);
+});
+
+it('reads a run of spaces in a phrase as one', () => {
+  expect(parseBreakpoint('S1.commitIndex   +   1 changes', 3)).toMatchObject({
+    query: { source: 'changed(S1.commitIndex + 1)' },
+  });
 });

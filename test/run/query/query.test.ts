@@ -104,7 +104,7 @@ describe('a query error', () => {
   it('is reported for a number in place of a condition, and for excessive nesting', () => {
     expect(parseCondition('S1.commitIndex', 3)).toMatchObject({ problem: { type: 'wrongKind', found: 'number' } });
     expect(parseQuery(`${'('.repeat(5000)}1`)).toMatchObject({ problem: { type: 'tooDeep' } });
-    expect(parseQuery(`${'!'.repeat(50_000)}true`)).toMatchObject({ problem: { type: 'tooDeep' } });
+    expect(parseQuery(`${'!'.repeat(15_000)}true`)).toMatchObject({ problem: { type: 'tooDeep' } });
   });
 });
 
