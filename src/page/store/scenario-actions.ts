@@ -1,10 +1,15 @@
 import { weakMemoize } from '../../base/memoize.ts';
 import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
+import type { Scenario, ScheduledActionJson } from '../../run/scenario/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 
-export const serializeActions = weakMemoize(({ actions }: Timeline['spec']) => actions.map(scheduledActionToJson));
+/** Cached by action, because a timeline retains one spec for each live action, and those specs share their actions. */
+const serializeAction = weakMemoize(scheduledActionToJson);
+
+export function serializeActions({ actions }: Timeline['spec']): ScheduledActionJson[] {
+  return actions.map(serializeAction);
+}
 
 /** Returns the scenario with the timeline's actions, as stored in a file or link. */
 export function toScenarioWithActions(scenario: Scenario, timeline: Timeline): Scenario {
