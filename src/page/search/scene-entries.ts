@@ -2,12 +2,23 @@ import { LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
 import { SCENE_TRANSLATIONS } from 'virtual:scene-translations';
 import { getMessages, type Language } from '../../texts/index.ts';
 import { openSceneByRef } from '../scene/playlist.ts';
-import type { SearchEntry } from '../store/search-entry.ts';
+import type { QueryRating, SearchEntry } from '../store/search-entry.ts';
+import { OTHER_PROTOCOL_NAMES } from './vocabulary.ts';
 
 /** The scenes of the lecture are the best introductions to their topics. */
 const LECTURE_BOOST = 1.1;
-/** A question that names no protocol is about Raft. */
+/** Of two scenes that match equally well, the one about Raft comes first. */
 const OTHER_PROTOCOL_BOOST = 0.8;
+/** A question that names no protocol is about Raft. */
+const UNNAMED_PROTOCOL_FACTOR = 0.3;
+const OTHER_PROTOCOL = new RegExp(
+  OTHER_PROTOCOL_NAMES.map((name) => name.replace(/^\b/, '\\b').replaceAll(' ', '[ -]')).join('|'),
+  'i',
+);
+
+function rateOtherProtocol(query: string): QueryRating {
+  return { factor: OTHER_PROTOCOL.test(query) ? 1 : UNNAMED_PROTOCOL_FACTOR, bonus: 0 };
+}
 
 function localize(text: string, language: Language): string {
   return getMessages(language).sayings[text] ?? text;
@@ -21,7 +32,7 @@ function withTranslations(texts: readonly string[], translations: Readonly<Recor
 export function toSceneEntry(
   scene: ListedScene,
   language: Language,
-): Required<Omit<SearchEntry, 'body' | 'excerpt' | 'rate'>> {
+): SearchEntry & Required<Pick<SearchEntry, 'topics' | 'summary' | 'boost'>> {
   const { id, title, goal, slide, aliases = [], words = [], isLesson, lectureMinutes } = scene;
   const { sayings } = getMessages(language);
 
@@ -35,6 +46,7 @@ export function toSceneEntry(
     topics: withTranslations(topics, sayings),
     summary: withTranslations([goal], sayings),
     boost: (isLesson ? OTHER_PROTOCOL_BOOST : 1) * (lectureMinutes === undefined ? 1 : LECTURE_BOOST),
+    ...(isLesson && { rate: rateOtherProtocol }),
     getLabel: (pageLanguage) => localize(title, pageLanguage),
     open: () => void openSceneByRef({ id, variant: null }),
   };

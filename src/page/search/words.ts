@@ -1,5 +1,6 @@
 import { stemmer } from 'stemmer';
 import { at } from '../../base/assert.ts';
+import { expandNegations } from '../../base/contractions.ts';
 import { STOP_WORDS, SYNONYMS } from './vocabulary.ts';
 
 /** A word, or an expression that has a synonym. */
@@ -16,7 +17,7 @@ export interface Word {
 const HAN = /\p{sc=Han}/u;
 const TOKEN = /\p{sc=Han}+|[\p{sc=Latin}\d]+(?:\.\d+)*|\p{L}+/gu;
 const FIGURE = /(?:\bfig(?:ure)?|图)[. -]*(\d+)(?:[.-](\d+))?/gi;
-const CONTRACTION = /\b[a-z]+n['’]t\b|['’](?:s|d|m|re|ve|ll)\b/gi;
+const CONTRACTED_ENDING = /['’](?:s|d|m|re|ve|ll)\b/gi;
 const MAX_EXPRESSION_TOKENS = 4;
 
 const wordCache = new Map<string, Word>();
@@ -57,7 +58,7 @@ function splitChinese(text: string): string[] {
 
 /** A figure reference is one token, so "Figure 7" matches neither "Figure 3.7" nor "§7". */
 export function tokenize(text: string): string[] {
-  const plain = text.normalize('NFKC').replace(CONTRACTION, '').replace(FIGURE, ' figure$1.$2 ');
+  const plain = expandNegations(text.normalize('NFKC')).replace(CONTRACTED_ENDING, '').replace(FIGURE, ' figure$1.$2 ');
   return (plain.match(TOKEN) ?? []).flatMap((token) => (HAN.test(token) ? splitChinese(token) : token));
 }
 

@@ -193,6 +193,29 @@ it('has an answer among the first three results for nine questions in ten', () =
   expect(misses.length, misses.join('\n')).toBeLessThan(rows.length / 10);
 });
 
+it.each([
+  ['our servers won’t elect anyone', 'our servers will not elect anyone'],
+  ["my follower doesn't catch up", 'my follower does not catch up'],
+  ['my follower doesnt catch up', 'my follower does not catch up'],
+  ["Can't elect", 'cannot elect'],
+  ["the entry isn't committed", 'the entry is not committed'],
+])('reads “%s” as “%s”', (contracted, full) => {
+  expect(findIds(contracted)).toEqual(findIds(full));
+});
+
+const isOtherProtocol = (found: string | undefined) => LIBRARY.some(({ id, isLesson }) => isLesson && id === found);
+
+it.each(['6 nodes no leader', 'a node crashes', 'a node joins', '节点崩溃'])('begins with Raft for “%s”', (query) => {
+  expect(findIds(query).slice(0, 3).filter(isOtherProtocol)).toEqual([]);
+});
+
+it.each(['a node crashes in Chord', 'bully leader election', 'paxos majority', 'pax', '向量时钟', '环上的选举'])(
+  'begins with another protocol for “%s”',
+  (query) => {
+    expect(findIds(query)[0]).toSatisfy(isOtherProtocol);
+  },
+);
+
 it('lists no causes that share only a common word with the query', () => {
   expect(findIds('odd number of nodes').filter((id) => id.startsWith('cause:'))).toEqual([]);
 });

@@ -1,3 +1,4 @@
+import { expandNegations } from '../../../base/contractions.ts';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import type { Symptom } from '../../../run/scenario/demonstrations.ts';
 import { LAB_COURSES, LAB_MESSAGES, LAB_TESTS } from './lab-output.ts';
@@ -18,10 +19,7 @@ const SYMPTOM_PHRASES: readonly (readonly [Symptom, RegExp])[] = [
   ],
   // Amid other words, "no leader" is a circumstance, as in "reads with no leader".
   ['no-leader', /leaderless|livelock|^no leader|no (?:new )?leader (?:is|gets|ever|after)|without a winner|选不出/],
-  [
-    'no-leader',
-    /(?:not|never|can.t|unable to|fails? to) (?:be )?elect|(?:nobody|no \w+|never) (?:wins|becomes leader)/,
-  ],
+  ['no-leader', /(?:not|never|unable to|fails? to) (?:be )?elect|(?:nobody|no \w+|never) (?:wins|becomes leader)/],
   ['never-catches-up', /(?:never|not|unable to|fails? to) (?:catch|converge|rejoin|replicate|sync)|追不上/],
   ['different-commands', /appl\w+ (?:an? |the )?(?:different|wrong)|diverg/],
   ['runs-twice', /(?:applied|executed|incremented|runs?) twice|执行了两次/],
@@ -45,7 +43,7 @@ const LAB_SCORES = [
 const LAB_DECAY = 0.9;
 
 export function parseFailureReport(query: string): FailureReport {
-  const text = query.trim().toLowerCase();
+  const text = expandNegations(query).trim().toLowerCase();
   const labScores = scoreLabOutput(query);
   const symptoms = SYMPTOM_PHRASES.filter(([, phrase]) => phrase.test(text)).map(([symptom]) => symptom);
 
