@@ -7,10 +7,13 @@ export default function CodeCheck({ rule }: ToolSlotProps['cause']) {
   const { symptoms, causes, ruleAndSource } = useToolTexts(getLearnTexts);
   const { breaks } = getBrokenRule(rule);
   const paperRules: Partial<Record<typeof breaks, string>> = symptoms.paperRules;
+  const extensions: Partial<Record<typeof rule, string>> = symptoms.extensions;
+  const extension = extensions[rule];
 
   return (
     <p>
       <b>{symptoms.check}</b> {causes[rule].check} <small>({paperRules[breaks] ?? ruleAndSource(breaks)})</small>
+      {extension !== undefined && <small> {symptoms.runsWith(extension)}</small>}
     </p>
   );
 }

@@ -11,6 +11,14 @@ export const symptoms = {
   all: 'All symptoms',
   check: 'In your code:',
   limits: 'These are mistakes in the protocol. Data races, deadlocks and off-by-one errors can have the same symptoms.',
+  runsWith: (extension: string) => `The demonstration runs with ${extension}, an extension of basic Raft.`,
+  /** For the mistakes in basic Raft whose demonstration switches on an extension. */
+  extensions: {
+    forgetVoteOnStepDown: 'CheckQuorum',
+    trustHeartbeats: 'pipelining',
+    ignoreTermInAnswers: 'leader stickiness',
+    dropStaleAppends: 'leader stickiness',
+  },
   /** Where the Raft paper covers the rules whose own source is another text. */
   paperRules: {
     persistentState: 'Persistent state, Figure 2',

@@ -9,6 +9,13 @@ export const symptoms: typeof english = {
   all: '全部症状',
   check: '检查您的代码：',
   limits: '这里列出的是协议上的错误。数据竞争、死锁和差一错误也可能有同样的症状。',
+  runsWith: (extension) => `此演示启用了基础 Raft 的一项扩展：${extension}。`,
+  extensions: {
+    forgetVoteOnStepDown: 'CheckQuorum',
+    trustHeartbeats: '流水线',
+    ignoreTermInAnswers: 'Stickiness',
+    dropStaleAppends: 'Stickiness',
+  },
   paperRules: {
     persistentState: '持久状态，图 2',
     writeBeforeReply: '先持久化再回复，图 2',
