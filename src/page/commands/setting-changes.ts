@@ -1,7 +1,7 @@
 import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
-import { getScenarioSettings, listChangedSettings } from './settings-form.ts';
+import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, listChangedSettings } from './settings-form.ts';
 
 /** Names the settings and rules in which a what-if differs from its original. */
 export function describeSettingChanges(before: Scenario, after: Scenario, text: Messages): string[] {
@@ -13,7 +13,11 @@ export function describeSettingChanges(before: Scenario, after: Scenario, text: 
     const value = settings[name];
     // Drop the explanation that follows a colon or a parenthesis in some labels.
     const label = labels[name].replace(/\s*[:(：（].*/, '');
-    return typeof value === 'boolean' ? variant.flag(label, value) : variant.value(label, [value].flat().join('–'));
+    if (typeof value === 'boolean') return variant.flag(label, value);
+
+    const field = CLUSTER_SETTINGS_FIELDS[name];
+    const unit = 'unit' in field ? ` ${text.dialogs.settings[field.unit]}` : '';
+    return variant.value(label, [value].flat().join('–') + unit);
   });
 
   const isBroken = ({ broken = [] }: Scenario, name: BrokenRuleName): boolean => broken.includes(name);

@@ -6,7 +6,8 @@ export const actionBar = {
   notACommand: (typed: string, forms: string) => `“${typed}” is not a command. Write one like these: ${forms}.`,
   wordTooLong: (length: number, limit: number) =>
     `A key or a value can have up to ${limit} characters. This one has ${length}.`,
-  wordCharacters: 'A key and a value are each one word of Latin letters and digits.',
+  wordCharacters:
+    'A key consists of Latin letters, digits and “_”, and cannot start with a digit. A value can have these characters in any order, and also “.” and “-”.',
   pausedAfterSending: 'The run is paused. Your command waits until it plays.',
   sendShort: (command: string) => `Send ${command}`,
   sendTo: (leader: string) => `Send to ${leader}`,

@@ -7,7 +7,7 @@ export const actionBar: Messages['actionBar'] = {
   send: '发送命令',
   notACommand: (typed, forms) => `“${typed}”不是命令。请仿照这些写法：${forms}。`,
   wordTooLong: (length, limit) => `键或值最多可以有 ${limit} 个字符，而这个有 ${length} 个。`,
-  wordCharacters: '键和值都必须是由拉丁字母和数字组成的一个词。',
+  wordCharacters: '键由拉丁字母、数字和“_”组成，不能以数字开头。值可以按任意顺序使用这些字符，还可以包含“.”和“-”。',
   pausedAfterSending: '运行已暂停。您的命令要等到播放时才会继续。',
   sendShort: (command) => `发送 ${command}`,
   sendTo: (leader) => `发送给 ${leader}`,

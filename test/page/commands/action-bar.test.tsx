@@ -55,6 +55,15 @@ it('explains a command that it cannot read, and keeps the text', async () => {
   expect(screen.getByRole('textbox')).toHaveValue('put x');
 });
 
+it('names the signs that a key and a value may contain', async () => {
+  openDefaultRun({}, 200);
+  renderBar();
+  await replaceFieldText(screen.getByRole('textbox'), '2k=1{Enter}');
+  expect(screen.getByRole('alert')).toHaveTextContent(/“_”.*start with a digit.*“\.” and “-”/);
+  await replaceFieldText(screen.getByRole('textbox'), '_k2=2.0-rc_1{Enter}');
+  expect(lastAction()).toMatchObject({ order: { operation: { key: '_k2', value: '2.0-rc_1' } } });
+});
+
 it('names the limit of a long value beside the field, in the language of the page', async () => {
   openDefaultRun({}, 200);
   await loadMessages('zh-Hans');
