@@ -86,6 +86,7 @@ export function ignoresCandidate(turn: Turn, request: RequestVoteRequest): boole
  * that round.
  */
 export function beginRound(turn: LeaderTurn): boolean {
+  recountOpenRound(turn);
   const leader = turn.server;
   const { rounds } = leader;
   if (rounds.confirmed < rounds.started) return false;
@@ -107,15 +108,34 @@ export function roundAnswered(turn: Turn, leader: Leader, from: ServerId, respon
   confirmRound(turn, next);
 }
 
+/**
+ * After a configuration change, the servers that have already answered the open round may be a majority. If the others
+ * are down, no further response would trigger the count.
+ */
+export function recountOpenRound(turn: LeaderTurn): void {
+  const leader = turn.server;
+  const isOpen = leader.rounds.confirmed < leader.rounds.started;
+  if (isOpen && hasMajorityAnswered(turn, leader)) confirmRound(turn, leader);
+}
+
+/** The leader always counts as having answered its own latest round. */
+function lastRoundAnsweredBy({ id: leaderId, rounds }: Leader, id: ServerId): number {
+  return id === leaderId ? rounds.started : (rounds.answered[id] ?? 0);
+}
+
+function hasMajorityAnswered({ protocol }: Turn, leader: Leader): boolean {
+  const configuration = protocol.configurationOf(leader);
+  const round = protocol.majorityIndex(configuration, (id) => lastRoundAnsweredBy(leader, id), leader.id);
+  return round >= leader.rounds.started;
+}
+
 function confirmRound(turn: Turn, leader: Leader): void {
   const { rounds } = leader;
-  const answered = (id: ServerId): number => (id === leader.id ? rounds.started : (rounds.answered[id] ?? 0));
   const { started: round } = rounds;
-  const configuration = turn.protocol.configurationOf(leader);
-  const confirmed = turn.protocol.majorityIndex(configuration, answered, leader.id) >= round;
+  const confirmed = hasMajorityAnswered(turn, leader);
   note(turn, () => {
-    const { voters } = configuration;
-    const answers = voters.filter((id) => answered(id) >= round).length;
+    const { voters } = turn.protocol.configurationOf(leader);
+    const answers = voters.filter((id) => lastRoundAnsweredBy(leader, id) >= round).length;
     return { type: 'RoundAnswered', round, answers, needed: majorityOf(voters.length), confirmed };
   });
   if (!confirmed) return;

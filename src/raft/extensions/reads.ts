@@ -8,7 +8,7 @@ import type { Decision } from '../rules.ts';
 import type { Leader, Server } from '../server.ts';
 import type { LeaderTurn } from '../turn.ts';
 import { decideBy, isLeaderTurn, note, replaceByCopy, send, type Turn } from '../turn.ts';
-import { beginRound } from './contact.ts';
+import { beginRound, recountOpenRound } from './contact.ts';
 import { NO_READS, type ReadAsker, type WaitingRead } from './state.ts';
 import { mayBeReplacedByOrder } from './transfer.ts';
 
@@ -137,6 +137,7 @@ export function advanceReads(turn: Turn): void {
 function areEarlierReadsStuck({ before, server, input, protocol }: Turn): boolean {
   if (before.reads.length === 0 || input.type === 'StateGiven') return false;
   if (before.role !== 'leader' || server.role !== 'leader') return false;
+  if (before.configuration !== server.configuration) return false;
   const hasSameProgress = before.rounds === server.rounds && before.lastApplied === server.lastApplied;
   return hasSameProgress && protocol.hasCommittedInTerm(before) === protocol.hasCommittedInTerm(server);
 }
@@ -147,8 +148,11 @@ type Reads = readonly WaitingRead[];
 function confirmReads(turn: LeaderTurn, leader: Leader, asked: Reads): Reads {
   const { protocol } = turn;
   const reads = protocol.hasCommittedInTerm(leader) ? takeReadIndexes(turn, leader, asked) : asked;
+  if (reads.some(({ round }) => round > leader.rounds.confirmed)) recountOpenRound(turn);
+
   const needed = reads.some(({ round }) => round > leader.rounds.started);
   if (needed && beginRound(turn)) sendHeartbeats(turn);
+
   const confirming = turn.server;
   const isDue = ({ round, confirmed }: WaitingRead): boolean =>
     !confirmed && round > 0 && protocol.isRoundAnswered(confirming, round);
