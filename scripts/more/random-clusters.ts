@@ -8,6 +8,7 @@ import { SWARM_FAULTS } from '../../src/engine/safety/swarm/faults.ts';
 import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
 import { formatViolation } from '../../src/package/cli/violations.ts';
 import { COVERAGE_SITUATIONS, CoverageTally } from '../../test/engine/safety/swarm/tally.ts';
+import { parseSeedRange } from '../lib/seed-range.ts';
 
 // npm run more -- random-clusters --seeds 1..10000: simulates random clusters and faults, checks all invariants after
 // every step, and then checks recovery. Ctrl-C stops it after the current seed and prints the counts so far.
@@ -16,19 +17,13 @@ import { COVERAGE_SITUATIONS, CoverageTally } from '../../test/engine/safety/swa
 const { values } = parseArgs({
   options: { seeds: { type: 'string', default: '1..1000' }, broken: { type: 'string' } },
 });
-const range = /^(\d+)\.\.(\d+)$/.exec(values.seeds);
-if (range === null) {
-  console.error(`--seeds ${values.seeds}: write a range of seeds, such as --seeds 1..1000`);
-  process.exit(2);
-}
+const { first, last } = parseSeedRange(values.seeds);
 const broken = BROKEN_RULE_NAMES.filter((name) => name === values.broken);
 if (values.broken !== undefined && broken.length === 0) {
   console.error(`--broken ${values.broken}: there is no such broken rule; docs/reference/raft.md lists them`);
   process.exit(2);
 }
 const adjust = broken.length === 0 ? undefined : (spec: ClusterSpec) => ({ ...spec, broken });
-const first = Number(range[1]);
-const last = Number(range[2]);
 
 const counts = new Map<string, number>();
 let seedsRun = 0;

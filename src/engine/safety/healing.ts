@@ -58,7 +58,7 @@ export function healAndCheckRecovery(spec: ClusterSpec, world: World, monitor: I
 }
 
 /** Returns the actions that repair every fault in the run, in the order in which to take them. */
-function listRepairActions(spec: ClusterSpec, run: ClusterRun): ClusterAction[] {
+export function listRepairActions(spec: ClusterSpec, run: ClusterRun): ClusterAction[] {
   const actions: ClusterAction[] = [{ do: 'healAll' }];
   for (const from of run.hosts) {
     for (const to of run.hosts) {
