@@ -1,7 +1,9 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { LinkScreen } from '../../run/scenario/link-screen.ts';
 import { findUnusedLinkInput, withoutSecrets } from '../../run/scenario/unused-input.ts';
+import { hasRecountedRound } from '../../run/timeline/corrected-run.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import { runWork } from '../../scheduler/run-work.ts';
 import { describeLinkMistakes, summarizeUnusedInput } from '../../texts/describe/problems.ts';
 import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
 import { FIRST_MOMENT_US, isFirstRunUnchanged } from '../scene/first-run.ts';
@@ -421,6 +423,17 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
 
   const text = notices.filter(Boolean).join(' ');
   if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });
+  else if (isOpen) void reportCorrectedRun(navigation);
+}
+
+/** Says so if an earlier version ran the open link differently. The scenes of the library are not affected. */
+async function reportCorrectedRun(navigation: Navigation): Promise<void> {
+  const state = appStore.getState();
+  if (state.source.kind === 'scene') return;
+
+  const isCorrected = await runWork(hasRecountedRound(currentTimeline(state).spec, state.cursor.step));
+  if (isCorrected && !navigation.isSuperseded())
+    state.setNotice({ kind: 'info', text: getMessages(state.language).links.roundCorrected });
 }
 
 /** Whether the link has something that this version does not know: a route, a scene, a parameter or a scenario member. */

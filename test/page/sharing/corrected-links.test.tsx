@@ -1,0 +1,32 @@
+import { beforeEach, expect, it } from 'vitest';
+import { startUrlSync } from '../../../src/page/sharing/url-sync.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { whenIdle } from '../../../src/scheduler/busy.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { resetAppStore } from '../reset-store.ts';
+
+beforeEach(() => {
+  resetAppStore({ raftlight: 1, servers: 3 });
+  appStore.setState({ notice: null });
+});
+
+async function openAndReadNotice(hash: string) {
+  history.replaceState(null, '', hash);
+  await startUrlSync(() => expect.unreachable('the link did not open'), false);
+  await whenIdle();
+  return appStore.getState().notice?.text;
+}
+
+function linkToRemoval(servers: string, reads: string): string {
+  const script = `servers: ${servers}\nwith: reads=${reads}\nP wins\nP commits k=1\nQ crashes\nP tries to read k\nP removes Q`;
+  return `#/run?event=0&script=${encodeURIComponent(script)}`;
+}
+
+it('says that a link ran differently if a removal completes a round, even after the link’s moment', async () => {
+  expect(await openAndReadNotice(linkToRemoval('P Q', 'readIndex'))).toBe(en.links.roundCorrected);
+});
+
+it('says nothing if no round waited for the removal', async () => {
+  expect(await openAndReadNotice(linkToRemoval('P Q R', 'readIndex'))).toBeUndefined();
+  expect(await openAndReadNotice(linkToRemoval('P Q', 'log'))).toBeUndefined();
+});
