@@ -18,7 +18,7 @@ function store(release: string, kind: RecordKind, records: readonly object[]): v
 }
 
 for (const release of RELEASES) {
-  if (existsSync(recordPath(release, 'manual'))) continue;
+  if (existsSync(recordPath(release, 'manual')) || existsSync(recordPath(release, 'scripts'))) continue;
   buildRelease(release);
 
   const scratchFolder = mkdtempSync(join(tmpdir(), 'raftlight-'));

@@ -13,6 +13,7 @@ export const RELEASES = [
   '781c9155',
   '4b3821f9',
   '9eaeef55',
+  'd8c7f5af',
 ];
 
 /** Returns whether a release is `first` or a later one. */

@@ -1,5 +1,7 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { isStepDone, listCourseSteps } from '../../src/features/learn/course.ts';
+import { findUnsavedEdit } from '../../src/features/lecture/unsaved-edits.ts';
+import { labRulesFoundByUser } from '../../src/features/practise/view/lab-card.tsx';
 import { openSceneByRef, persistedUserPlaylist } from '../../src/page/scene/playlist.ts';
 import { scriptRuntime } from '../../src/page/script/open.ts';
 import { savedScripts } from '../../src/page/script/saved-scripts.ts';
@@ -7,34 +9,49 @@ import { persistedPanes } from '../../src/page/store/pane-choice.ts';
 import { persistedPreferences } from '../../src/page/store/preferences.ts';
 import { getRunStops } from '../../src/page/store/scene-stops.ts';
 import { app } from '../page/page.tsx';
-import STORED from './records/4b3821f9-storage.json' with { type: 'json' };
+import STORED_BY_0_6 from './records/4b3821f9-storage.json' with { type: 'json' };
+import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };
 
-/** What version 0.6.0 has left in the browser's storage keeps its meaning. */
+/** What a release has left in the browser's storage keeps its meaning. */
 
-beforeEach(() => {
-  for (const [name, text] of Object.entries(STORED)) localStorage.setItem(`raftlight.${name}`, text);
+function fillStorage(stored: Record<string, string>): void {
+  for (const [name, text] of Object.entries(stored)) localStorage.setItem(`raftlight.${name}`, text);
+}
+
+describe.each([
+  ['0.6.0', STORED_BY_0_6],
+  ['0.8.0', STORED_BY_0_8],
+])('the storage of version %s', (_, stored) => {
+  beforeEach(() => fillStorage(stored));
+
+  it('keeps the progress in the course', () => {
+    const done = listCourseSteps().filter(isStepDone);
+    expect(done.map(({ name }) => name)).toEqual(['win', 'too-far-behind', 'asked-twice', 'run-it-twice']);
+  });
+
+  it('keeps the preferences, the panes and the recent scripts', () => {
+    expect(persistedPreferences.get().theme).toBe('dark');
+    expect(persistedPanes.get().isDebuggerOpen).toBe(true);
+    expect(savedScripts.get()).toEqual(['# My draft\nsay: A leader is elected.\nS1 wins']);
+  });
+
+  it('opens the script of a playlist with a stop for each line, and without a notice', async () => {
+    const playlist = persistedUserPlaylist.get();
+    expect(playlist.map(({ id }) => id)).toEqual(['too-far-behind', 'own-1']);
+
+    await scriptRuntime.load();
+    for (const scene of playlist) await openSceneByRef(scene);
+
+    const stops = getRunStops(app());
+    expect(stops.map(({ question }) => question !== undefined)).toEqual([false, false, false, true]);
+    expect(stops[1]?.text.en).toContain('Two servers get x=1.');
+    expect(app().notice).toBeNull();
+  });
 });
 
-it('keeps the progress in the course', () => {
-  const done = listCourseSteps().filter(isStepDone);
-  expect(done.map(({ name }) => name)).toEqual(['win', 'too-far-behind', 'asked-twice', 'run-it-twice']);
-});
-
-it('keeps the preferences, the panes and the recent scripts', () => {
-  expect(persistedPreferences.get().theme).toBe('dark');
-  expect(persistedPanes.get().isDebuggerOpen).toBe(true);
-  expect(savedScripts.get()).toEqual(['# My draft\nsay: A leader is elected.\nS1 wins']);
-});
-
-it('opens the script of a playlist with a stop for each line, and without a notice', async () => {
-  const playlist = persistedUserPlaylist.get();
-  expect(playlist.map(({ id }) => id)).toEqual(['too-far-behind', 'own-1']);
-
-  await scriptRuntime.load();
-  for (const scene of playlist) await openSceneByRef(scene);
-
-  const stops = getRunStops(app());
-  expect(stops.map(({ question }) => question !== undefined)).toEqual([false, false, false, true]);
-  expect(stops[1]?.text.en).toContain('Two servers get x=1.');
-  expect(app().notice).toBeNull();
+it('keeps the unsaved edits, the solved labs and the side panes of version 0.8.0', () => {
+  fillStorage(STORED_BY_0_8);
+  expect(persistedUserPlaylist.get().map(findUnsavedEdit)).toEqual([null, expect.stringMatching(/time passes$/)]);
+  expect(labRulesFoundByUser.get()).toEqual(['forgetVoteOnRestart', 'skipConsistencyCheck']);
+  expect(persistedPanes.get().sidePanes).toEqual(['rules']);
 });
