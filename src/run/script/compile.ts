@@ -21,7 +21,7 @@ import type { ParsedLine } from './parse.ts';
 import type { ScriptProblem } from './problems.ts';
 import { addCast, type ReadScript, readLines } from './read.ts';
 import { checkStartingLogs } from './setup/check-logs.ts';
-import { findPossibleHeader } from './setup/headings.ts';
+import { findPossibleHeader, listPossibleSummaries } from './setup/headings.ts';
 import type { SetupLine } from './setup/lines.ts';
 import type { ScriptServers } from './setup/servers.ts';
 import { toServerStates } from './setup/starting-state.ts';
@@ -250,6 +250,9 @@ function listNotes(
 
   const row = findPossibleHeader(setup, steps);
   if (row !== null) notes.push({ key: 'mayBeHeader', found: row.name, line: row.line, column: row.column });
+
+  for (const { name, line, column } of listPossibleSummaries(setup, steps))
+    notes.push({ key: 'mayBeSummary', found: name, line, column });
   return notes;
 }
 

@@ -63,6 +63,7 @@ export type ProblemKey =
   | 'joinedDigits'
   | 'notAServer'
   | 'mayBeHeader'
+  | 'mayBeSummary'
   | 'misspeltSetting'
   | 'outsideBlock'
   | 'badLeader'

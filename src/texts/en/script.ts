@@ -304,6 +304,8 @@ export const scriptTexts = {
       'A script cannot ask this about the future. Ask “{expected}”. To let the cluster run first, write “time passes” above it.',
     mayBeHeader:
       '“{found}” is read as a server. If this row is the header of the table, write “index” instead. If it is a server, name it in a “servers:” line.',
+    mayBeSummary:
+      '“{found}” is read as a server. If this row summarizes the other rows, delete it. If it is a server, name it in a “servers:” line.',
     badAssignment: 'This value cannot be set like that. Write a line such as “{expected}”.',
     noSuchEntry: 'This log has no entry {found} yet. Set a whole entry, as in “set {A}.log[1] = x=1 of term 2”.',
     noReach: 'To cut one direction, write “{A} cannot reach {B}”. To cut both, write “{A} is cut off from {B}”.',
@@ -356,7 +358,7 @@ export const scriptTexts = {
     forgetsVote:
       'Raft keeps the vote on disk. To see what happens without that, begin with “break: forgetVoteOnRestart”.',
     badCommand:
-      '“{found}” is not a command. A key and a value can each have up to 32 Latin letters and digits, as in x=1.',
+      '“{found}” is not a command. A key and a value can each have up to 32 characters: Latin letters, digits and “_”. A value can also contain “.” and “-”, as in x=1.5.',
     howToAddLearner: 'Write “{A} adds {D} as a learner”, and later “{A} promotes {D}”.',
     howToForce:
       '“anyway” fits these lines: “{A} votes for {B} anyway”, “{A} refuses {B} anyway”, “{A} replicates to {B} anyway”, “{A} commits x=1 anyway”, “{A} times out anyway” and “{A} installs the snapshot anyway”. To force an election, start it with “{A} times out”, and force each vote.',

@@ -282,6 +282,8 @@ export const scriptTexts = {
     noForecast: '脚本不能这样询问将来。请问“{expected}”。要让集群先运行，请在它上面写“time passes”。',
     mayBeHeader:
       '“{found}”被当作一台服务器。如果这一行是表头，请改写为“index”。如果它是服务器，请在“servers:”行中列出它。',
+    mayBeSummary:
+      '“{found}”被当作一台服务器。如果这一行是其他各行的汇总，请删除它。如果它是服务器，请在“servers:”行中列出它。',
     badAssignment: '这个值不能这样设置。请写“{expected}”这样的一行。',
     noSuchEntry: '这个日志还没有条目 {found}。请设置整个条目，例如“set {A}.log[1] = x=1 of term 2”。',
     noReach: '要切断一个方向，请写“{A} cannot reach {B}”。要双向切断，请写“{A} is cut off from {B}”。',
@@ -319,7 +321,8 @@ export const scriptTexts = {
     whichOrder: '“{found}”使顺序不明确。请按发生的顺序写，每行一步。',
     onlyNow: '检查针对的是当前状态，所以“{found}”在这里没有意义。请把检查移到所指的时刻。',
     forgetsVote: 'Raft 把投票保存在磁盘上。要看不保存会怎样，请以“break: forgetVoteOnRestart”开头。',
-    badCommand: '“{found}”不是命令。键和值各自最多 32 个拉丁字母和数字，例如 x=1。',
+    badCommand:
+      '“{found}”不是命令。键和值各自最多 32 个字符，可以使用拉丁字母、数字和“_”。值还可以包含“.”和“-”，例如 x=1.5。',
     howToAddLearner: '请写“{A} adds {D} as a learner”，之后再写“{A} promotes {D}”。',
     howToForce:
       '“anyway”只用于这些行：“{A} votes for {B} anyway”“{A} refuses {B} anyway”“{A} replicates to {B} anyway”“{A} commits x=1 anyway”“{A} times out anyway”和“{A} installs the snapshot anyway”。要强制选举结果，请先写“{A} times out”，再逐一强制投票。',

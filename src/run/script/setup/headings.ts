@@ -78,6 +78,19 @@ export function findPossibleHeader(setup: readonly SetupLine[], steps: readonly 
   return standsOut && isIndexRow(first, logs) ? first : null;
 }
 
+/** What a spreadsheet calls a row that is computed from the others. */
+const SUMMARY_TITLE =
+  /^(?:(?:sub|grand[_-]?)?totals?|sum|summary|count|average|avg|mean|median|max(?:imum)?|min(?:imum)?|majority|quorum|[合总總小共][计計]|总和|总数|汇总|求和|计数|平均值?|最[大小]值)$/i;
+
+/** Returns the logs that could just as well be summary rows of their table, such as "Total". */
+export function listPossibleSummaries(setup: readonly SetupLine[], steps: readonly SourceLine[]): SetupLine[] {
+  return setup.filter((line) => {
+    if (line.kind !== 'log' || line.asLeader !== undefined || !SUMMARY_TITLE.test(line.name)) return false;
+    const others = [...setup, ...steps].filter((other) => other !== line);
+    return !isMentioned(line.name, others);
+  });
+}
+
 /** "N: 3" or "Q:" above A, B and C does not continue their series. */
 function isParameter({ name, value, line }: SetupLine, siblings: readonly SetupLine[]): boolean {
   const getCode = (letter: string): number => letter.toLowerCase().charCodeAt(0);
