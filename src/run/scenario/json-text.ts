@@ -1,4 +1,4 @@
-import { getNodeValue, type Node, type ParseError, parseTree } from 'jsonc-parser';
+import { createScanner, getNodeValue, type Node, type ParseError, parseTree } from 'jsonc-parser';
 import { lowerBound } from '../../base/arrays.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { formatJsonPath, type JsonPath, MAX_PROBLEMS, type ScenarioProblem } from './problem.ts';
@@ -12,8 +12,30 @@ export interface ParsedJsonText {
   readonly locate: (problems: readonly ScenarioProblem[]) => readonly ScenarioProblem[];
 }
 
+/** Bounds the syntax tree. Nine full logs and a full list of actions have less than half as many values. */
+const MAX_VALUES = 1_000_000;
+
+/** Counts objects, lists and scalars without building them. */
+function hasTooManyValues(text: string): boolean {
+  if (text.length <= MAX_VALUES) return false;
+
+  const scanner = createScanner(text, true);
+  let count = 0;
+  for (scanner.scan(); scanner.getTokenOffset() < text.length && count <= MAX_VALUES; scanner.scan()) {
+    const first = text.charAt(scanner.getTokenOffset());
+    // The string before a colon was a key.
+    if (first === ':') count--;
+    else if (!',]}'.includes(first)) count++;
+  }
+  return count > MAX_VALUES;
+}
+
 /** Parses hand-written JSON, allowing comments and trailing commas. */
 export function parseLenientJson(text: string): Result<ParsedJsonText, readonly ScenarioProblem[]> {
+  if (hasTooManyValues(text)) {
+    return fail([{ path: '', message: `the text is too large; the limit is ${MAX_VALUES} values` }]);
+  }
+
   const source = new LocatedText(text);
   const quick = tryParseStrict(text);
   if (quick !== null) return ok({ ...quick, repeated: [], locate: (problems) => source.locate(problems) });
@@ -145,23 +167,37 @@ class LocatedText {
           ...this.positionAt(name.offset),
         });
       }
+      return true;
     });
     return problems;
   }
 
   locate(problems: readonly ScenarioProblem[]): readonly ScenarioProblem[] {
+    if (problems.length === 0) return problems;
     const tree = tryParseTree(this.text, []);
-    if (problems.length === 0 || tree === undefined || tree === 'tooDeep') return problems;
+    if (tree === undefined || tree === 'tooDeep') return problems;
+
+    const wanted = new Set(problems.flatMap(({ path }) => listPathAndParents(path)));
     const offsets = new Map<string, number>();
-    visit(tree, [], (node, path) => offsets.set(formatJsonPath(path), node.offset));
+    visit(tree, [], (node, path) => {
+      const formatted = formatJsonPath(path);
+      if (!wanted.has(formatted)) return false;
+      offsets.set(formatted, node.offset);
+      return true;
+    });
     const located = problems.map((problem) => {
       // A missing property has no position, so use that of the nearest existing parent.
-      let { path } = problem;
-      while (path !== '' && !offsets.has(path)) path = path.replace(/(^|\.)[^.[\]]*$|\[[^[\]]*\]$/, '');
+      const path = listPathAndParents(problem.path).find((candidate) => offsets.has(candidate)) ?? '';
       return { ...problem, ...this.positionAt(offsets.get(path) ?? 0) };
     });
     return located.sort((a, b) => a.line - b.line || a.column - b.column);
   }
+}
+
+/** For `a[0].b`, returns `a[0].b`, `a[0]`, `a` and the empty path. */
+function listPathAndParents(path: string): string[] {
+  const parents = Array.from(path.matchAll(/^|[.[]/g), ({ index }) => path.slice(0, index));
+  return [path, ...parents.reverse()];
 }
 
 function tryParseTree(text: string, errors: ParseError[]): Node | undefined | 'tooDeep' {
@@ -175,9 +211,9 @@ function tryParseTree(text: string, errors: ParseError[]): Node | undefined | 't
 /** No scenario is nested deeper. The limit prevents a stack overflow on deeply nested input. */
 const MAX_DEPTH = 20;
 
-function visit(node: Node, path: JsonPath, callback: (node: Node, path: JsonPath) => void): void {
-  if (path.length > MAX_DEPTH) return;
-  callback(node, path);
+/** The callback returns whether to visit the node's children. */
+function visit(node: Node, path: JsonPath, callback: (node: Node, path: JsonPath) => boolean): void {
+  if (path.length > MAX_DEPTH || !callback(node, path)) return;
   node.children?.forEach((child, index) => {
     const [name, value] = child.type === 'property' ? (child.children ?? []) : [];
     if (name === undefined) visit(child, [...path, index], callback);

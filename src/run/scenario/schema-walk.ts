@@ -115,8 +115,11 @@ class Speller {
     const own = node.shapes === undefined ? value : this.named(node, value as JsonMembers, path);
     const inner = node.getter?.(own) ?? node.wrapped;
     if (inner !== undefined) return this.respell(inner, own, path);
-    if (Array.isArray(own)) return own.map((item, index) => this.respell(node.each, item, [...path, index]));
-    return this.members(node, own as JsonMembers, path);
+    if (!Array.isArray(own)) return this.members(node, own as JsonMembers, path);
+
+    // A list that is too long is rejected whatever its items are.
+    const isTooLong = own.length > Number(node.json?.['maxItems'] ?? Infinity);
+    return isTooLong ? own : own.map((item, index) => this.respell(node.each, item, [...path, index]));
   }
 
   private word(found: string, meant: string | null, path: JsonPath): string {

@@ -132,3 +132,13 @@ it('the schema for editors describes every member', () => {
   expect(silent).toEqual([]);
   expect(JSON.stringify(schema)).toContain('"voteTwice"');
 });
+
+it.each([
+  ['one list', `[${'7,'.repeat(1_000_000)}7]`],
+  ['nested lists with trailing commas', `[${`[${'7,'.repeat(1000)}],`.repeat(1000)}]`],
+])('refuses too many values in %s before it parses them', (_, actions) => {
+  expect(parseScenarioText(`{ "raftlight": 1, "servers": 3, "actions": ${actions} }`)).toEqual({
+    ok: false,
+    error: [{ path: '', message: 'the text is too large; the limit is 1000000 values' }],
+  });
+});
