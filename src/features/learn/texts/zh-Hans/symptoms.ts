@@ -13,8 +13,8 @@ export const symptoms: typeof english = {
   extensions: {
     forgetVoteOnStepDown: 'CheckQuorum',
     trustHeartbeats: '流水线',
-    ignoreTermInAnswers: 'Stickiness',
-    dropStaleAppends: 'Stickiness',
+    ignoreTermInAnswers: '忽略候选人的规则 (Stickiness)',
+    dropStaleAppends: '忽略候选人的规则 (Stickiness)',
   },
   paperRules: {
     persistentState: '持久状态，图 2',
