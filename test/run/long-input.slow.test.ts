@@ -149,6 +149,6 @@ test('narration after many spaces is read', () => {
 });
 
 test('a long chain of operators is refused, and does not overflow the stack', () => {
-  expect(parseCondition(`${'1+'.repeat(LONG)}1 > 0`)).toMatchObject({ problem: { type: 'tooDeep' } });
+  expect(parseCondition(`${'1+'.repeat(9000)}1 > 0`)).toMatchObject({ problem: { type: 'tooDeep' } });
   expect(parseCondition(`${'1+'.repeat(900)}1 > 0`)).toHaveProperty('query');
 });
