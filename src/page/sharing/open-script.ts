@@ -38,12 +38,15 @@ export async function openScript(
   return { kind: 'fine' };
 }
 
-/** For a link that has neither a version nor a run to compare with. */
-export function reportCorrectedScript(written: string): void {
+/** For a link that has no run to compare with. Version 0.6.0 wrote no version into its links. */
+export function reportCorrectedScript(written: string, hasVersion: boolean): void {
   const { language, setNotice } = appStore.getState();
-  const lines = getDraft(normalizeScriptText(written)).script?.lines ?? [];
-  const crossesOneWayCut = lines.some(({ remarks }) =>
-    remarks.some(({ key }) => key === 'replyIsCut' || key === 'cannotReply'),
-  );
-  if (crossesOneWayCut) setNotice({ kind: 'info', text: getMessages(language).scriptEditor.oneWayCorrected });
+  const { scriptEditor } = getMessages(language);
+  const { script, scenario } = getDraft(normalizeScriptText(written));
+
+  const remarks = script?.lines.flatMap((line) => line.remarks) ?? [];
+  const crossesOneWayCut = remarks.some(({ key }) => key === 'replyIsCut' || key === 'cannotReply');
+  if (crossesOneWayCut && !hasVersion) setNotice({ kind: 'info', text: scriptEditor.oneWayCorrected });
+  else if (scenario.broken?.includes('useCommittedConfiguration') === true)
+    setNotice({ kind: 'info', text: scriptEditor.electionCorrected });
 }

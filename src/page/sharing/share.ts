@@ -307,7 +307,7 @@ async function* openHandwrittenLink(
     const { openScript, reportCorrectedScript } = await import('./open-script.ts');
     const result = await openScript(script, { kind: 'link' }, navigation);
     if (result.kind !== 'fine') return result;
-    if (version === undefined) reportCorrectedScript(script);
+    reportCorrectedScript(script, version !== undefined);
   } else if (opens === null) {
     return opened;
   } else if ('kind' in opens) {

@@ -98,6 +98,8 @@ export const scriptEditor = {
   stops: 'The script stops here.',
   laterLineFails: 'After this change, the script stops at line {line}: “{text}”.',
   departed: 'The picture shows a what-if. From this line on, the script does not apply to it.',
+  electionCorrected:
+    'If this link is from version 0.8.0 or earlier, its elections may run differently now. Those versions left out some voters.',
   oneWayCorrected:
     'If this link is from version 0.6.0, it may run differently now. That version wrongly dropped some requests at a one-way cut.',
   playAnew: 'Play the script again',

@@ -96,6 +96,7 @@ export const scriptEditor = {
   stops: '脚本在这里停止。',
   laterLineFails: '这样修改后，脚本会停在第 {line} 行：“{text}”。',
   departed: '图中是一个“假如”。从这一行起，脚本不适用于它。',
+  electionCorrected: '如果此链接来自 0.8.0 或更早的版本，其中的选举可能不同：那些版本漏掉了一些投票者。',
   oneWayCorrected: '如果此链接来自 0.6.0 版，运行结果可能不同：在那个版本中，有些请求不会通过单向切断的连接。',
   playAnew: '重新运行脚本',
   outdated: '图中是保存下来的运行。从第 {line} 行起，脚本如今的运行结果不同。',

@@ -60,3 +60,8 @@ it('says that a link without a version may have run differently across a one-way
   await openUrlHash(`#/run?script=${encodeURIComponent(script)}`);
   expect(getState().notice?.text).toBe(en.scriptEditor.oneWayCorrected);
 });
+
+it('says that elections by the committed configuration may have run differently', async () => {
+  await openUrlHash(formatScriptLink('break: useCommittedConfiguration\nS1 wins\nS1 removes S3', null, {}));
+  expect(getState().notice?.text).toBe(en.scriptEditor.electionCorrected);
+});
