@@ -73,7 +73,7 @@ function layerViolation(file, target) {
   if (to === 'page' && (from === 'package' || mayUseNode(file))) return 'The package and commands may not import page.';
   if (to === 'features' && toolOf(file) !== undefined && toolOf(file) !== toolOf(target))
     return 'A tool may not import another tool or the lists of tools.';
-  if (from === 'features' && to === 'page') return toolViolation(target);
+  if (isPluginSource(file) && to === 'page') return toolViolation(target);
   return from === to && to in FOLDERS ? folderViolation(to, file, target) : undefined;
 }
 

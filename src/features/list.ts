@@ -3,12 +3,15 @@ import { diagnoseTool } from '../../plugins/diagnose/src/tool.tsx';
 import { experimentTool } from '../../plugins/experiment/src/tool.tsx';
 import type { ToolPlugin } from '../page/api/state.ts';
 import { articleTool } from './article/tool.tsx';
+import { debuggerTool } from './debugger/tool.tsx';
+import { editorTool } from './editor/tool.tsx';
 import { learnTool } from './learn/tool.tsx';
 import { lectureTool } from './lecture/tool.tsx';
 import { picturesTool } from './pictures/tool.tsx';
 import { practiseTool } from './practise/tool.tsx';
 import { rulesTool } from './rules/tool.tsx';
 import { searchTool } from './search/tool.tsx';
+import { whyNotTool } from './why-not/tool.tsx';
 
 /** All tools, in menu order. To remove one, delete its folder, its tests, and its entries here and in commands.ts. */
 export const TOOLS: readonly ToolPlugin[] = [
@@ -23,4 +26,7 @@ export const TOOLS: readonly ToolPlugin[] = [
   // After the class, which shows its poll of a prediction before an arrow key reveals the verdict.
   rulesTool,
   picturesTool,
+  editorTool,
+  debuggerTool,
+  whyNotTool,
 ];

@@ -39,8 +39,8 @@ import type { PlayedCounterexample } from '../../run/transcription/played-counte
 import { startJob } from '../../scheduler/background-job.ts';
 import { describeEvent } from '../../texts/describe/events.ts';
 import { describeQueryError, describeUnusedInput } from '../../texts/describe/problems.ts';
+import { formatCounterexample } from '../../texts/describe/story/counterexample-transcript.ts';
 import { formatScriptedCounterexample } from '../../texts/describe/story/scripted-counterexample.ts';
-import { formatCounterexample } from '../../texts/describe/story/transcript.ts';
 import { describeBrokenRuleCost } from '../../texts/describe/violations.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';

@@ -16,7 +16,6 @@ import {
   type Subcommand,
   UsageError,
 } from './subcommand.ts';
-import { whySubcommand } from './why-command.ts';
 
 const FILE_HELP = `FILE is the path of a scenario, a link in quotes (whole, or from # on), or a scene from the library: scene:first-election,
 or one of its variants, as in scene:figure-8/off. bug:voteTwice is the demonstration of that broken rule.
@@ -54,7 +53,7 @@ function buildVerbHelpText({ help }: Subcommand): string {
 
 /** Returns the built-in subcommands followed by those of the tools. */
 function listSubcommands(toolSubcommands: readonly Subcommand[]): readonly Subcommand[] {
-  return [runSubcommand, checkSubcommand, storySubcommand, whySubcommand, ...toolSubcommands];
+  return [runSubcommand, checkSubcommand, storySubcommand, ...toolSubcommands];
 }
 
 /**

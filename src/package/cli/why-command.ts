@@ -9,8 +9,10 @@ import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
 import { findEntryFateAt } from '../../run/driver/entry-fate.ts';
 import { explainWhoCanWin } from '../../run/driver/procedures/winners.ts';
 import { startDriver } from '../../run/driver/start.ts';
+import { type ObservedMoment, rankViolations } from '../../run/logs/observed-moment.ts';
 import { type AppliedRequest, listAppliedRequests } from '../../run/preconditions/applied-request.ts';
 import type { WhyNotCondition } from '../../run/preconditions/condition.ts';
+import type { PanelQuestion } from '../../run/preconditions/question.ts';
 import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { isAboutExistingHosts } from '../../run/scenario/link-screen.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
@@ -22,9 +24,9 @@ import {
   getVisibleSubconditions,
   sortMissingFirst,
 } from '../../run/why-not/display.ts';
-import { createFinding, type ObservedMoment, rankViolations, type WhyNotFinding } from '../../run/why-not/finding.ts';
+import { createFinding, type WhyNotFinding } from '../../run/why-not/finding.ts';
 import { WhyNotForecast } from '../../run/why-not/forecast.ts';
-import { answerWhyNotQuestion, createQuestionForLogIndex, type PanelQuestion } from '../../run/why-not/why-not.ts';
+import { answerWhyNotQuestion, createQuestionForLogIndex } from '../../run/why-not/why-not.ts';
 import { describeEntryFate } from '../../texts/describe/entry-fate.ts';
 import { formatHostList } from '../../texts/describe/event-context.ts';
 import { describeWhyNotDetails } from '../../texts/describe/outlook.ts';

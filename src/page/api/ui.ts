@@ -2,7 +2,6 @@
 
 export { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '../commands/settings-form.ts';
 export { Button } from '../controls/button.tsx';
-export { CounterexampleView } from '../controls/counterexample-view.tsx';
 export { useDisplayedStep } from '../controls/displayed-step.ts';
 export { CheckboxField, SelectField, TextField } from '../controls/fields.tsx';
 export { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '../controls/form.ts';

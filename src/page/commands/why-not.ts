@@ -6,7 +6,7 @@ import type { ClusterHost, Fact, World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { peersOf, type Server } from '../../raft/server.ts';
 import { type EntryId, hasEntry, isCommitted } from '../../run/logs/entry-copies.ts';
-import type { PanelQuestion } from '../../run/why-not/why-not.ts';
+import type { PanelQuestion } from '../../run/preconditions/question.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { askWhyNot } from '../layout/panes.ts';
 import { getHiddenValues } from '../scene/focus.ts';

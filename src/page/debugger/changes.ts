@@ -1,9 +1,7 @@
 import type { Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-
-/** Formatted state variables of a server, keyed by their names in the Raft paper. */
-export type ServerValueTable = ReadonlyMap<string, string>;
+import type { ServerValueTable } from './inspector-components.tsx';
 
 /** Formats the state that survives a restart: currentTerm, votedFor and the log. */
 export function formatPersistentState(

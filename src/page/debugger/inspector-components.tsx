@@ -5,7 +5,9 @@ import { formatMs } from '../../base/time.ts';
 import { Button } from '../controls/button.tsx';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
-import type { ServerValueTable } from './changes.ts';
+
+/** Formatted state variables of a server, keyed by their names in the Raft paper. */
+export type ServerValueTable = ReadonlyMap<string, string>;
 
 /** Heading of the Details panel, with an optional short note beside it. */
 export function InspectorHeader({ title, about }: { readonly title: string; readonly about?: string | false }) {

@@ -27,8 +27,9 @@ import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 import { useHostNamer, useText } from '../store/text.ts';
-import { formatPersistentState, formatSnapshotState, formatVolatileState, type ServerValueTable } from './changes.ts';
+import { formatPersistentState, formatSnapshotState, formatVolatileState } from './changes.ts';
 import { SINGLE_VALUE_SERVER_FIELDS, useServerStateEditor } from './edit-form.tsx';
+import type { ServerValueTable } from './inspector-components.tsx';
 import {
   DiskAndMemoryState,
   InspectorHeader,

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
+import type { PanelQuestion, WhyNotQuestion } from '../../run/preconditions/question.ts';
 import { diagnoseWhyNotAt, type WhyNotFinding } from '../../run/why-not/finding.ts';
 import type { WhyNotForecast } from '../../run/why-not/forecast.ts';
-import type { PanelQuestion, WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { describeWhyNotDetails } from '../../texts/describe/outlook.ts';
 import { describeExperiment, type ExperimentReport } from '../../texts/describe/repairs.ts';
 import { describeWhyNotAnswer } from '../../texts/describe/why-answer.ts';

@@ -4,7 +4,7 @@ import { returnToOriginal } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { lazyComponent, preload } from '../controls/lazy-component.ts';
-import { ToolSlot } from '../controls/tool-slot.tsx';
+import { ToolPane, ToolSlot } from '../controls/tool-slot.tsx';
 import { askWhyNot, openPane } from '../layout/panes.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { compareWith, getBesideBranch } from '../store/comparison.ts';
@@ -16,7 +16,6 @@ import { appStore, currentTimeline } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import type { AppStore } from '../store/types.ts';
 
-const RepairSuggestions = lazyComponent(() => import('./repair-suggestions.tsx'));
 const CompareWithFix = lazyComponent(() => import('./compare-with-fix.tsx'));
 const ReturnHint = lazyComponent(
   () => import('./return-hint.tsx'),
@@ -109,7 +108,7 @@ export function WhatIfActions() {
 
   return (
     <>
-      {stallKey !== null && <RepairSuggestions key={stallKey} />}
+      {stallKey !== null && <ToolPane key={stallKey} id="repairs" />}
       <div className="ways what-if">
         <Button className="way primary" aria-keyshortcuts="R" onClick={returnToOriginal}>
           {base === 'scene' ? scenePlayback.toScene : scenePlayback.toRecord}{' '}

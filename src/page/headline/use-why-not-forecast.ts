@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
+import type { WhyNotQuestion } from '../../run/preconditions/question.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { WhyNotForecast } from '../../run/why-not/forecast.ts';
-import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { SLICE_MS } from '../../scheduler/run-work.ts';
 import { useWork } from '../controls/use-work.ts';
 import { isRunLong } from '../store/store.ts';

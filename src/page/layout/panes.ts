@@ -1,6 +1,6 @@
 import type { RuleName } from '../../raft/rules/catalog.ts';
+import type { PanelQuestion } from '../../run/preconditions/question.ts';
 import type { PictureName } from '../../run/scenario/types.ts';
-import type { PanelQuestion } from '../../run/why-not/why-not.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { restoreFocusTo } from '../store/open-menu.ts';
 import type { PaneChoice, PaneId } from '../store/pane-choice.ts';

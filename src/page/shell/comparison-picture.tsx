@@ -1,13 +1,13 @@
 import { ActionBar } from '../commands/action-bar.tsx';
 import { ErrorBoundary } from '../controls/error-boundary.tsx';
-import ComparisonView from '../debugger/comparison-view.tsx';
+import { ToolPane } from '../controls/tool-slot.tsx';
 import type { Layout } from '../layout/layout.ts';
 import { createFixedSlot, DebuggerButton, DebuggerPanes, PaneRegion } from './panels.tsx';
 
 /** Takes the place of the live picture while two what-ifs are compared. */
 export default function ComparisonPicture({ layout }: { readonly layout: Layout }) {
   const { screen, debugger: areas } = layout;
-  const comparison = <ComparisonView />;
+  const comparison = <ToolPane id="comparison" />;
 
   return (
     <div className={`live live-${screen} live-comparison${areas === null ? '' : ' live-workbench'}`}>

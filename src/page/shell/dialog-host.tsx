@@ -12,13 +12,11 @@ const windows: ToolPlugin['windows'] = {
   command: lazyDialog(() => import('../commands/command-dialog.tsx')),
   link: lazyDialog(() => import('../commands/network-dialogs.tsx')),
   delay: lazyDialog(async () => ({ default: (await import('../commands/network-dialogs.tsx')).DelayMessageDialog })),
-  edit: lazyDialog(() => import('../debugger/edit-form.tsx')),
   partition: lazyDialog(async () => ({ default: (await import('../commands/network-dialogs.tsx')).PartitionDialog })),
   settings: lazyDialog(() => import('../commands/settings-dialog.tsx')),
   share: lazyDialog(() => import('../sharing/share-dialog.tsx')),
   present: lazyDialog(() => import('../scene/present-dialog.tsx')),
   code: lazyDialog(() => import('../sharing/qr-code.tsx')),
-  branches: lazyDialog(() => import('../debugger/branches-dialog.tsx')),
   help: lazyDialog(() => import('../commands/help-dialog.tsx')),
   palette: preload(lazyDialog(() => import('../commands/palette-dialog.tsx'))),
 };

@@ -9,7 +9,7 @@ import { navigateByArrowKey } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { ErrorBoundary } from '../controls/error-boundary.tsx';
 import { lazyComponent } from '../controls/lazy-component.ts';
-import { ToolSlot } from '../controls/tool-slot.tsx';
+import { ToolPane, ToolSlot } from '../controls/tool-slot.tsx';
 import { QuestionAnswers } from '../headline/answers.tsx';
 import { Headline } from '../headline/headline.tsx';
 import { HeadlineActions, WhatIfActions } from '../headline/headline-actions.tsx';
@@ -43,7 +43,6 @@ export default function LivePicture({ screen }: { readonly screen?: ScreenSize }
   return layout.isComparison ? <ComparisonPicture layout={layout} /> : <RunPicture layout={layout} />;
 }
 
-const LogAnswer = lazyComponent(() => import('../editor/log-answer.tsx'));
 const PremiseNote = lazyComponent(
   () => import('./premise-note.tsx'),
   'part',
@@ -75,7 +74,7 @@ function LogAnswerArea({ layout, asks }: { readonly layout: Layout; readonly ask
   return (
     <>
       {hasRingWithVerdicts && <PaneRegion slot={main} isMain />}
-      <LogAnswer note={!hasRingWithVerdicts && <PremiseNote />} />
+      <ToolPane id="logAnswer" note={!hasRingWithVerdicts && <PremiseNote />} />
       {isScene && asks}
     </>
   );

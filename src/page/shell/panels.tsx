@@ -1,4 +1,4 @@
-import { type ComponentType, type CSSProperties, type ReactNode, useDeferredValue } from 'react';
+import { type CSSProperties, type ReactNode, useDeferredValue } from 'react';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
@@ -8,6 +8,7 @@ import { ErrorBoundary } from '../controls/error-boundary.tsx';
 import { lazyComponent, preload } from '../controls/lazy-component.ts';
 import { slideInFromRight, useEnterAnimation } from '../controls/motion.ts';
 import { TabList } from '../controls/tab-list.tsx';
+import { ToolPane } from '../controls/tool-slot.tsx';
 import type { Layout, PaneSlot } from '../layout/layout.ts';
 import { getLessonPanes } from '../layout/lesson-panes.ts';
 import { bringTabToFront, closePane, toggleDebugger } from '../layout/panes.ts';
@@ -38,18 +39,22 @@ function ScenePicture() {
 
 const Debugger = preload(lazyComponent(() => import('../debugger/debugger.tsx')));
 
-const PANES: { readonly [P in PaneId]: ComponentType } = {
-  cluster: ClusterView,
-  picture: ScenePicture,
-  logs: LogsOrProcesses,
-  spaceTime: preload(lazyComponent(() => import('../diagrams/space-time-view.tsx'))),
-  story: preload(lazyComponent(() => import('../debugger/story-pane.tsx'))),
-  details: preload(lazyComponent(() => import('../debugger/inspector.tsx'))),
-  rules: lazyComponent(() => import('../debugger/summary-view.tsx')),
-  'list-breakpoints': lazyComponent(() => import('../debugger/breakpoints-pane.tsx')),
-  'list-watches': lazyComponent(() => import('../debugger/watches-pane.tsx')),
-  'list-whatIfs': lazyComponent(() => import('../debugger/what-ifs-pane.tsx')),
-};
+const SpaceTimeView = preload(lazyComponent(() => import('../diagrams/space-time-view.tsx')));
+
+function PaneContent({ id }: { readonly id: PaneId }) {
+  switch (id) {
+    case 'cluster':
+      return <ClusterView />;
+    case 'picture':
+      return <ScenePicture />;
+    case 'logs':
+      return <LogsOrProcesses />;
+    case 'spaceTime':
+      return <SpaceTimeView />;
+    default:
+      return <ToolPane id={id} />;
+  }
+}
 
 function useTitles(areShort = false): { readonly [P in PaneId]: string } {
   const { shell, lessons, pictures, branches } = useText();
@@ -94,7 +99,6 @@ export function PaneRegion({ slot, isMain = false, content, note }: RegionProps)
   const { isDebugging } = useLayout();
   const box = useEnterAnimation<HTMLElement>(isMain || isDebugging ? null : 'opened', slideInFromRight);
 
-  const Content = PANES[active];
   return (
     <section ref={box} className={`region region-${active.replace('list-', '').toLowerCase()}`} aria-label={title}>
       {!isMain && (panes.length > 1 ? <PaneTabs slot={slot} /> : <h3 className="region-title">{title}</h3>)}
@@ -108,7 +112,7 @@ export function PaneRegion({ slot, isMain = false, content, note }: RegionProps)
         id={`view-${panes[0]}`}
         role={panes.length > 1 ? 'tabpanel' : undefined}
       >
-        <ErrorBoundary key={active}>{isReady && (content ?? <Content />)}</ErrorBoundary>
+        <ErrorBoundary key={active}>{isReady && (content ?? <PaneContent id={active} />)}</ErrorBoundary>
       </div>
       {note}
     </section>

@@ -14,6 +14,7 @@ import type { StepDecision } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language } from '../../texts/index.ts';
 import type { CommandContext, UiCommand } from './command.ts';
+import type { PaneId } from './pane-choice.ts';
 import type { Persisted } from './persisted.ts';
 import type { SearchEntry } from './search-entry.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
@@ -25,6 +26,8 @@ import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view-
  */
 export interface ToolPlugin {
   readonly windows?: { readonly [K in keyof DialogParams]?: ComponentType<{ readonly request: RequestFor<K> }> };
+  /** The content of panes. The page decides when and where each is shown. */
+  readonly panes?: { readonly [P in keyof PaneProps]?: ComponentType<PaneProps[P]> };
   /** The components that the tool renders in the page's slots. */
   readonly parts?: { readonly [P in keyof ToolSlotProps]?: ComponentType<ToolSlotProps[P]> };
   /** Returns the tool's commands for a target. Those for the whole page have the target `cluster`. */
@@ -78,6 +81,17 @@ export interface FollowUp {
 }
 
 type RequestFor<K extends keyof DialogParams> = Extract<DialogRequest, { readonly kind: K }>;
+
+/** The panes that tools fill, with the props of each. Unlike a slot, a pane has exactly one owner. */
+export interface PaneProps extends Record<Exclude<PaneId, 'cluster' | 'picture' | 'logs' | 'spaceTime'>, object> {
+  /** Two what-ifs side by side. */
+  comparison: object;
+  script: { readonly text: string };
+  /** The verdicts on the logs of a script, in place of the cluster. */
+  logAnswer: { readonly note: ReactNode };
+  /** What would get a stalled what-if going again. */
+  repairs: object;
+}
 
 /** The slots in which tools can render, with the props of each. Every route is a slot too, and receives its subpage. */
 export interface ToolSlotProps extends Record<RouteName, { readonly part: string }> {

@@ -3,12 +3,12 @@ import type { ServerId } from '../../raft/configuration.ts';
 import { buildLogTableAt } from '../driver/entry-fate.ts';
 import type { LogTable, LogTableRow } from '../driver/fate-types.ts';
 import { listPresentWinners } from '../driver/remarks.ts';
+import { observeMoment } from '../logs/observed-moment.ts';
 import type { PlayedLine } from '../script/compile.ts';
 import { canExchange } from '../story/network.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
 import { listCounted, tallyVotes } from '../timeline/tally.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { observeMoment } from '../why-not/finding.ts';
 
 /**
  * Builds the table of verdicts that answers a line. "Who can win?" means as things stand, whereas the fate of an entry

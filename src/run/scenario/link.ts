@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { canonicalJson, canonicalJsonChunks, type Json } from '../../base/canonical.ts';
+import type { Compression } from '../../base/compression.ts';
 import { hash64 } from '../../base/hash.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type AsyncWork, runToCompletionAsync, type Work } from '../../base/work.ts';
@@ -83,13 +84,6 @@ export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | Handwr
   /** What the link says about the screen. If that part is damaged, the run still opens. */
   readonly screen?: LinkScreen | 'damaged';
 };
-
-/** Raw deflate (RFC 1951). */
-export interface Compression {
-  deflate(bytes: Uint8Array): Promise<Uint8Array>;
-  /** Stops as soon as there are more than `limit` bytes. */
-  inflate(bytes: Uint8Array, limit: number): Promise<Result<Uint8Array, 'tooLarge' | 'damaged'>>;
-}
 
 export function isLinkTooLong(address: string): boolean {
   return address.length > MAX_LINK_LENGTH;

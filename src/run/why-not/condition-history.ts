@@ -3,9 +3,10 @@ import type { World } from '../../engine/cluster/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
 import { hasEntry } from '../logs/entry-copies.ts';
 import { type ConditionClaim, getConditionId, type WhyNotCondition } from '../preconditions/condition.ts';
+import type { WhyNotQuestion } from '../preconditions/question.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
 import { type Timeline, WAYPOINT_INTERVAL_STEPS } from '../timeline/timeline.ts';
-import { answerWhyNotQuestion, type WhyNotAnswer, type WhyNotQuestion } from './why-not.ts';
+import { answerWhyNotQuestion, type WhyNotAnswer } from './why-not.ts';
 
 /** All conditions by ID, including their parts. */
 type ConditionsById = ReadonlyMap<string, WhyNotCondition>;

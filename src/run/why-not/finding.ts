@@ -1,15 +1,15 @@
-import { groupBy } from '../../base/arrays.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { PendingOperation } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { type EntryCopies, findEntryCopies, isCommitted, type LogMoment } from '../logs/entry-copies.ts';
+import { type EntryCopies, findEntryCopies, isCommitted } from '../logs/entry-copies.ts';
+import { type ObservedMoment, observeMoment } from '../logs/observed-moment.ts';
 import { clientResponseConditions, takesCommandsCondition } from '../preconditions/client-answer.ts';
 import { findCurrentOrNextLeader } from '../preconditions/leadership.ts';
+import type { WhyNotQuestion } from '../preconditions/question.ts';
 import { leaderCommitConditions, nextEntryStoredCondition } from '../preconditions/replication.ts';
 import { ClusterView, isLeader } from '../timeline/cluster-view.ts';
-import { isGuaranteeViolation } from '../timeline/guarantees.ts';
 import { isWithinScript } from '../timeline/source-map.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { type ClusterFacts, getClusterFacts } from './facts.ts';
@@ -20,7 +20,7 @@ import { toSteadyState, withImmediateActions } from './steady-state.ts';
 import { listStuckFollowers, type StuckFollower } from './stuck-followers.ts';
 import { leaveScript } from './trial-start.ts';
 import { listUnservedCommands } from './unserved.ts';
-import { answerWhyNotAt, type WhyNotAnswer, type WhyNotQuestion } from './why-not.ts';
+import { answerWhyNotAt, type WhyNotAnswer } from './why-not.ts';
 
 /** All that an answer knows without playing the run on. */
 export interface PresentFinding extends WhyNotAnswer, Holdup {
@@ -43,29 +43,6 @@ interface Holdup {
   readonly obstacle: Obstacle | null;
   /** The command that meets the obstacle, if the question names none that still waits. */
   readonly command?: { readonly client: Address; readonly operation: PendingOperation['operation'] };
-}
-
-/** A moment with what only the steps before it can tell. */
-export interface ObservedMoment extends LogMoment {
-  /** The first violation of each safety rule, the gravest first. */
-  readonly violations: readonly Violation[];
-}
-
-/** Returns the first violation of each invariant: two leaders in a term, then the other guarantees, then the rest. */
-export function rankViolations(violations: readonly Violation[]): Violation[] {
-  const getRank = (violation: Violation): number => {
-    if (violation.invariant === 'electionSafety') return 0;
-    return isGuaranteeViolation(violation) ? 1 : 2;
-  };
-  const firsts = groupBy(violations, ({ invariant }) => invariant).map(([first]) => first);
-  return firsts.sort((a, b) => getRank(a) - getRank(b));
-}
-
-export function observeMoment(timeline: Timeline, step: number): ObservedMoment {
-  const { spec, commitments, violations } = timeline;
-  const world = timeline.worldAt(step);
-  const committed = commitments.getActualCommitPoint(spec, world);
-  return { spec, world, committed, violations: rankViolations(violations.filter((one) => one.step <= step)) };
 }
 
 export function diagnoseWhyNotAt(timeline: Timeline, step: number, question: WhyNotQuestion): PresentFinding {

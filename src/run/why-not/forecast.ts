@@ -6,6 +6,7 @@ import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import { findEntryFateAt } from '../driver/entry-fate.ts';
 import type { EntryFate } from '../driver/fate-types.ts';
+import type { WhyNotQuestion } from '../preconditions/question.ts';
 import { ClusterView, findFinishedOperation } from '../timeline/cluster-view.ts';
 import { listCauses, type OutageCause } from './causes.ts';
 import { Experiment, type ExperimentSetup, replayUntil } from './experiment.ts';
@@ -36,7 +37,7 @@ import { getLeadershipStatus } from './stall.ts';
 import { isClientCommand, toSteadyState, withActions } from './steady-state.ts';
 import { leaveScript, type TrialStartState } from './trial-start.ts';
 import { getCommandKind, listUnservedCommands } from './unserved.ts';
-import { answerWhyNotQuestion, type WhyNotQuestion } from './why-not.ts';
+import { answerWhyNotQuestion } from './why-not.ts';
 
 /** How far the run is simulated when nobody intervenes. */
 const FORECAST_HORIZON = { electionTimeouts: 60, leastUs: 60 * US_PER_SECOND };

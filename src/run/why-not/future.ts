@@ -4,9 +4,9 @@ import type { ClusterRun, FinishedOperation, World } from '../../engine/cluster/
 import type { ServerId } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
 import { hasEntry } from '../logs/entry-copies.ts';
+import type { WhyNotQuestion } from '../preconditions/question.ts';
 import { findFinishedOperation } from '../timeline/cluster-view.ts';
 import type { TrialStartState } from './trial-start.ts';
-import type { WhyNotQuestion } from './why-not.ts';
 
 /** The step limit of a trial run, so that an answer takes only seconds even for a heavily loaded cluster. */
 export const MAX_TRIAL_STEPS = 150_000;

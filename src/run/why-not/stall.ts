@@ -15,10 +15,10 @@ import {
 import { isAtLeastAsUpToDate } from '../../raft/rules/votes.ts';
 import type { Server } from '../../raft/server.ts';
 import { decideMayStartElection, wouldVoteFor } from '../logs/winners.ts';
+import type { WhyNotQuestion } from '../preconditions/question.ts';
 import { ClusterView } from '../timeline/cluster-view.ts';
 import { isWithinScript } from '../timeline/source-map.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import type { WhyNotQuestion } from './why-not.ts';
 
 /** A cluster counts as stalled after this many election timeouts without a leader or without a response. */
 const STALL_TIMEOUTS = 5;

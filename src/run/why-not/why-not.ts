@@ -2,7 +2,6 @@ import { assertNever } from '../../base/assert.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
 import { findTermAt, hasEntry, type LogMoment } from '../logs/entry-copies.ts';
@@ -12,6 +11,7 @@ import { clientResponseConditions } from '../preconditions/client-answer.ts';
 import { type ConditionClaimKey, serverRunningCondition, type WhyNotCondition } from '../preconditions/condition.ts';
 import { evaluateElectionProspect, evaluateNextElectionProspect } from '../preconditions/election.ts';
 import { findCurrentOrNextLeader } from '../preconditions/leadership.ts';
+import type { WhyNotQuestion } from '../preconditions/question.ts';
 import {
   entryApplyConditions,
   entryCommitConditions,
@@ -21,30 +21,6 @@ import {
 import { ClusterView, dryRunRaftStep, simulateBecomingCandidate } from '../timeline/cluster-view.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { leaveScript } from './trial-start.ts';
-
-/** An event that has not happened, and that the user can ask about. */
-export type WhyNotQuestion =
-  /** The entry is not committed. */
-  | { readonly kind: 'commit'; readonly index: number; readonly term: number }
-  /** The server is not the leader. */
-  | { readonly kind: 'lead'; readonly server: ServerId }
-  | { readonly kind: 'anyLeader' }
-  /** The server did not become a candidate. */
-  | { readonly kind: 'stand'; readonly server: ServerId }
-  /** The voter has not given its vote to this server. */
-  | { readonly kind: 'vote'; readonly voter: ServerId; readonly candidate: ServerId }
-  /** The server does not have the entry. */
-  | { readonly kind: 'store'; readonly server: ServerId; readonly index: number; readonly term: number }
-  /** The server has not applied the entry. */
-  | { readonly kind: 'apply'; readonly server: ServerId; readonly index: number; readonly term: number }
-  /** The client has no answer. */
-  | { readonly kind: 'answer'; readonly client: Address; readonly request: number };
-
-/** What the page can be asked: also whether an entry can still be lost, and who can win an election. */
-export type PanelQuestion =
-  | WhyNotQuestion
-  | { readonly kind: 'lose'; readonly index: number; readonly term: number }
-  | { readonly kind: 'winners' };
 
 /**
  * Builds the question about a log index: about the leader's entry there, or else the one with the newest term. If that

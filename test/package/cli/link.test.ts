@@ -51,7 +51,7 @@ it('keeps a link as text in the page that opens it', () => {
   expect(launchPage('#/run?servers=3&x=</script><b>').match(/<\/script>/g)).toHaveLength(1);
 });
 
-it.each(['run', 'why', ...TOOL_CLI_COMMANDS.map(({ name }) => name)])('prints only the help of %s', async (verb) => {
+it.each(['run', ...TOOL_CLI_COMMANDS.map(({ name }) => name)])('prints only the help of %s', async (verb) => {
   const { out } = await cli([verb, '--help']);
   expect(out.match(/^raftlight \w+/gm)).toEqual([`raftlight ${verb}`]);
 });

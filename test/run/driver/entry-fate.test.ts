@@ -13,10 +13,10 @@ import { CLIENT_ADDRESS_BASE, LEADER_PLACEHOLDER } from '../../../src/engine/sim
 import { findEntryFateAt } from '../../../src/run/driver/entry-fate.ts';
 import type { Ending } from '../../../src/run/driver/fate-types.ts';
 import type { EntryId } from '../../../src/run/logs/entry-copies.ts';
+import { observeMoment } from '../../../src/run/logs/observed-moment.ts';
 import { parseLine } from '../../../src/run/script/parse.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { createEndingTimeline } from '../../../src/run/why-not/ending-timeline.ts';
-import { observeMoment } from '../../../src/run/why-not/finding.ts';
 import { formatEnding } from '../../../src/texts/describe/entry-fate.ts';
 import { sampleSeeds } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';

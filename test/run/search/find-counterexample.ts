@@ -10,7 +10,7 @@ import { tellCounterexample } from '../../../src/run/story/counterexample-storie
 import type { RuleSources } from '../../../src/run/story/custom-rules.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
-import { formatCounterexample } from '../../../src/texts/describe/story/transcript.ts';
+import { formatCounterexample } from '../../../src/texts/describe/story/counterexample-transcript.ts';
 import { en } from '../../../src/texts/en/index.ts';
 
 type Counterexample = Extract<RuleVerdict, { step: number }>;

@@ -3,7 +3,8 @@ import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { getConditionId, type WhyNotCondition } from '../../../src/run/preconditions/condition.ts';
-import { answerWhyNotQuestion, type WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
+import type { WhyNotQuestion } from '../../../src/run/preconditions/question.ts';
+import { answerWhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import {
   areConditionsFulfillable,
   ConditionFulfiller,

@@ -1,7 +1,7 @@
 import type { World } from '../../../src/engine/cluster/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
+import type { WhyNotQuestion } from '../../../src/run/preconditions/question.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import type { WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { anyOf, patternOf } from '../../message-patterns.ts';
 import { ANSWER_FACTS, checkAnswer } from '../../texts/describe/truth/answers/check-answer.ts';

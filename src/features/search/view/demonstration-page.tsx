@@ -2,7 +2,8 @@ import './demonstration-page.css';
 import { useEffect, useMemo, useState } from 'react';
 import { type BrokenRuleName, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
 import { useAppState, useToolTexts } from '../../../page/api/state.ts';
-import { Button, CounterexampleView, RouteLink, RoutePageHeader, ToolSlot } from '../../../page/api/ui.ts';
+import { Button, RouteLink, RoutePageHeader, ToolSlot } from '../../../page/api/ui.ts';
+import { CounterexampleView } from '../../../page/controls/counterexample-view.tsx';
 import {
   type Demonstration,
   getDemonstration,

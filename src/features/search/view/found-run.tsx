@@ -9,13 +9,13 @@ import {
 } from '../../../page/api/state.ts';
 import {
   CLUSTER_SETTINGS_FIELDS,
-  CounterexampleView,
   type FormFieldSpec,
   type FormSchema,
   getScenarioSettings,
   type RawFieldInput,
   toRawFormInput,
 } from '../../../page/api/ui.ts';
+import { CounterexampleView } from '../../../page/controls/counterexample-view.tsx';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { formatScriptLink } from '../../../run/scenario/handwritten-link.ts';

@@ -2,9 +2,8 @@ import { US_PER_MS } from '../../../base/time.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import { listServerHosts } from '../../../engine/cluster/hosts.ts';
 import { entriesOf, type Log } from '../../../raft/log.ts';
-import type { CounterexampleStories } from '../../../run/story/counterexample-stories.ts';
 import { getMainStep } from '../../../run/story/facts/row-facts.ts';
-import { type Story, splitAtFirstDifference } from '../../../run/story/story.ts';
+import type { Story } from '../../../run/story/story.ts';
 import { fillTemplate } from '../../text.ts';
 import type { StoryTextContext } from './context.ts';
 import { describeViolations } from './notes.ts';
@@ -64,18 +63,4 @@ export function formatLog(
   if (index > 0)
     cells.unshift(fillTemplate(index === log.baseIndex ? finalLogs.snapshot : finalLogs.omitted, { index }));
   return cells.join(' ');
-}
-
-/** Returns a counterexample as lines of plain text: the common beginning, then the rest of its story and of Raft's. */
-export function formatCounterexample(
-  { own, raft }: CounterexampleStories,
-  context: Omit<StoryTextContext, 'timeline'>,
-): string[] {
-  const format = (story: Story): string[] =>
-    formatTranscript(story, { ...context, timeline: story.timeline }).map((line) => `  ${line}`);
-  if (raft === null) return format(own);
-  const [shared, rest, raftRest] = splitAtFirstDifference(own, raft);
-  const { counterexample } = context.texts.story;
-  const heading = context.rules === undefined ? counterexample.broken : counterexample.custom;
-  return [...format(shared), `${heading}:`, ...format(rest), `${counterexample.raft}:`, ...format(raftRest)];
 }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { InvariantName } from '../../../../src/engine/safety/invariants.ts';
 import { messages } from '../../../../src/features/rules/texts/en/index.ts';
+import type { WhyNotQuestion } from '../../../../src/run/preconditions/question.ts';
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../../src/run/scenario/types.ts';
-import type { WhyNotQuestion } from '../../../../src/run/why-not/why-not.ts';
 import { fillTemplate as fill } from '../../../../src/texts/text.ts';
 import { en } from '../../../features/search/texts.ts';
 import { getMomentAtStep } from '../../../run/why-not/observed.ts';

@@ -9,6 +9,7 @@ import { describeEvidence, describeVerdict } from '../../../../src/features/rule
 import { messages as ruleMessages } from '../../../../src/features/rules/texts/en/index.ts';
 import { TWO_LEADERS_PROPERTY } from '../../../../src/features/search/describe.ts';
 import { describeSituation } from '../../../../src/page/headline/situation.ts';
+import type { WhyNotQuestion } from '../../../../src/run/preconditions/question.ts';
 import { createGoalChecker, type SearchGoal } from '../../../../src/run/query/goal.ts';
 import { emptyClusterScenario } from '../../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
@@ -19,7 +20,6 @@ import type { RuleSources } from '../../../../src/run/story/custom-rules.ts';
 import { isGuaranteeViolation } from '../../../../src/run/timeline/guarantees.ts';
 import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
 import { getLeadershipStatus } from '../../../../src/run/why-not/stall.ts';
-import type { WhyNotQuestion } from '../../../../src/run/why-not/why-not.ts';
 import { describeLeadership } from '../../../../src/texts/describe/leadership.ts';
 import { describeViolationDetails } from '../../../../src/texts/describe/violations.ts';
 import { en } from '../../../../src/texts/en/index.ts';

@@ -1,5 +1,5 @@
 import type { Server } from '../../../../../src/raft/server.ts';
-import type { WhyNotQuestion } from '../../../../../src/run/why-not/why-not.ts';
+import type { WhyNotQuestion } from '../../../../../src/run/preconditions/question.ts';
 import { en } from '../../../../../src/texts/en/index.ts';
 import { exactly, patternOf } from '../../../../message-patterns.ts';
 import type { RunMoment } from '../../../../run/why-not/observed.ts';

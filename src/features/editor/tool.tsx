@@ -1,0 +1,19 @@
+import { LoadingPlaceholder } from '../../page/controls/error-boundary.tsx';
+import { lazyComponent } from '../../page/controls/lazy-component.ts';
+import type { ToolPlugin } from '../../page/store/tool.ts';
+
+function ScriptPlaceholder() {
+  return (
+    <div className="script-placeholder">
+      <LoadingPlaceholder />
+    </div>
+  );
+}
+
+/** The script editor, and the table that answers typed logs. src/page/script keeps the text and its run in step. */
+export const editorTool: ToolPlugin = {
+  panes: {
+    script: lazyComponent(() => import('../../page/editor/script-pane.tsx'), 'part', ScriptPlaceholder),
+    logAnswer: lazyComponent(() => import('../../page/editor/log-answer.tsx')),
+  },
+};
