@@ -1,7 +1,7 @@
 // npm run compare -- COMMIT [--seeds N] [--first SEED] [--random-only]: compares the engine of that commit with the
 // working tree's; see scripts/compare/main.ts. Each engine is driven by the `play.ts` of its own commit.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 
 const [commit, ...options] = process.argv.slice(2);
@@ -11,9 +11,11 @@ if (commit === undefined) {
 }
 const git = (...args) => execFileSync('git', args, { maxBuffer: 1e9 });
 const folder = resolve('.cache/compare', git('rev-parse', '--short=12', `${commit}^{commit}`).toString().trim());
-if (!existsSync(folder)) {
+// Without its own package.json, the commit's `#` imports would resolve to the working tree.
+if (!existsSync(join(folder, 'package.json'))) {
+  rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-  const parts = ['src', 'test', 'scripts', 'package-lock.json'];
+  const parts = ['src', 'test', 'scripts', 'package.json', 'package-lock.json'];
   execFileSync('tar', ['-x', '-C', folder], { input: git('archive', commit, ...parts) });
   symlinkSync(resolve('node_modules'), `${folder}/node_modules`, 'junction'); // needs no privilege on Windows
 }

@@ -5,6 +5,7 @@ import { builtinModules } from 'node:module';
 import { resolve } from 'node:path';
 import { API, SymbolFlags, TypeFormatFlags } from 'typescript/sync';
 import { build, normalizePath } from 'vite';
+import { listImports, resolveImport } from './imports.mjs';
 import { scenes } from './scenes.mjs';
 
 const ONE_FILE = 'dist/raftlight.html';
@@ -81,7 +82,12 @@ const { checker } = program.getProject();
 for (const name of ['index', 'run', 'element']) {
   const file = resolveForCompiler(`src/package/${name}.ts`);
   const [{ text }] = program.getDeclarationEmit([file]).outputFiles.values();
-  writeFileSync(`lib/${name}.d.ts`, inlineImportedTypes(text, program.getSourceFile(file)));
+  const declarations = inlineImportedTypes(text, program.getSourceFile(file));
+  const output = `lib/${name}.d.ts`;
+
+  const unshipped = listImports(output, declarations).find((imported) => !imported.startsWith('lib/'));
+  if (unshipped !== undefined) throw new Error(`${output} imports ${unshipped}, which is not in the package`);
+  writeFileSync(output, declarations);
 }
 compiler.close();
 
@@ -112,13 +118,13 @@ function inlineImportedTypes(text, source) {
       '[x: string]: string | number | boolean | null | undefined;',
     );
     return open.replace(/import\("([^"]+)"\)\.(\w+)/g, (_, file, name) => {
-      const module = program.getSourceFile(resolveForCompiler('src/package', file));
+      const module = program.getSourceFile(resolveForCompiler(resolveImport('src/package/index.ts', file)));
       const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(module));
       return `(${expand(exported.find((candidate) => candidate.name === name))})`;
     });
   };
   return text
-    .replace(/^import type \{ (\w+) \} from '\.\.\/[^']+';$/gm, (_, name) => {
+    .replace(/^import type \{ (\w+) \} from '(?:#|\.\.\/)[^']+';$/gm, (_, name) => {
       const symbol = checker.resolveName(name, SymbolFlags.Alias | SymbolFlags.Type, source);
       return `type ${name} = ${expand(checker.getAliasedSymbol(symbol))};`;
     })

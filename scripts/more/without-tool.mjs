@@ -4,6 +4,7 @@
 //
 // A tool is its folder, its entries in the two lists, and the tests and scripts that import it, directly or through
 // helpers. A feature also takes along the tests of the manual, which describes it.
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,
@@ -16,8 +17,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, posix, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { listImports } from '../lib/imports.mjs';
 
 const LISTS = ['src/features/list.ts', 'src/features/commands.ts'];
 
@@ -58,10 +60,7 @@ function withoutTool(list, tool) {
 /** The tests and scripts, with the files that each of them imports. */
 const importsOfTests = files
   .filter((file) => /^(test|scripts\/more|plugins\/\w+\/test)\/.*\.tsx?$/.test(file))
-  .map((file) => {
-    const paths = [...readFileSync(file, 'utf8').matchAll(/(?:from |import[ (])'(\.[^']+)'/g)];
-    return { file, imports: paths.map(([, path]) => posix.join(dirname(file), path)) };
-  });
+  .map((file) => ({ file, imports: listImports(file, readFileSync(file, 'utf8')) }));
 
 function listFilesOf(tool) {
   const pluginFolder = tool === 'plugins' ? 'plugins/' : `plugins/${tool}/`;

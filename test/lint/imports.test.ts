@@ -1,16 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { dirname, join, normalize } from 'node:path';
 import { expect, it } from 'vitest';
+import { listImports } from '../../scripts/lib/imports.mjs';
 import { listSourceFiles } from '../project-files.ts';
 
 /** The linter's rule against cycles does not follow dynamic imports. This follows every kind, type imports included. */
 
 type ImportGraph = ReadonlyMap<string, readonly string[]>;
-
-function listImports(file: string, source: string): string[] {
-  const matches = source.matchAll(/\b(?:from|import)[\s(]*'(\.[^'?]+\.tsx?)(?:\?[^']*)?'/g);
-  return [...matches].map(([, path = '']) => join(dirname(file), path));
-}
 
 function findCycles(graph: ImportGraph): string[] {
   const cycles: string[] = [];
@@ -32,7 +27,13 @@ it('finds a cycle through a dynamic import and a type import', () => {
   expect(findCycles(graph)).toEqual(['a.ts > b.ts > a.ts']);
 });
 
+it('finds a cycle through imports that name their layer', () => {
+  const sources = { 'src/base/a.ts': "import '#raft/b.ts';", 'src/raft/b.ts': "export { a } from '#base/a.ts';" };
+  const graph = new Map(Object.entries(sources).map(([file, source]) => [file, listImports(file, source)]));
+  expect(findCycles(graph)).toEqual(['src/base/a.ts > src/raft/b.ts > src/base/a.ts']);
+});
+
 it('the source has no import cycle', () => {
-  const files = listSourceFiles(/\.tsx?$/).map(normalize);
+  const files = listSourceFiles(/\.tsx?$/);
   expect(findCycles(new Map(files.map((file) => [file, listImports(file, readFileSync(file, 'utf8'))])))).toEqual([]);
 });

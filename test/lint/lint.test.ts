@@ -121,6 +121,7 @@ beforeAll(() => {
   for (const file of [
     'oxlint.config.mjs',
     'scripts/lint-rules.mjs',
+    'scripts/lib/imports.mjs',
     'scripts/layers.json',
     'scripts/page-folders.json',
     'scripts/run-folders.json',

@@ -1,17 +1,19 @@
 import { readFileSync } from 'node:fs';
-import { dirname, relative, resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { serverFS } from 'typescript/fs';
 import { API } from 'typescript/sync';
 import { expect, test } from 'vitest';
+import { resolveImport } from '../../scripts/lib/imports.mjs';
 
 /** Returns a module and everything that loads with it. Type imports and dynamic imports load nothing. */
 function collectStaticImports(file: string, found = new Set<string>()): Set<string> {
   if (found.has(file)) return found;
   found.add(file);
-  const imports = readFileSync(file, 'utf8').matchAll(
-    /^(?:import|export) (?!type )(?:[^;']*from )?'(\.[^']+\.tsx?)'/gm,
-  );
-  for (const [, path = ''] of imports) collectStaticImports(resolve(dirname(file), path), found);
+  const imports = readFileSync(file, 'utf8').matchAll(/^(?:import|export) (?!type )(?:[^;']*from )?'([^']+\.tsx?)'/gm);
+  for (const [, specifier = ''] of imports) {
+    const imported = resolveImport(file, specifier);
+    if (imported !== null) collectStaticImports(imported, found);
+  }
   return found;
 }
 
@@ -49,7 +51,8 @@ function findMissingTexts(files: readonly string[]): string[] {
 
 // If this fails, move the text to a file of src/texts/en/first-screen-tables.ts, or load its user later.
 test('the first script of the page uses only the texts that load with it', () => {
-  const first = [...collectStaticImports(resolve('src/page/main.tsx'))];
+  const first = [...collectStaticImports('src/page/main.tsx')].map((file) => resolve(file));
+  expect(first).toContain(resolve('src/raft/step.ts'));
   expect(first).not.toContain(resolve('src/texts/en/tables.ts'));
   expect(findMissingTexts(first)).toEqual([]);
 });
