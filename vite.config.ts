@@ -67,7 +67,7 @@ const served = {
       chunkGroup('source-lines', 6, 'run/script/source-lines.ts'),
       chunkGroup('parser', 5, 'page/sharing/open-script.ts', 'page/store/open-script.ts'),
       chunkGroup('diagram', 4, 'picture/figure/diagram.ts'),
-      chunkGroup('menus', 3, 'page/commands/context-menu.tsx', 'page/headline/repair-suggestions.tsx'),
+      chunkGroup('menus', 3, 'page/commands/context-menu.tsx', 'features/why-not/view/repair-suggestions.tsx'),
       // A route page needs these styles, and must not wait for the panels that also import them.
       chunkGroup('forms', 2, 'page/controls/controls.css', 'page/controls/dialogs.css'),
       // Nor must a search in the library wait for them.
@@ -77,8 +77,8 @@ const served = {
         'panels',
         1,
         'page/diagrams/space-time-view.tsx',
-        'page/debugger/debugger.tsx',
-        'page/debugger/inspector.tsx',
+        'page/shell/debugger-frame.tsx',
+        'features/debugger/inspector/inspector.tsx',
         'page/commands/palette-dialog.tsx',
       ),
     ],

@@ -4,12 +4,12 @@ import {
   getBrokenRule,
   preservesLiveness,
 } from '../../src/engine/broken-rules/broken-rules.ts';
+import type { FoundRun } from '../../src/features/find-run/model/moves.ts';
+import { createRandomSearch } from '../../src/features/find-run/model/random.ts';
+import { listStartPointsForBrokenRule } from '../../src/features/find-run/model/starts.ts';
 import { emptyClusterScenario } from '../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import type { FoundRun } from '../../src/run/search/moves.ts';
-import { createRandomSearch } from '../../src/run/search/random.ts';
-import { listStartPointsForBrokenRule } from '../../src/run/search/starts.ts';
-import { createRandomHarmSearch, crossCheckFoundStall } from '../../test/run/search/harm.ts';
+import { createRandomHarmSearch, crossCheckFoundStall } from '../../test/features/find-run/model/harm.ts';
 
 // npm run more -- broken-rules
 // Finds a harmful run for each broken rule, and none for rules from which a cluster always recovers. Each stall is

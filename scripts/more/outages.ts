@@ -1,5 +1,5 @@
-import { judgeWhyNotAnswer, pickQuestionsToJudge } from '../../test/run/why-not/judge.ts';
-import { generateRandomOutage } from '../../test/run/why-not/outages.ts';
+import { judgeWhyNotAnswer, pickQuestionsToJudge } from '../../test/features/why-not/model/judge.ts';
+import { generateRandomOutage } from '../../test/features/why-not/model/outages.ts';
 
 // npm run more -- outages 300 1: checks the explanations of random outages by continuing each run. A third argument
 // prints every answer.

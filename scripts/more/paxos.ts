@@ -1,5 +1,5 @@
 import { simulateRandomPaxos } from '../../test/engine/protocols/paxos-runs.ts';
-import { searchForTwoChosenValues } from '../../test/run/search/two-values.ts';
+import { searchForTwoChosenValues } from '../../test/features/find-run/model/two-values.ts';
 
 // npm run more -- paxos: simulates 1,000,000 random Paxos runs. None may choose two values.
 // npm run more -- paxos 1..1000: uses only these seeds.

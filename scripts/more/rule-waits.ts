@@ -1,7 +1,7 @@
 // npm run more -- rule-waits: times the rule exercise from the click to the counterexample. Asserts nothing.
 import { preview } from 'vite';
 import { messages } from '../../src/features/rules/texts/en/index.ts';
-import { STUDENT_RULES } from '../../test/run/search/student-rules.ts';
+import { STUDENT_RULES } from '../../test/features/find-run/model/student-rules.ts';
 import { startChromium } from '../lib/chromium.mjs';
 
 /** The median does not depend on how long the slow ones take. */

@@ -2,12 +2,12 @@
 // line, a seed skips the stored scripts.
 import { parseArgs } from 'node:util';
 import { runToCompletion } from '../../src/base/work.ts';
-import { judgeRules } from '../../src/run/search/rule-verdict.ts';
-import { tryStoredScripts } from '../../src/run/search/stored-scripts.ts';
-import { writeVerdictScript } from '../../src/run/search/verdict-script.ts';
-import { tellCounterexample } from '../../src/run/story/counterexample-stories.ts';
-import { replayCounterexample } from '../../test/run/search/find-counterexample.ts';
-import { PUBLIC_RULES, STUDENT_RULES } from '../../test/run/search/student-rules.ts';
+import { tellCounterexample } from '../../src/features/find-run/model/counterexample-stories.ts';
+import { judgeRules } from '../../src/features/find-run/model/rule-verdict.ts';
+import { tryStoredScripts } from '../../src/features/find-run/model/stored-scripts.ts';
+import { writeVerdictScript } from '../../src/features/find-run/model/verdict-script.ts';
+import { replayCounterexample } from '../../test/features/find-run/model/find-counterexample.ts';
+import { PUBLIC_RULES, STUDENT_RULES } from '../../test/features/find-run/model/student-rules.ts';
 
 const { values } = parseArgs({ options: { public: { type: 'boolean' }, seed: { type: 'string' } } });
 const rules = values.public === true ? PUBLIC_RULES : STUDENT_RULES;

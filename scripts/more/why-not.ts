@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { runWhyNotTrial, type WhyNotTrial } from '../../test/run/why-not/brute-force.ts';
+import { runWhyNotTrial, type WhyNotTrial } from '../../test/features/why-not/model/brute-force.ts';
 
 // npm run more -- why-not --states 1000: asks "why not" questions in random reachable states and tests the answers.
 

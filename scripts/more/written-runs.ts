@@ -1,10 +1,10 @@
 import { runToCompletion } from '../../src/base/work.ts';
 import { BROKEN_RULE_NAMES, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
+import { writeCounterexample } from '../../src/features/find-run/model/counterexample-script.ts';
 import { emptyClusterScenario } from '../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario } from '../../src/run/scenario/spec.ts';
-import { writeCounterexample } from '../../src/run/transcription/counterexample-script.ts';
 import { writeRun } from '../../src/run/transcription/write-run.ts';
-import { createRandomHarmSearch } from '../../test/run/search/harm.ts';
+import { createRandomHarmSearch } from '../../test/features/find-run/model/harm.ts';
 import { compareKnownAndTold } from '../../test/run/transcription/known-and-told.ts';
 import { interruptReplication, listRaftSceneRuns, playFreely } from '../../test/run/transcription/runs.ts';
 

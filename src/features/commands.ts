@@ -3,10 +3,10 @@ import { logsCliCommand } from '../../plugins/diagnose/src/command.ts';
 import { experimentCliCommand } from '../../plugins/experiment/src/command.ts';
 import type { TaskLoader } from '../package/cli/link-argument.ts';
 import type { Subcommand } from '../package/cli/subcommand.ts';
-import { whySubcommand } from '../package/cli/why-command.ts';
+import { searchCliCommand } from './find-run/command.ts';
 import { pictureCliCommand } from './pictures/command.ts';
 import { practiseTaskLoader } from './practise/command.ts';
-import { searchCliCommand } from './search/command.ts';
+import { whySubcommand } from './why-not/command.ts';
 
 /** The CLI subcommands contributed by tools, in the order in which --help lists them. */
 export const TOOL_CLI_COMMANDS: readonly Subcommand[] = [

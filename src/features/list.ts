@@ -5,12 +5,12 @@ import type { ToolPlugin } from '../page/api/state.ts';
 import { articleTool } from './article/tool.tsx';
 import { debuggerTool } from './debugger/tool.tsx';
 import { editorTool } from './editor/tool.tsx';
+import { searchTool } from './find-run/tool.tsx';
 import { learnTool } from './learn/tool.tsx';
 import { lectureTool } from './lecture/tool.tsx';
 import { picturesTool } from './pictures/tool.tsx';
 import { practiseTool } from './practise/tool.tsx';
 import { rulesTool } from './rules/tool.tsx';
-import { searchTool } from './search/tool.tsx';
 import { whyNotTool } from './why-not/tool.tsx';
 
 /** All tools, in menu order. To remove one, delete its folder, its tests, and its entries here and in commands.ts. */

@@ -5,7 +5,7 @@ import { messages as experimentTexts } from '../../plugins/experiment/src/texts/
 import { messages as learnTexts } from '../../src/features/learn/texts/en/index.ts';
 import { figures } from '../../src/features/pictures/texts/en/figures.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { startCounterexampleSearch } from '../features/search/start-search.ts';
+import { startCounterexampleSearch } from '../features/find-run/start-search.ts';
 import { patternOf } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';

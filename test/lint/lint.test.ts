@@ -18,7 +18,7 @@ const forbiddenImports: readonly (readonly [file: string, imported: string])[] =
   ['src/run/timeline/to-tool.ts', '../../features/search/a.ts'],
   ['src/features/search/to-other.ts', '../learn/a.ts'],
   ['src/features/search/to-list.ts', '../list.ts'],
-  ['src/features/search/command.ts', '../../page/api/a.ts'],
+  ['src/features/find-run/command.ts', '../../page/api/a.ts'],
   ['src/features/search/into-page.ts', '../../page/store/a.ts'],
   ['src/features/search/to-plugin.ts', '../../../plugins/class/src/a.ts'],
   ['plugins/class/src/into-page.ts', '../../../src/page/store/a.ts'],

@@ -1,9 +1,9 @@
 import { act, render, screen } from '@testing-library/react';
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { TraceEvent } from '../../src/engine/cluster/types.ts';
-import BranchesWindow from '../../src/page/debugger/branches-dialog.tsx';
-import { parseEventSearch } from '../../src/page/debugger/event-search.tsx';
-import Inspector from '../../src/page/debugger/inspector.tsx';
+import Inspector from '../../src/features/debugger/inspector/inspector.tsx';
+import { parseEventSearch } from '../../src/features/debugger/story/event-search.tsx';
+import BranchesWindow from '../../src/features/debugger/what-ifs/branches-dialog.tsx';
 import { seekToStop } from '../../src/page/scene/presenting.ts';
 import { submitGuess } from '../../src/page/scene/quiz.ts';
 import { appStore } from '../../src/page/store/store.ts';

@@ -7,7 +7,7 @@ import { BROKEN_RULE_NAMES, getBrokenRule } from '../../src/engine/broken-rules/
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { listRaftStates } from '../../src/engine/cluster/hosts.ts';
 import type { InvariantName } from '../../src/engine/safety/invariants.ts';
-import { playDemonstration } from '../../src/features/search/demonstration.ts';
+import { playDemonstration } from '../../src/features/find-run/demonstration.ts';
 import {
   DEMONSTRATIONS,
   type Demonstration,

@@ -13,7 +13,7 @@ function ScriptPlaceholder() {
 /** The script editor, and the table that answers typed logs. src/page/script keeps the text and its run in step. */
 export const editorTool: ToolPlugin = {
   panes: {
-    script: lazyComponent(() => import('../../page/editor/script-pane.tsx'), 'part', ScriptPlaceholder),
-    logAnswer: lazyComponent(() => import('../../page/editor/log-answer.tsx')),
+    script: lazyComponent(() => import('./script-pane.tsx'), 'part', ScriptPlaceholder),
+    logAnswer: lazyComponent(() => import('./log-answer.tsx')),
   },
 };

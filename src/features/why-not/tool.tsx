@@ -3,5 +3,5 @@ import type { ToolPlugin } from '../../page/store/tool.ts';
 
 /** Explains why something has not happened, and what would help. The debugger's details show its answers. */
 export const whyNotTool: ToolPlugin = {
-  panes: { repairs: lazyComponent(() => import('../../page/headline/repair-suggestions.tsx')) },
+  panes: { repairs: lazyComponent(() => import('./view/repair-suggestions.tsx')) },
 };

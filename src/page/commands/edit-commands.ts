@@ -1,3 +1,4 @@
+import { findRulesToBreakAt } from '../../analysis/broken-rules/broken-rule-effects.ts';
 import { weakMemoize } from '../../base/memoize.ts';
 import { usToMs } from '../../base/time.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
@@ -22,7 +23,6 @@ import {
   planMove,
 } from '../../run/timeline/move.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { findRulesToBreakAt } from '../../run/why-not/broken-rule-effects.ts';
 import { describeUserAction } from '../../texts/describe/actions.ts';
 import type { Messages } from '../../texts/index.ts';
 import { withScriptRuntime } from '../script/open.ts';

@@ -1,4 +1,4 @@
-import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
+import { detectStallAt, getLeadershipStatus } from '../../analysis/preconditions/stall.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { returnToOriginal } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';

@@ -1,3 +1,4 @@
+import { detectStallAt } from '../../analysis/preconditions/stall.ts';
 import { US_PER_SECOND } from '../../base/time.ts';
 import { isServerHost } from '../../engine/cluster/hosts.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
@@ -9,7 +10,6 @@ import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.t
 import { isClaimChoice, type StopJson } from '../../run/scenario/types.ts';
 import { findScriptLine } from '../../run/timeline/source-map.ts';
 import { compareCursors } from '../../run/timeline/stop-finder.ts';
-import { detectStallAt } from '../../run/why-not/stall.ts';
 import { describeUserAction } from '../../texts/describe/actions.ts';
 import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';

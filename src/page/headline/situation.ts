@@ -1,10 +1,10 @@
+import { getLeadershipStatus, type LeadershipStatus } from '../../analysis/preconditions/stall.ts';
 import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { listServerHosts } from '../../engine/cluster/hosts.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { CommittedPrefix } from '../../picture/figure/log-facts.ts';
 import type { Server } from '../../raft/server.ts';
-import { getLeadershipStatus, type LeadershipStatus } from '../../run/why-not/stall.ts';
 import { describeLeadership } from '../../texts/describe/leadership.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { TimelineStep } from '../controls/displayed-step.ts';

@@ -1,3 +1,4 @@
+import { getGuaranteeCaveatsAt } from '../../analysis/broken-rules/deviations.ts';
 import { createWeakCache, weakMemoize } from '../../base/memoize.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { StoryFact } from '../../run/story/facts/types.ts';
@@ -5,7 +6,6 @@ import { findNarratedFact } from '../../run/story/narrated-fact.ts';
 import { Pacer } from '../../run/story/pace.ts';
 import type { Pace } from '../../run/timeline/speed-limits.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import { describeEvent } from '../../texts/describe/events.ts';
 import { describeHeadline, type HeadlineText } from '../../texts/describe/story/headline.ts';
 import type { Messages } from '../../texts/index.ts';

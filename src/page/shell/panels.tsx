@@ -37,7 +37,7 @@ function ScenePicture() {
   return useAppState(isLesson) ? <LessonPicture /> : <SceneDiagram />;
 }
 
-const Debugger = preload(lazyComponent(() => import('../debugger/debugger.tsx')));
+const Debugger = preload(lazyComponent(() => import('./debugger-frame.tsx')));
 
 const SpaceTimeView = preload(lazyComponent(() => import('../diagrams/space-time-view.tsx')));
 

@@ -1,12 +1,12 @@
-import { groupBy } from '../../base/arrays.ts';
-import { assertNever } from '../../base/assert.ts';
-import { majorityOf, type ServerId } from '../../raft/configuration.ts';
 import type {
   LeadershipStatus,
   StallCause,
   UnavailableVoters,
   VoterUnavailableReason,
-} from '../../run/why-not/stall.ts';
+} from '../../analysis/preconditions/stall.ts';
+import { groupBy } from '../../base/arrays.ts';
+import { assertNever } from '../../base/assert.ts';
+import { majorityOf, type ServerId } from '../../raft/configuration.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import { type EventTextContext, formatHostList } from './event-context.ts';
 

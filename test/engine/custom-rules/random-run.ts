@@ -1,5 +1,5 @@
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { sampleReachableState } from '../../run/why-not/brute-force.ts';
+import { sampleReachableState } from '../../features/why-not/model/brute-force.ts';
 
 /** Returns a run with random settings, faults and commands as a list of actions, and its length in steps. */
 export function sampleRun(seed: number): { spec: ClusterSpec; steps: number } {

@@ -1,8 +1,8 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import BreakpointsPane from '../../../src/page/debugger/breakpoints-pane.tsx';
-import WatchesPane from '../../../src/page/debugger/watches-pane.tsx';
+import BreakpointsPane from '../../../src/features/debugger/breakpoints/breakpoints-pane.tsx';
+import WatchesPane from '../../../src/features/debugger/breakpoints/watches-pane.tsx';
 import { setClaims } from '../../../src/page/store/debug-queries.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';

@@ -1,11 +1,11 @@
 import { assert, expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
+import { explainCounterexample } from '../../../src/features/find-run/describe/scripted-counterexample.ts';
+import { playCounterexample } from '../../../src/features/find-run/model/played-counterexample.ts';
+import { tryStoredScripts } from '../../../src/features/find-run/model/stored-scripts.ts';
+import { writeVerdictScript } from '../../../src/features/find-run/model/verdict-script.ts';
 import { NAIVE_RULES } from '../../../src/features/rules/model/exercises.ts';
-import { tryStoredScripts } from '../../../src/run/search/stored-scripts.ts';
-import { writeVerdictScript } from '../../../src/run/search/verdict-script.ts';
-import { playCounterexample } from '../../../src/run/transcription/played-counterexample.ts';
-import { explainCounterexample } from '../../../src/texts/describe/story/scripted-counterexample.ts';
 import { en } from '../../../src/texts/en/index.ts';
 
 test('the commit exercise fails without starting logs or switches, and counts the copies that are shown', () => {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
+import { tellCounterexample } from '../../../src/features/find-run/model/counterexample-stories.ts';
+import { countFoundSteps } from '../../../src/features/find-run/model/played-counterexample.ts';
+import { judgeRules } from '../../../src/features/find-run/model/rule-verdict.ts';
 import { EXERCISES, listDecidingInputs, NAIVE_RULES } from '../../../src/features/rules/model/exercises.ts';
-import { judgeRules } from '../../../src/run/search/rule-verdict.ts';
-import { tellCounterexample } from '../../../src/run/story/counterexample-stories.ts';
 import { findCustomDeviation } from '../../../src/run/story/custom-rules.ts';
-import { countFoundSteps } from '../../../src/run/transcription/played-counterexample.ts';
 import { atLevel } from '../../level.ts';
-import { findCounterexample, replayCounterexample } from '../../run/search/find-counterexample.ts';
+import { findCounterexample, replayCounterexample } from '../find-run/model/find-counterexample.ts';
 
 const OPTIONS = { seed: 1, triesStoredScripts: true };
 

@@ -1,12 +1,12 @@
 import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import BreakpointsPane from '../../../src/features/debugger/breakpoints/breakpoints-pane.tsx';
 import { TOOLS } from '../../../src/features/list.ts';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
 import { buildMenuEntries } from '../../../src/page/commands/menu-entries.ts';
 import { listPageCommands } from '../../../src/page/commands/page-commands.ts';
-import BreakpointsPane from '../../../src/page/debugger/breakpoints-pane.tsx';
 import { createCommand, createCommandContext } from '../../../src/page/store/command.ts';
 import { closeDialog } from '../../../src/page/store/open-dialog.ts';
 import { appStore } from '../../../src/page/store/store.ts';

@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, vi } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import type { LineNote } from '../../../src/page/editor/decorations.ts';
-import { useNotes } from '../../../src/page/editor/use-notes.ts';
+import type { LineNote } from '../../../src/features/editor/decorations.ts';
+import { useNotes } from '../../../src/features/editor/use-notes.ts';
 import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
 import { buildHeadline } from '../../../src/page/headline/headline-content.ts';
 import { getPlaylistLinkView } from '../../../src/page/scene/playlist.ts';

@@ -1,9 +1,9 @@
 import { assert, beforeEach, expect, it } from 'vitest';
 import type { ServerEdit } from '../../../src/engine/cluster/edit.ts';
 import { messagesInFlight, toMessageRef } from '../../../src/engine/simulation/world.ts';
+import { canDragStep } from '../../../src/features/debugger/story/use-story-drag.ts';
 import { performActions } from '../../../src/page/commands/action-command.ts';
 import { listEditCommands } from '../../../src/page/commands/edit-commands.ts';
-import { canDragStep } from '../../../src/page/debugger/use-story-drag.ts';
 import { applyEdit, findFirstDepartedLine, moveToLine, openText } from '../../../src/page/script/editing.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';
 import { goToLine } from '../../../src/page/script/stepping.ts';

@@ -1,5 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
+import { listCompletions } from '../../../src/features/editor/model/completion.ts';
 import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
 import { openPlaylist } from '../../../src/page/scene/playlist.ts';
 import { writeActionsAsLines } from '../../../src/page/script/acting.ts';
@@ -16,7 +17,6 @@ import { getScriptLine } from '../../../src/page/store/script.ts';
 import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
 import { checkStateReachability } from '../../../src/run/reachability/reachability.ts';
-import { listCompletions } from '../../../src/run/script/writing/completion.ts';
 import { EXAMPLE_SCRIPTS } from '../../../src/run/script/writing/examples.ts';
 import { writeTermPlans } from '../../../src/run/script/writing/from-plan.ts';
 import { writeStartingLogs } from '../../../src/run/script/writing/from-run.ts';

@@ -2,11 +2,11 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { getRaftState, listRaftStates } from '../../../src/engine/cluster/hosts.ts';
 import { type ClusterAction, ELECTION_TIMER } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
+import { WhyNotForecast } from '../../../src/features/why-not/model/forecast.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import type { Remark } from '../../../src/run/driver/remarks.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { compileScript, type PlayedLine } from '../../../src/run/script/compile.ts';
-import { WhyNotForecast } from '../../../src/run/why-not/forecast.ts';
 import { Cluster, type Moment } from './cluster.ts';
 import { formatScript, type RandomScript } from './scripts.ts';
 

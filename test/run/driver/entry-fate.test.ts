@@ -10,13 +10,13 @@ import {
 } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { CLIENT_ADDRESS_BASE, LEADER_PLACEHOLDER } from '../../../src/engine/simulation/types.ts';
+import { createEndingTimeline } from '../../../src/features/why-not/model/ending-timeline.ts';
 import { findEntryFateAt } from '../../../src/run/driver/entry-fate.ts';
 import type { Ending } from '../../../src/run/driver/fate-types.ts';
 import type { EntryId } from '../../../src/run/logs/entry-copies.ts';
 import { observeMoment } from '../../../src/run/logs/observed-moment.ts';
 import { parseLine } from '../../../src/run/script/parse.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { createEndingTimeline } from '../../../src/run/why-not/ending-timeline.ts';
 import { formatEnding } from '../../../src/texts/describe/entry-fate.ts';
 import { sampleSeeds } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { answerWhyNotQuestion } from '../../../src/features/why-not/model/why-not.ts';
 import type { WhyNotCondition } from '../../../src/run/preconditions/condition.ts';
-import { answerWhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 function flatten(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {

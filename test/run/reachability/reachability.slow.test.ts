@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
+import { ExhaustiveSearch } from '../../../src/features/find-run/model/exhaustive/exhaustive.ts';
 import { checkStateReachability } from '../../../src/run/reachability/reachability.ts';
 import { buildLogPrefixTree } from '../../../src/run/reachability/tree.ts';
-import { ExhaustiveSearch } from '../../../src/run/search/exhaustive/exhaustive.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { atLevel } from '../../level.ts';
 import { logsOf, termsOf } from './logs.ts';

@@ -1,12 +1,12 @@
 import { assert, expect, test } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
+import { findForcedLine } from '../../../src/features/editor/model/allow-line.ts';
 import type { PlannedInstruction } from '../../../src/run/driver/instructions.ts';
 import { surveyLogs } from '../../../src/run/logs/entry-verdict.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { compileScript } from '../../../src/run/script/compile.ts';
 import { LINES } from '../../../src/run/script/lines.ts';
 import { parseLine } from '../../../src/run/script/parse.ts';
-import { findForcedLine } from '../../../src/run/script/writing/allow-line.ts';
 import { formatLine } from '../../../src/run/script/writing/format-instructions.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 

@@ -4,8 +4,8 @@ import { BROKEN_RULE_NAMES } from '../../../src/engine/broken-rules/broken-rules
 import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { World } from '../../../src/engine/cluster/types.ts';
+import { parseBreakpoint } from '../../../src/features/debugger/model/breakpoint.ts';
 import type { Server } from '../../../src/raft/server.ts';
-import { parseBreakpoint } from '../../../src/run/query/breakpoint.ts';
 import { isCoveredByCommitPoint } from '../../../src/run/timeline/commitments.ts';
 import { findHitsBetween } from '../../../src/run/timeline/query-scan.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';

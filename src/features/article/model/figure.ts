@@ -8,8 +8,8 @@ import { createSceneScope } from '../../../run/questions/answer.ts';
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { findRuleDifference } from '../../../run/search/rule-difference.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
+import { findRuleDifference } from '../../find-run/model/rule-difference.ts';
 import type { Assignments, Caption, DragControl, FigureControl, FigureFile } from './figure-file.ts';
 
 /** A value for each control. As in a form, they are strings: a choice is its label, and a group is `1,2,3`. */

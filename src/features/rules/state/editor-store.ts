@@ -1,7 +1,7 @@
 import type { CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
 import type { AppState, serializeSession } from '../../../page/api/state.ts';
-import type { RuleVerdict } from '../../../run/search/rule-verdict.ts';
-import type { ScriptedCounterexample } from '../../../run/transcription/counterexample-script.ts';
+import type { ScriptedCounterexample } from '../../find-run/model/counterexample-script.ts';
+import type { RuleVerdict } from '../../find-run/model/rule-verdict.ts';
 
 /** What is known about the rule as it was when it was tried. */
 export interface RuleTrial {

@@ -18,10 +18,10 @@ import {
   withRaftRules,
 } from '../../../page/api/state.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { tryStoredScripts } from '../../../run/search/stored-scripts.ts';
-import { writeVerdictScript } from '../../../run/search/verdict-script.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../scheduler/background-job.ts';
 import { runWork } from '../../../scheduler/run-work.ts';
+import { tryStoredScripts } from '../../find-run/model/stored-scripts.ts';
+import { writeVerdictScript } from '../../find-run/model/verdict-script.ts';
 import { EXERCISES, NAIVE_RULES } from '../model/exercises.ts';
 import { getRuleTexts } from '../texts/index.ts';
 import { getRuleEditor, type RuleEditorState, type RuleTrial } from './editor-store.ts';

@@ -1,19 +1,19 @@
 import { runToCompletion } from '../../../base/work.ts';
 import type { ToolQuestion } from '../../../page/api/state.ts';
-import type { RuleVerdict } from '../../../run/search/rule-verdict.ts';
+import { getFirstStep } from '../../../run/story/rows.ts';
+import type { Timeline } from '../../../run/timeline/timeline.ts';
+import type { ScriptedCounterexample } from '../../find-run/model/counterexample-script.ts';
 import {
   type Counterexample,
   type CounterexampleStories,
   tellCounterexample,
-} from '../../../run/story/counterexample-stories.ts';
-import { getFirstStep } from '../../../run/story/rows.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
-import type { ScriptedCounterexample } from '../../../run/transcription/counterexample-script.ts';
+} from '../../find-run/model/counterexample-stories.ts';
 import {
   countFoundSteps,
   type PlayedCounterexample,
   playCounterexample,
-} from '../../../run/transcription/played-counterexample.ts';
+} from '../../find-run/model/played-counterexample.ts';
+import type { RuleVerdict } from '../../find-run/model/rule-verdict.ts';
 import type { RuleTexts } from '../texts/index.ts';
 import type { RuleTrial } from './editor-store.ts';
 

@@ -1,6 +1,6 @@
-import { judgeRules, type RuleSearchOptions, type RuleSearchProgress } from '../../../run/search/rule-verdict.ts';
 import type { RuleSources } from '../../../run/story/custom-rules.ts';
 import type { BackgroundJob } from '../../../scheduler/background-job.ts';
+import { judgeRules, type RuleSearchOptions, type RuleSearchProgress } from '../../find-run/model/rule-verdict.ts';
 
 export interface VerdictUpdate extends RuleSearchProgress {
   readonly isDone: boolean;

@@ -4,10 +4,10 @@ import type { RuleInputs } from '../../../engine/custom-rules/definitions.ts';
 import { useFollowUp } from '../../../page/api/scene.ts';
 import { isPresentationMode, openDialog, useAppState, useToolTexts } from '../../../page/api/state.ts';
 import { Button, ToolSlot } from '../../../page/api/ui.ts';
-import { CounterexampleView } from '../../../page/controls/counterexample-view.tsx';
-import { RULE_SEARCH_EVENTS, type RuleVerdict } from '../../../run/search/rule-verdict.ts';
-import { compareScriptRuns, compareTimedRuns } from '../../../texts/describe/story/compared-runs.ts';
-import { explainCounterexample } from '../../../texts/describe/story/scripted-counterexample.ts';
+import { compareScriptRuns, compareTimedRuns } from '../../find-run/describe/compared-runs.ts';
+import { explainCounterexample } from '../../find-run/describe/scripted-counterexample.ts';
+import { RULE_SEARCH_EVENTS, type RuleVerdict } from '../../find-run/model/rule-verdict.ts';
+import { CounterexampleView } from '../../find-run/view/counterexample-view.tsx';
 import { describeEvidence, describeVerdict } from '../describe.ts';
 import { EXERCISES, isClauseMissing } from '../model/exercises.ts';
 import {

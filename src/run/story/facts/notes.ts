@@ -1,3 +1,4 @@
+import { findBrokenRulesAffectingStep } from '../../../analysis/broken-rules/broken-rule-effects.ts';
 import { groupBy } from '../../../base/arrays.ts';
 import type { TaggedUnion } from '../../../base/variants.ts';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
@@ -7,7 +8,6 @@ import type { Address } from '../../../engine/simulation/types.ts';
 import { type Decision, evaluate } from '../../../raft/rules.ts';
 import { isAgainstRaft, listDecisionsAt } from '../../timeline/decisions.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
-import { findBrokenRulesAffectingStep } from '../../why-not/broken-rule-effects.ts';
 import { type CustomDeviation, findCustomDeviation, type RuleSources } from '../custom-rules.ts';
 import { findCommittedPart, findObjection, isRefusal, type Objection } from '../reasons.ts';
 import { type EntrySpan, findFact, getLogChange, getReceived, type StoryStep } from '../story-step.ts';

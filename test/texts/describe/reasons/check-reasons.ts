@@ -1,3 +1,4 @@
+import { getGuaranteeCaveatsAt } from '../../../../src/analysis/broken-rules/deviations.ts';
 import {
   BROKEN_RULE_GROUPS,
   BROKEN_RULE_NAMES,
@@ -9,13 +10,12 @@ import { formatAddress } from '../../../../src/engine/cluster/names.ts';
 import type { ClusterRun, ClusterSpec, TraceEvent } from '../../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
-import { listFaults } from '../../../../src/page/debugger/handler-steps.ts';
+import { listFaults } from '../../../../src/features/debugger/event/handler-steps.ts';
 import type { Decision } from '../../../../src/raft/rules.ts';
 import { getValuesByName } from '../../../../src/raft/rules.ts';
 import type { Switches } from '../../../../src/raft/switches.ts';
 import { traceEventToJson } from '../../../../src/run/scenario/trace-json.ts';
 import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
-import { getGuaranteeCaveatsAt } from '../../../../src/run/why-not/deviations.ts';
 import { describeEvent } from '../../../../src/texts/describe/events.ts';
 import { en } from '../../../../src/texts/en/index.ts';
 import { evaluateReferenceRule } from '../../../engine/cluster/trace/reference-rules.ts';

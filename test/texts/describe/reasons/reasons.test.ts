@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { getGuaranteeCaveatsAt } from '../../../../src/analysis/broken-rules/deviations.ts';
 import { formatAddress } from '../../../../src/engine/cluster/names.ts';
 import type { Fact } from '../../../../src/engine/cluster/types.ts';
-import { listFaults } from '../../../../src/page/debugger/handler-steps.ts';
-import { getGuaranteeCaveatsAt } from '../../../../src/run/why-not/deviations.ts';
+import { listFaults } from '../../../../src/features/debugger/event/handler-steps.ts';
 import { describeEvent } from '../../../../src/texts/describe/events.ts';
 import { en } from '../../../../src/texts/en/index.ts';
 import { anyOf, patternOf } from '../../../message-patterns.ts';

@@ -5,8 +5,8 @@ import type { WhyNotQuestion } from '../../../../src/run/preconditions/question.
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../../src/run/scenario/types.ts';
 import { fillTemplate as fill } from '../../../../src/texts/text.ts';
-import { en } from '../../../features/search/texts.ts';
-import { getMomentAtStep } from '../../../run/why-not/observed.ts';
+import { en } from '../../../features/find-run/texts.ts';
+import { getMomentAtStep } from '../../../features/why-not/model/observed.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 import { checkAnswer } from './answers/check-answer.ts';
 import type { FactCheck } from './facts.ts';

@@ -2,7 +2,7 @@ import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, World } from '../../../../src/engine/cluster/types.ts';
 import type { Entry } from '../../../../src/raft/log.ts';
 import type { Server } from '../../../../src/raft/server.ts';
-import { listRaftServerStates, listRunningLeaders } from '../../../run/why-not/observed.ts';
+import { listRaftServerStates, listRunningLeaders } from '../../../features/why-not/model/observed.ts';
 import { readStep, type Step } from './step.ts';
 
 export interface IndexedEntry extends Entry {

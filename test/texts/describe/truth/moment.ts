@@ -11,7 +11,7 @@ import {
   listRaftServerStates,
   listRunningLeaders,
   type RunMoment,
-} from '../../../run/why-not/observed.ts';
+} from '../../../features/why-not/model/observed.ts';
 
 type UntimedInput<Each = Input> = Each extends unknown ? Omit<Each, 'localUs'> : never;
 

@@ -1,5 +1,5 @@
 import { en } from '../../../../src/texts/en/index.ts';
-import { listRunningLeaders, type RunMoment } from '../../../run/why-not/observed.ts';
+import { listRunningLeaders, type RunMoment } from '../../../features/why-not/model/observed.ts';
 import { checkFacts, type FactCheck, fact, factAboutEach, type MessageFact } from './facts.ts';
 import { Moment } from './moment.ts';
 import { namesExactly, nest, parseHosts, readMessage } from './reading.ts';

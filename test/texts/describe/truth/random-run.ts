@@ -1,5 +1,5 @@
 import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
-import { generateScenario } from '../../../run/why-not/outages.ts';
+import { generateScenario } from '../../../features/why-not/model/outages.ts';
 
 /** Wrong rules that students write: too strict, too lax, or just different. */
 const CUSTOM_RULES = {

@@ -4,13 +4,13 @@ import type { ClusterSpec, World } from '../../../../src/engine/cluster/types.ts
 import type { InvariantName } from '../../../../src/engine/safety/invariants.ts';
 import { runActionStep } from '../../../../src/engine/simulation/actions.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../../src/engine/simulation/types.ts';
+import { describeDecisiveEvent } from '../../../../src/features/find-run/describe/search.ts';
+import type { FoundRun } from '../../../../src/features/find-run/model/moves.ts';
 import { messages } from '../../../../src/features/rules/texts/en/index.ts';
-import { describeDecisiveEvent } from '../../../../src/features/search/describe.ts';
 import type { SearchGoal } from '../../../../src/run/query/goal.ts';
-import type { FoundRun } from '../../../../src/run/search/moves.ts';
-import { en } from '../../../features/search/texts.ts';
+import { en } from '../../../features/find-run/texts.ts';
+import { listRaftServerStates, listRunningLeaders } from '../../../features/why-not/model/observed.ts';
 import { placeholder } from '../../../message-patterns.ts';
-import { listRaftServerStates, listRunningLeaders } from '../../../run/why-not/observed.ts';
 import { checkFacts, type FactCheck, fact, type MessageFact, mergeChecks } from './facts.ts';
 import { History, listEntries, stores } from './history.ts';
 import { isLinearizable, listCalls } from './linearizable.ts';

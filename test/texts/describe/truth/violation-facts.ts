@@ -5,7 +5,7 @@ import type { InvariantName } from '../../../../src/engine/safety/invariants.ts'
 import { type Log, latestConfiguration } from '../../../../src/raft/log.ts';
 import type { Server } from '../../../../src/raft/server.ts';
 import { en } from '../../../../src/texts/en/index.ts';
-import { isMajorityOfVoters } from '../../../run/why-not/observed.ts';
+import { isMajorityOfVoters } from '../../../features/why-not/model/observed.ts';
 import { checkFacts, type FactCheck, fact, type MessageFact } from './facts.ts';
 import { type History, listEntries, stores } from './history.ts';
 import { type Call, isLinearizable, listCalls } from './linearizable.ts';

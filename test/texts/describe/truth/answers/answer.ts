@@ -2,7 +2,7 @@ import type { ClientMember } from '../../../../../src/engine/cluster/types.ts';
 import type { Log } from '../../../../../src/raft/log.ts';
 import type { Server } from '../../../../../src/raft/server.ts';
 import type { WhyNotQuestion } from '../../../../../src/run/preconditions/question.ts';
-import type { RunMoment } from '../../../../run/why-not/observed.ts';
+import type { RunMoment } from '../../../../features/why-not/model/observed.ts';
 import { Moment } from '../moment.ts';
 
 /** Long enough for a server to forget that it has heard from a leader. */

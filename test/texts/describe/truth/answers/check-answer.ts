@@ -1,8 +1,8 @@
 import type { Server } from '../../../../../src/raft/server.ts';
 import type { WhyNotQuestion } from '../../../../../src/run/preconditions/question.ts';
 import { en } from '../../../../../src/texts/en/index.ts';
+import type { RunMoment } from '../../../../features/why-not/model/observed.ts';
 import { exactly, patternOf } from '../../../../message-patterns.ts';
-import type { RunMoment } from '../../../../run/why-not/observed.ts';
 import { checkFacts, type FactCheck, type MessageFact, mergeChecks, splitStatements } from '../facts.ts';
 import { ELECTION_TIMER_FROZEN, PRESENT_FACTS } from '../present-facts.ts';
 import { readMessage } from '../reading.ts';

@@ -1,7 +1,7 @@
 import { readClockAt } from '../../../../../src/engine/simulation/clock.ts';
 import { messagesInFlight } from '../../../../../src/engine/simulation/world.ts';
 import { en } from '../../../../../src/texts/en/index.ts';
-import { isMajorityOfVoters } from '../../../../run/why-not/observed.ts';
+import { isMajorityOfVoters } from '../../../../features/why-not/model/observed.ts';
 import { fact, type MessageFact } from '../facts.ts';
 import { parseHosts } from '../reading.ts';
 import { AFTER_SILENCE, type Answer, countAmong } from './answer.ts';

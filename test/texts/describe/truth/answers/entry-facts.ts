@@ -1,6 +1,6 @@
 import type { Leader, Server } from '../../../../../src/raft/server.ts';
 import { en } from '../../../../../src/texts/en/index.ts';
-import { isMajorityOfVoters, listRunningLeaders } from '../../../../run/why-not/observed.ts';
+import { isMajorityOfVoters, listRunningLeaders } from '../../../../features/why-not/model/observed.ts';
 import { fact, type MessageFact } from '../facts.ts';
 import { History, listEntries } from '../history.ts';
 import { nest, parseHosts } from '../reading.ts';

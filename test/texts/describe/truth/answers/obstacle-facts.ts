@@ -1,7 +1,7 @@
 import { at as getItem } from '../../../../../src/base/assert.ts';
+import { toClause } from '../../../../../src/features/why-not/describe/repairs.ts';
 import type { Leader, Server } from '../../../../../src/raft/server.ts';
 import { Timeline } from '../../../../../src/run/timeline/timeline.ts';
-import { toClause } from '../../../../../src/texts/describe/repairs.ts';
 import { en } from '../../../../../src/texts/en/index.ts';
 import { patternOf, placeholder } from '../../../../message-patterns.ts';
 import { fact, factAboutEach, type MessageFact } from '../facts.ts';

@@ -1,0 +1,132 @@
+import '../../../page/controls/controls.css';
+import './query-list.css';
+import { type ComponentProps, type ReactNode, type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
+import { Button } from '../../../page/controls/button.tsx';
+import { QueryEditor } from '../../../page/controls/query-editor.tsx';
+import { useAppState, useCurrentTimeline } from '../../../page/store/hooks.ts';
+import { getQueryServers } from '../../../page/store/query-servers.ts';
+import { useHostNamer, useText } from '../../../page/store/text.ts';
+import { clearFocusRequest } from '../../../page/store/view-actions.ts';
+import type { QueryKind } from '../../../page/store/view-types.ts';
+import { Icon } from '../../../picture/marks/icons.tsx';
+import type { parseQuery, Query } from '../../../run/query/compile.ts';
+import { getQueryCompletions } from '../../../run/query/complete.ts';
+import { listServerNames } from '../../../run/query/server-names.ts';
+
+interface Props extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse'> {
+  readonly labels: Record<'about' | 'condition' | 'example', string>;
+  readonly queries: readonly Query[];
+  readonly onChange: (queries: readonly Query[]) => void;
+  /** Render extra content before a query and below it. */
+  readonly renderPrefix?: (query: Query, index: number) => ReactNode;
+  readonly renderDetails?: (query: Query, index: number) => ReactNode;
+  readonly children?: ReactNode;
+}
+
+/** A list of queries about the run, with an input field for adding one. */
+export function QueryList({ labels, queries, onChange, renderPrefix, renderDetails, children, ...field }: Props) {
+  const { remove, removeThis } = useText().dialogs.breakpoints;
+  return (
+    <>
+      <QueryField
+        {...field}
+        label={labels.condition}
+        example={labels.example}
+        onAdd={(query) => onChange([...queries, query])}
+      />
+      {queries.length === 0 && <p className="window-note">{labels.about}</p>}
+      <ul>
+        {queries.map((query, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two queries can have the same text; only the index differs.
+          <li key={index} className="query">
+            {renderPrefix?.(query, index)}
+            <code>{query.source}</code>
+            <Button
+              className="query-remove"
+              title={remove}
+              aria-label={removeThis(query.source)}
+              onClick={() => onChange(queries.toSpliced(index, 1))}
+            >
+              <Icon name="close" size={14} />
+            </Button>
+            {renderDetails !== undefined && (
+              <div className="query-beneath text-buttons">{renderDetails(query, index)}</div>
+            )}
+          </li>
+        ))}
+      </ul>
+      {children}
+    </>
+  );
+}
+
+interface QueryFieldProps {
+  readonly label: string;
+  readonly example: string;
+  readonly parse: typeof parseQuery;
+  readonly kind: QueryKind;
+  /** Returns why a syntactically valid query is not allowed here, or null if it is. */
+  readonly refuse?: (query: Query) => string | null;
+  readonly onAdd: (query: Query) => void;
+}
+
+/** Input field for a query, with completions and an error message that highlights the offending text. */
+function QueryField({ label, example, parse, kind, refuse, onAdd }: QueryFieldProps) {
+  const text = useText();
+  const labels = text.dialogs.breakpoints;
+  const [source, setSource] = useState('');
+  const input = useRef<HTMLTextAreaElement>(null);
+  const id = useId();
+
+  const isRequested = useAppState((state) => state.requestedField) === kind;
+  useEffect(() => {
+    if (!isRequested) return;
+    input.current?.focus();
+    clearFocusRequest();
+  }, [isRequested]);
+
+  const timeline = useCurrentTimeline();
+  const name = useHostNamer();
+  const servers = getQueryServers(timeline, name);
+  const renamed = listServerNames(servers).flatMap((inQuery, index) =>
+    name(index + 1) === inQuery ? [] : `${name(index + 1)} = ${inQuery}`,
+  );
+  const parsed = source === '' ? null : parse(source, servers);
+  const problem = parsed !== null && 'problem' in parsed ? parsed.problem : null;
+  const refusal = parsed !== null && 'query' in parsed ? (refuse?.(parsed.query) ?? null) : null;
+
+  const add = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (parsed === null || 'problem' in parsed || refusal !== null) return;
+    onAdd(parsed.query);
+    setSource('');
+    // Move the focus to the input: the submit button is about to be disabled, and a disabled button swallows key
+    // presses, including Escape.
+    input.current?.focus();
+  };
+
+  return (
+    <form className="query-new" onSubmit={add}>
+      {timeline.spec.recorded && renamed.length > 0 && (
+        <p className="window-note">{labels.calledHere(renamed.join(', '))}</p>
+      )}
+      <QueryEditor
+        ref={input}
+        id={id}
+        label={label}
+        source={source}
+        placeholder={example}
+        problem={problem}
+        refusal={refusal}
+        complete={(typed, caret) =>
+          typed === '' ? null : getQueryCompletions(typed, caret, servers, kind === 'properties')
+        }
+        onChange={setSource}
+      >
+        <button type="submit" className="button" disabled={source === '' || problem !== null || refusal !== null}>
+          {labels.add}
+        </button>
+      </QueryEditor>
+    </form>
+  );
+}

@@ -1,0 +1,93 @@
+import { getGuaranteeCaveatsAt } from '../../../analysis/broken-rules/deviations.ts';
+import { getCitedRule } from '../../../engine/cluster/cited-rule.ts';
+import type { TraceEvent } from '../../../engine/cluster/types.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import type { TimelineStep } from '../../../page/controls/displayed-step.ts';
+import { InspectorHeader, InspectorSection } from '../../../page/controls/inspector/inspector-components.tsx';
+import { getElementCentre } from '../../../page/controls/pointing.ts';
+import { ToolSlot } from '../../../page/controls/tool-slot.tsx';
+import { showRuleInSummary, showStoryAbout } from '../../../page/layout/panes.ts';
+import { useLayout } from '../../../page/layout/use-layout.ts';
+import { getHiddenValues } from '../../../page/scene/focus.ts';
+import { useAppState } from '../../../page/store/hooks.ts';
+import { openMenu } from '../../../page/store/open-menu.ts';
+import { type TextContext, useTextContext } from '../../../page/store/text.ts';
+import { getMessageName } from '../../../picture/figure/message-appearance.ts';
+import { findReceivedAt } from '../../../run/timeline/move.ts';
+import { describeEvent } from '../../../texts/describe/events.ts';
+import { pickPrincipalEvent } from '../../../texts/principal.ts';
+import { ConsistencyViolationNote } from '../inspector/client-panel.tsx';
+import { HandlerView } from './handler-view.tsx';
+
+/** Returns the selected event, or else the step's principal one. The start of a run has none. */
+function findShownEvent(events: readonly TraceEvent[], step: number, i: number | null): TraceEvent | null {
+  if (i !== null) return events[i] ?? null;
+  return step === 0 ? null : (pickPrincipalEvent(events) ?? null);
+}
+
+function getEventTitle(step: number, { text, name }: Omit<TextContext, 'localize'>): string {
+  const line = name.script?.findLine(step) ?? null;
+  return line === null ? text.workbench.event(step) : text.workbench.lineEvent(line, step);
+}
+
+/** The event pane: a walk through the handler of a step. `i` selects one of the step's events. */
+export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: number | null }) {
+  const { text, name } = useTextContext();
+  const { workbench, inspector } = text;
+  const { hasHeadline } = useLayout();
+  const hidden = useAppState(getHiddenValues);
+
+  const event = findShownEvent(timeline.eventsOf(step), step, i);
+  if (event === null)
+    return (
+      <>
+        <InspectorHeader title={workbench.event(step)} />
+        <p className="insp-note">{inspector.startHint}</p>
+      </>
+    );
+
+  const { sentence, ruling } = describeEvent(event, name, text, getGuaranteeCaveatsAt(timeline, event));
+  const received = findReceivedAt(timeline, step);
+  const about =
+    received !== undefined &&
+    workbench.receives(name(received.to), getMessageName(received.message, text, hidden), name(received.from));
+  // The checks of a handler have their own links to their rules.
+  const showsChecks = !hidden.outcomes && (ruling !== null || received !== undefined);
+  const rule = name.isLesson === true || showsChecks ? null : getCitedRule(event.fact);
+  const stale = timeline.staleReads.find((read) => read.step === step);
+
+  return (
+    <>
+      <InspectorHeader title={getEventTitle(step, { text, name })} about={about} />
+      <HandlerView
+        timeline={timeline}
+        step={step}
+        sentence={ruling?.why ?? sentence}
+        isSentenceWanted={i !== null || received === undefined}
+      />
+      {hidden.outcomes && <p className="insp-note">{inspector.withheld}</p>}
+      {stale !== undefined && !hidden.outcomes && (
+        <InspectorSection title={inspector.stale}>
+          <ConsistencyViolationNote found={stale} />
+        </InspectorSection>
+      )}
+      <div className="text-buttons">
+        {rule !== null && (
+          <Button title={text.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
+            {text.ruleAndSource(rule)}
+          </Button>
+        )}
+        {!hidden.outcomes && <Button onClick={() => showStoryAbout(step)}>{text.menus.ledTo}</Button>}
+        {!hasHeadline && <ToolSlot at="event" timeline={timeline} step={step} />}
+        <Button
+          aria-haspopup="menu"
+          onClick={({ currentTarget }) =>
+            openMenu({ kind: 'event', step, i: event.i }, getElementCentre(currentTarget))
+          }
+        >
+          {inspector.more}
+        </Button>
+      </div>
+    </>
+  );
+}

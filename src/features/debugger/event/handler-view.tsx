@@ -1,0 +1,227 @@
+import { ClusterView } from '../../../run/timeline/cluster-view.ts';
+import './handler.css';
+import { type ReactNode, useMemo, useState } from 'react';
+import {
+  type ClusterEnvelope,
+  ELECTION_TIMER,
+  type TraceEvent,
+  type WireMessage,
+} from '../../../engine/cluster/types.ts';
+import { isClient } from '../../../engine/simulation/types.ts';
+import { describeOutcome, flipDecision } from '../../../page/commands/edit-commands.ts';
+import { listMessageFields } from '../../../page/commands/message-fields.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import type { TimelineStep } from '../../../page/controls/displayed-step.ts';
+import { ToolSlot } from '../../../page/controls/tool-slot.tsx';
+import { showRuleInSummary } from '../../../page/layout/panes.ts';
+import { getHiddenValues } from '../../../page/scene/focus.ts';
+import { isAwaitingAnswer } from '../../../page/scene/quiz.ts';
+import { useAppState } from '../../../page/store/hooks.ts';
+import { useHostNamer, useText } from '../../../page/store/text.ts';
+import { getMessageName } from '../../../picture/figure/message-appearance.ts';
+import { isAgainstRaft, isRoutineDecision, type StepDecision } from '../../../run/timeline/decisions.ts';
+import { findReceivedAt } from '../../../run/timeline/move.ts';
+import type { Messages } from '../../../texts/index.ts';
+import type { HostNamer } from '../../../texts/types.ts';
+import { formatComparedValues } from './compared-values.ts';
+import { describeUnusualArrival, type HandlerLine, listFaults, listHandlerLines } from './handler-steps.ts';
+
+interface Props extends TimelineStep {
+  /** Describes the step. It is shown if it is wanted, or if there is no check that says the same. */
+  readonly sentence: string;
+  readonly isSentenceWanted: boolean;
+}
+
+/** Shows a step as a walk through its handler: the message, each check with its effect, and what was sent. */
+export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Props) {
+  const text = useText();
+  const name = useHostNamer();
+  const hidesAnswer = useAppState(isAwaitingAnswer);
+  const [showsRoutine, setShowsRoutine] = useState(false);
+  const lines = useMemo(
+    () => (hidesAnswer ? [] : listHandlerLines(timeline, step, text, name)),
+    [timeline, step, text, name, hidesAnswer],
+  );
+
+  const events = timeline.eventsOf(step);
+  const received = findReceivedAt(timeline, step);
+  const isRoutine = (line: HandlerLine): boolean => line.kind === 'check' && line.isRoutine;
+  const hasCheck = lines.some((line) => line.kind === 'check' && !line.isRoutine);
+  // Where nothing changed, the routine checks are the reason.
+  const hasChanges = lines.some(({ changes }) => changes.length > 0);
+  const routineCount = hasChanges ? lines.filter(isRoutine).length : 0;
+  const isFolded = routineCount > 0 && !showsRoutine;
+  const faults = useMemo(
+    () => (hidesAnswer ? [] : listFaults(timeline, step, lines, text, name)),
+    [timeline, step, lines, text, name, hidesAnswer],
+  );
+  const arrival = hidesAnswer ? '' : describeUnusualArrival(timeline, step, text, name);
+  const showsSentence = !hidesAnswer && (isSentenceWanted || (!hasCheck && arrival === ''));
+
+  return (
+    <div className="handler">
+      {received !== undefined && <MessageFields envelope={received} />}
+      {arrival !== '' && <p className="insp-why">{arrival}</p>}
+      {showsSentence && <p className="insp-why">{sentence}</p>}
+      <ol aria-label={text.workbench.checks}>
+        {lines.map(
+          (line, nth) =>
+            // biome-ignore lint/suspicious/noArrayIndexKey: a rule can be asked twice, so only the position identifies a line.
+            !(isFolded && isRoutine(line)) && <Line key={nth} timeline={timeline} step={step} line={line} />,
+        )}
+        {faults.map((fault) => (
+          <li key={fault} className="handler-wrong">
+            <span aria-hidden="true">✗</span>
+            <div>{fault}</div>
+          </li>
+        ))}
+      </ol>
+      <div className="handler-end">
+        <p>{hidesAnswer ? text.workbench.checksHidden : describeSentMessages(events, text, name)}</p>
+        {routineCount > 0 && (
+          <Button aria-expanded={showsRoutine} onClick={() => setShowsRoutine(!showsRoutine)}>
+            {text.workbench.routine(routineCount)}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** The fields that Raftlight adds to the RPCs of the paper, by the figure that defines the RPC. */
+const ADDED_FIELDS: { readonly [T in WireMessage['type']]?: { figure: number; fields: readonly string[] } } = {
+  RequestVoteRequest: { figure: 2, fields: ['byTransfer'] },
+  AppendEntriesRequest: { figure: 2, fields: ['round'] },
+  AppendEntriesResponse: {
+    figure: 2,
+    fields: ['matchIndex', 'prevLogIndex', 'round', 'conflict term', 'conflict index'],
+  },
+  InstallSnapshotRequest: { figure: 13, fields: ['lastConfig'] },
+  InstallSnapshotResponse: { figure: 13, fields: ['lastIndex', 'offset', 'received', 'matchIndex'] },
+};
+
+function MessageFields({ envelope: { message } }: { readonly envelope: ClusterEnvelope }) {
+  const text = useText();
+  const fields = listMessageFields(message, text, useHostNamer(), useAppState(getHiddenValues));
+  if (fields.length === 0) return null;
+
+  const added = ADDED_FIELDS[message.type];
+  const isAdded = (field: string): boolean => added?.fields.includes(field) === true;
+  return (
+    <div className="handler-fields">
+      <dl>
+        {fields.map(([field, value]) => (
+          <div key={field}>
+            <dt>{isAdded(field) ? `${field}*` : field}</dt>
+            <dd title={value}>{value.replaceAll('\n', ', ')}</dd>
+          </div>
+        ))}
+      </dl>
+      {added !== undefined && fields.some(([field]) => isAdded(field)) && (
+        <p>{text.workbench.notInFigure(added.figure)}</p>
+      )}
+    </div>
+  );
+}
+
+function Line({ timeline, step, line }: TimelineStep & { readonly line: HandlerLine }) {
+  const { workbench } = useText();
+  const changes = (
+    <span className="handler-changes">
+      {line.changes.map((change, nth) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two entries can hold the same command.
+        <ins key={nth}>{change} </ins>
+      ))}
+    </span>
+  );
+
+  if (line.kind === 'check') return <Check {...{ timeline, step, changes }} check={line.check} />;
+  return (
+    <li>
+      <span aria-hidden="true">·</span>
+      <div>
+        {workbench[line.kind]} {changes}
+      </div>
+    </li>
+  );
+}
+
+/** Rules whose "yes" turns a request away, so that the check passes when they say no. */
+const REJECTING_RULES: ReadonlySet<StepDecision['decision']['rule']> = new Set([
+  'staleRequestRule',
+  'staleResponseRule',
+  'staleTimeoutNowRule',
+  'leaderOnlyRule',
+  'stickinessRule',
+  'oneChangeAtATimeRule',
+  'commitBeforeChangeRule',
+  'transferPauseRule',
+]);
+
+function Check(props: TimelineStep & { readonly check: StepDecision; readonly changes: ReactNode }) {
+  const { timeline, step, check, changes } = props;
+  const text = useText();
+  const name = useHostNamer();
+
+  const { workbench, common } = text;
+  const { rule, outcome } = check.decision;
+  const { preVote } = new ClusterView(timeline.spec, timeline.worldAt(step)).config(check.server);
+  const hasPassed = REJECTING_RULES.has(rule) ? !outcome : outcome;
+  // A cross beside a routine answer would read as a failure.
+  const failedMark = isRoutineDecision(check.decision) ? '·' : '✗';
+  // In a lab, finding the check that went wrong is the student's task.
+  const isWrong = timeline.spec.secret !== true && isAgainstRaft(check.decision);
+  // A source is a section or a figure, or else the name of an implementation.
+  const source = text.ruleSource(rule);
+  const flip = (): void => flipDecision(step, check, false, { text, name });
+
+  return (
+    <li data-rule={rule} className={isWrong ? 'handler-wrong' : undefined}>
+      <span role="img" aria-label={hasPassed ? common.yes : common.no}>
+        {hasPassed ? '✓' : failedMark}
+      </span>
+      <div>
+        <span>
+          {describeOutcome(rule, outcome, text, preVote)}{' '}
+          <Button
+            className="handler-source"
+            aria-label={text.ruleAndSource(rule)}
+            title={text.summary.ruleOnPage}
+            onClick={() => showRuleInSummary(rule)}
+          >
+            {/\d/.test(source) ? source : workbench.asIn(source)}
+          </Button>{' '}
+          {isWrong && <strong>{workbench.againstRaft}</strong>}
+        </span>
+        {changes}
+      </div>
+      <div className="handler-values">
+        <code>
+          {formatComparedValues(check, text, name).map((values) => (
+            <span key={values}>{values} </span>
+          ))}
+        </code>
+        {check.canBeFlipped && <Button onClick={flip}>{workbench.flip}</Button>}
+        <ToolSlot at="decision" timeline={timeline} step={step} decision={check} />
+      </div>
+    </li>
+  );
+}
+
+/** The timers of clients and of the small protocols have the same numbers. */
+function setsElectionTimer({ server, fact }: TraceEvent): boolean {
+  return fact.type === 'TimerSet' && fact.timer === ELECTION_TIMER && server !== null && !isClient(server);
+}
+
+function describeSentMessages(events: readonly TraceEvent[], text: Messages, name: HostNamer): string {
+  const receivers = new Map<string, Set<string>>();
+  for (const { fact } of events) {
+    if (fact.type !== 'MessageSent') continue;
+    const kind = getMessageName(fact.envelope.message, text);
+    receivers.set(kind, (receivers.get(kind) ?? new Set<string>()).add(name(fact.envelope.to)));
+  }
+  const sentences = [...receivers].map(([kind, hosts]) => text.workbench.sends(kind, [...hosts].join(', ')));
+  if (name.isLesson !== true && events.some(setsElectionTimer)) sentences.push(text.workbench.restartsTimer);
+  if (events.some(({ fact }) => fact.type === 'MessagesHeldBack')) sentences.push(text.workbench.waitsForDisk);
+  return sentences.join(text.betweenSentences);
+}

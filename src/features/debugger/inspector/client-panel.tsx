@@ -1,0 +1,223 @@
+import { memo } from 'react';
+import { List } from '../../../base/list.ts';
+import { formatMs } from '../../../base/time.ts';
+import { formatOperation } from '../../../engine/cluster/command-text.ts';
+import type {
+  ClientMember,
+  FinishedOperation,
+  PendingOperation,
+  QueuedOperation,
+} from '../../../engine/cluster/types.ts';
+import { buildClientHistory, listClients } from '../../../engine/safety/history.ts';
+import type { Violation } from '../../../engine/safety/invariants.ts';
+import {
+  InspectorHeader,
+  InspectorSection,
+  useShowMoreList,
+} from '../../../page/controls/inspector/inspector-components.tsx';
+import { useAppState, useWorldAtCursor } from '../../../page/store/hooks.ts';
+import { currentTimeline } from '../../../page/store/store.ts';
+import { useHostNamer, useText } from '../../../page/store/text.ts';
+import { formatCommandResult } from '../../../texts/describe/message.ts';
+import { describeViolationDetails } from '../../../texts/describe/violations.ts';
+import { layOutOperationHistory, type OperationHistoryLayout } from '../breakpoints/plot.ts';
+
+const MAX_LISTED_OPERATIONS = 20;
+
+/** Details panel for a client: its pending operations and the outcomes of its finished ones. */
+export function ClientPanel({ client }: { readonly client: ClientMember }) {
+  const { inspector } = useText();
+  const name = useHostNamer();
+  const finished = listRecentOperations(client);
+  const [waiting, more] = useShowMoreList([...client.pending, ...client.queued]);
+
+  return (
+    <>
+      <InspectorHeader title={name(client.address)} />
+      {client.session > 0 && (
+        <p className="insp-note">
+          {client.sessionExpired ? inspector.sessionExpired(client.session) : inspector.session(client.session)}
+        </p>
+      )}
+      <InspectorSection title={inspector.pending}>
+        {waiting.length === 0 ? (
+          <p className="insp-note">{inspector.nothingPending}</p>
+        ) : (
+          <ul className="insp-operations">
+            {waiting.map((operation) => (
+              <PendingItem key={operation.request} operation={operation} />
+            ))}
+          </ul>
+        )}
+        {more}
+      </InspectorSection>
+      <InspectorSection title={inspector.finished}>
+        {finished.length === 0 ? (
+          <p className="insp-note">{inspector.nothingFinished}</p>
+        ) : (
+          <ul className="insp-operations">
+            {finished.map((operation) => (
+              <FinishedItem key={operation.request} operation={operation} />
+            ))}
+          </ul>
+        )}
+      </InspectorSection>
+      <HistorySection />
+    </>
+  );
+}
+
+function listRecentOperations(client: ClientMember): FinishedOperation[] {
+  const { finished } = client;
+  const shown: FinishedOperation[] = [];
+  for (let index = finished.length - 1; index >= 0 && shown.length < MAX_LISTED_OPERATIONS; index--) {
+    const operation = finished.get(index);
+    if (operation !== undefined) shown.push(operation);
+  }
+  return shown;
+}
+
+function PendingItem({ operation }: { readonly operation: PendingOperation | QueuedOperation }) {
+  const { inspector } = useText();
+  const name = useHostNamer();
+  if ('order' in operation)
+    return (
+      <li>
+        <code>{formatOperation(operation.order.operation)}</code> <span>{inspector.waitsForSession}</span>
+      </li>
+    );
+  return (
+    <li>
+      <code>{formatOperation(operation.operation)}</code>{' '}
+      <span>{operation.resting ? inspector.rests : inspector.asks(name(operation.server))}</span>
+      {operation.retries > 0 && <span>{inspector.attempt(operation.retries)}</span>}
+    </li>
+  );
+}
+
+function FinishedItem({ operation }: { readonly operation: FinishedOperation }) {
+  const texts = useText();
+  const { inspector, common } = texts;
+  const { outcome, result, index, term, read, startedAtUs, finishedAtUs } = operation;
+  const logPosition = read === undefined ? inspector.at(index, term) : inspector.readAt(index, read);
+  const line = useHostNamer().script?.findLine(operation.startedStep) ?? null;
+  const when = line === null ? inspector.took(formatMs(finishedAtUs - startedAtUs)) : texts.transport.line(line);
+  return (
+    <li>
+      <code>{formatOperation(operation.operation)}</code>
+      <b className={`outcome-${outcome}`}>{inspector.outcomes[outcome]}</b>
+      <span>
+        {outcome === 'ok' && result !== null
+          ? [formatCommandResult(result, texts), logPosition, when].join(common.signs.part)
+          : texts.reasons[operation.reason]}
+      </span>
+      {operation.retries > 0 && <span>{inspector.attempt(operation.retries)}</span>}
+    </li>
+  );
+}
+
+const MAX_SPANS = 24;
+const LANE_HEIGHT = 14;
+const WIDTH = 260;
+const LABEL_WIDTH = 26;
+
+/** Shows the time span of each client operation so far, and whether the history is linearizable. */
+function HistorySection() {
+  const { world } = useWorldAtCursor();
+  const { violations, staleReads } = useAppState(currentTimeline);
+  const { inspector } = useText();
+  const clients = listClients(world.hosts);
+  if (clients.every(({ finished, pending }) => finished.length + pending.size === 0)) return null;
+  const broken = violations.findLast(
+    (violation) => violation.step <= world.step && violation.invariant === 'linearizability',
+  );
+  const stale = staleReads.findLast((read) => read.step <= world.step);
+  return (
+    <InspectorSection title={inspector.history}>
+      <History clients={clients} nowUs={world.nowUs} />
+      {broken !== undefined && <ConsistencyViolationNote found={broken} />}
+      {stale !== undefined && <ConsistencyViolationNote found={stale} />}
+      {broken === undefined && stale === undefined && <p className="insp-note">{inspector.linearizable}</p>}
+    </InspectorSection>
+  );
+}
+
+/** Describes a response that contradicts another one, and the setting that permits this, if any. */
+export function ConsistencyViolationNote({ found }: { readonly found: Violation }) {
+  const texts = useText();
+  const { allowances } = texts;
+  const name = useHostNamer();
+  const { allowedBy } = found;
+  return (
+    <>
+      <p className={allowedBy === undefined ? 'insp-broken' : 'insp-note'}>
+        {describeViolationDetails(found, name, texts)}
+      </p>
+      {allowedBy !== undefined && <p className="insp-note">{allowances[allowedBy]}</p>}
+    </>
+  );
+}
+
+interface HistoryProps {
+  readonly clients: readonly ClientMember[];
+  readonly nowUs: number;
+}
+
+/** Keeps only the last finished operations. They include those that started last, and a long run can have 100,000. */
+function withRecentOperations(client: ClientMember): ClientMember {
+  const { finished } = client;
+  return { ...client, finished: List.of(finished.toArray(Math.max(0, finished.length - 1000))) };
+}
+
+/** Memoized so that it re-renders only when a client's state changes. */
+const History = memo(
+  function History({ clients, nowUs }: HistoryProps) {
+    return (
+      <Strip strip={layOutOperationHistory(buildClientHistory(clients.map(withRecentOperations)), nowUs, MAX_SPANS)} />
+    );
+  },
+  (previous, next) =>
+    previous.clients.length === next.clients.length &&
+    next.clients.every((client, index) => client === previous.clients[index]),
+);
+
+function Strip({ strip }: { readonly strip: OperationHistoryLayout }) {
+  const texts = useText();
+  const { inspector } = texts;
+  const name = useHostNamer();
+  const { clients, spans } = strip;
+
+  return (
+    <svg
+      className="history-strip"
+      viewBox={`0 0 ${LABEL_WIDTH + WIDTH} ${clients.length * LANE_HEIGHT}`}
+      role="img"
+      aria-label={inspector.history}
+    >
+      {clients.map((client, lane) => (
+        <text key={client} x={0} y={lane * LANE_HEIGHT + 10}>
+          {name(client)}
+        </text>
+      ))}
+      {spans.map(({ call, lane, start, end, isOpen }) => (
+        <rect
+          key={`${call.client} ${call.request}`}
+          className={isOpen ? 'history-span open' : 'history-span'}
+          x={LABEL_WIDTH + start * WIDTH}
+          y={lane * LANE_HEIGHT + 3}
+          width={Math.max(2, (end - start) * WIDTH)}
+          height={LANE_HEIGHT - 6}
+          rx={2}
+        >
+          <title>
+            {inspector.span(
+              name(call.client),
+              formatOperation(call.operation),
+              call.result === null ? inspector.outcomes.unknown : formatCommandResult(call.result, texts),
+            )}
+          </title>
+        </rect>
+      ))}
+    </svg>
+  );
+}

@@ -1,0 +1,148 @@
+import { useLayoutEffect, useMemo, useRef } from 'react';
+import { assertNever } from '../../../base/assert.ts';
+import { runToCompletion } from '../../../base/work.ts';
+import { formatCommand } from '../../../engine/cluster/command-text.ts';
+import { listServerHosts } from '../../../engine/cluster/hosts.ts';
+import type { ClusterHost } from '../../../engine/cluster/types.ts';
+import { HistoryList } from '../../../page/commands/history-list.tsx';
+import { Button } from '../../../page/controls/button.tsx';
+import { useDeferredIfRunIsLong, useDisplayedStep } from '../../../page/controls/displayed-step.ts';
+import { InspectorHeader, NameValueSection } from '../../../page/controls/inspector/inspector-components.tsx';
+import { lazyComponent } from '../../../page/controls/lazy-component.ts';
+import { useLayout } from '../../../page/layout/use-layout.ts';
+import { isAwaitingAnswer } from '../../../page/scene/quiz.ts';
+import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../../../page/store/hooks.ts';
+import { appStore, findVisibleStep } from '../../../page/store/store.ts';
+import { useHostNamer, useText } from '../../../page/store/text.ts';
+import type { Selection } from '../../../page/store/view-types.ts';
+import { judgeCommitment, surveyStartingLogs } from '../../../run/logs/entry-verdict.ts';
+import type { Messages } from '../../../texts/index.ts';
+import { EventPanel } from '../event/event-panel.tsx';
+import { FollowBar } from '../story/follow-bar.tsx';
+import { ClientPanel } from './client-panel.tsx';
+import { LinkPanel, MessagePanel } from './message-panel.tsx';
+import { ProcessPanel, ServerPanel } from './server-panel.tsx';
+
+const WhyNotPanel = lazyComponent(() => import('../../why-not/view/why-not-panel.tsx'));
+
+/** The Details panel. Shows, in order of priority: an open "why not?" question, the selection, or the current event. */
+export default function Inspector() {
+  const { inspector } = useText();
+  const selection = useDeferredIfRunIsLong(useAppState((state) => state.selection));
+  const question = useAppState((state) => state.whyNot);
+  const box = useRef<HTMLElement>(null);
+  const { isDebugging } = useLayout();
+
+  // Scroll to the top when the subject changes. Stepping keeps the scroll position, so a value can be followed.
+  const subject = question ?? selection;
+  const shown = useRef(subject);
+  useLayoutEffect(() => {
+    if (box.current !== null && shown.current !== subject) box.current.scrollTop = 0;
+    shown.current = subject;
+  }, [subject]);
+
+  return (
+    <aside ref={box} className="inspector" aria-label={inspector.region}>
+      {question !== null ? (
+        <WhyNotPanel key={JSON.stringify(question)} question={question} />
+      ) : (
+        <>
+          {isDebugging && <FollowBar />}
+          {selection !== null && selection.kind !== 'event' && (
+            <p className="text-buttons insp-back">
+              <Button onClick={() => appStore.getState().select(null)}>{inspector.back}</Button>
+            </p>
+          )}
+          {selection === null ? <CurrentEvent /> : <Selected selection={selection} />}
+        </>
+      )}
+    </aside>
+  );
+}
+
+function CurrentEvent() {
+  const { timeline, step: cursorStep } = useDisplayedStep();
+  const step = useAppState((state) => findVisibleStep(state, cursorStep, -1));
+  const i = useAppState(({ selection }) =>
+    selection?.kind === 'event' && selection.step === step ? selection.i : null,
+  );
+  return <EventPanel timeline={timeline} step={step} i={i} />;
+}
+
+function Selected({ selection }: { readonly selection: Selection }) {
+  const { world } = useWorldAtCursor();
+  switch (selection.kind) {
+    case 'server':
+    case 'client': {
+      const host = world.hosts.find((other) => other.address === selection.id);
+      if (host === undefined) return null;
+      if (host.state.kind === 'process') return <ProcessPanel host={host} process={host.state} />;
+      return host.state.kind === 'client' ? <ClientPanel client={host.state} /> : <ServerPanel host={host} />;
+    }
+    case 'link':
+      return <LinkPanel from={selection.from} to={selection.to} />;
+    case 'message':
+      return <MessagePanel messageRef={selection.ref} />;
+    case 'entry':
+      return <EntryPanel index={selection.index} term={selection.term} />;
+    case 'event':
+      return <CurrentEvent />;
+    default:
+      return assertNever(selection);
+  }
+}
+
+/** Details panel for a log entry: its command, which servers store it, and whether it is committed. */
+function EntryPanel({ index, term }: { readonly index: number; readonly term: number }) {
+  const text = useText();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const { inspector } = text;
+  const hidesAnswer = useAppState(isAwaitingAnswer);
+  const isPlaying = useAppState((state) => state.playing);
+  const subject = useMemo(() => ({ index, term }), [index, term]);
+
+  const { spec, commitments: history } = useCurrentTimeline();
+  const moment = { spec, world, committed: history.getActualCommitPoint(spec, world) };
+  const commitment = judgeCommitment(moment, runToCompletion(surveyStartingLogs(spec)), { index, term });
+  const commitments = { yes: inspector.committed, no: inspector.uncommitted, unknown: inspector.mayBeCommitted };
+
+  const servers = listServerHosts(world);
+  const holders = servers.filter((host) => termAt(host, index) === term);
+  const entry = holders.map((host) => entryAt(host, index)).find((found) => found !== undefined);
+
+  return (
+    <>
+      <InspectorHeader
+        title={inspector.entry(index, term)}
+        about={entry === undefined ? text.common.none : formatCommand(entry.command)}
+      />
+      {!hidesAnswer && <p className="insp-why">{commitments[commitment]}</p>}
+      {!hidesAnswer && !isPlaying && <HistoryList subject={subject} />}
+      <NameValueSection
+        title={inspector.hasIt}
+        end={inspector.storedBy(holders.length, servers.length)}
+        rows={servers.map((host) => [name(host.address), describeEntryStatus(host, index, term, text)])}
+      />
+    </>
+  );
+}
+
+function termAt({ state }: ClusterHost, index: number): number | undefined {
+  return state.kind === 'server' ? state.raft.log.termAt(index) : undefined;
+}
+
+function entryAt({ state }: ClusterHost, index: number) {
+  return state.kind === 'server' ? state.raft.log.entryAt(index) : undefined;
+}
+
+function describeEntryStatus(host: ClusterHost, index: number, term: number, { inspector }: Messages): string {
+  if (host.state.kind !== 'server') return '';
+  const { raft } = host.state;
+  const own = raft.log.termAt(index);
+  if (own === undefined) return inspector.hasNone;
+  if (own !== term) return inspector.hasOther(own);
+  if (raft.lastApplied >= index) return inspector.applied;
+  if (raft.commitIndex >= index) return inspector.knows;
+  return host.disk?.log.termAt(index) === term ? inspector.onDisk : inspector.ahead;
+}

@@ -1,0 +1,269 @@
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { lowerBound } from '../../../base/arrays.ts';
+import type { TraceEvent } from '../../../engine/cluster/types.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { type ScanProgress, ScanProgressBar, useScans } from '../../../page/controls/scan-progress.tsx';
+import { useWork } from '../../../page/controls/use-work.ts';
+import { useAppState } from '../../../page/store/hooks.ts';
+import { getQueryServers } from '../../../page/store/query-servers.ts';
+import { appStore } from '../../../page/store/store.ts';
+import { useText, useTextContext } from '../../../page/store/text.ts';
+import { clearFocusRequest } from '../../../page/store/view-actions.ts';
+import { Icon } from '../../../picture/marks/icons.tsx';
+import { parseCondition, type Query } from '../../../run/query/compile.ts';
+import { getQueryCompletions } from '../../../run/query/complete.ts';
+import type { QueryScope } from '../../../run/query/scope.ts';
+import type { QueryServers } from '../../../run/query/server-names.ts';
+import type { QueryProblem } from '../../../run/query/syntax.ts';
+import { getHitScan, IncrementalScan } from '../../../run/timeline/query-scan.ts';
+import type { Timeline } from '../../../run/timeline/timeline.ts';
+import { describeEvent } from '../../../texts/describe/events.ts';
+import { describeQueryError } from '../../../texts/describe/problems.ts';
+import type { Messages } from '../../../texts/index.ts';
+import type { HostNamer } from '../../../texts/types.ts';
+import { SamplingSearch } from '../model/sampling-search.ts';
+import type { ListedEvent } from './story-sheet.ts';
+
+const MAX_COMPLETIONS = 12;
+const NO_HITS: readonly ListedEvent[] = [];
+
+interface SearchState {
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+  readonly problem: QueryProblem | null;
+  readonly servers: QueryServers;
+  /** Number of hits, or null if no search is active. */
+  readonly count: number | null;
+  readonly scanning: ScanProgress;
+  /** The hits within the story's window. The list stays the same object for as long as it has the same hits. */
+  readonly hits: readonly ListedEvent[];
+  /** Seeks to the next or previous hit, wrapping around. */
+  readonly go: (direction: 1 | -1) => void;
+}
+
+/** Searches all events of a run for words or a condition. */
+export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: number): SearchState {
+  const { text, name } = useTextContext();
+  const [value, onChange] = useState('');
+  const { search, problem } = useMemo(
+    () => parseEventSearch(value, timeline, text, name),
+    [value, timeline, text, name],
+  );
+
+  const scanning = useScans(search === null ? [] : [search.scan], timeline.steps);
+  const sample = useMemo(() => (search === null ? null : () => search.glance.search()), [search]);
+  useWork(sample, { isPaused: scanning.progress === 1 || scanning.isStopped, renderSliceMs: 0 });
+
+  const found = search?.scan.hits ?? NO_HITS;
+  // The sampling finds hits in steps that the full scan has not reached yet.
+  const ahead = search?.glance.hits.filter(({ step }) => step > search.scan.step) ?? NO_HITS;
+  const findFirst = (step: number): number => lowerBound(0, found.length, (nth) => (found[nth]?.step ?? 0) < step);
+  const from = findFirst(firstStep);
+  const to = findFirst(lastStep + 1);
+  const hits = useMemo(
+    () => (search === null || from === to ? NO_HITS : found.slice(from, to).map(search.toListed)),
+    [search, found, from, to],
+  );
+
+  const go = (direction: 1 | -1): void => {
+    const { cursor, seekStep, select } = appStore.getState();
+    const next =
+      found[findFirst(cursor.step + 1)] ?? ahead.find(({ step }) => step > cursor.step) ?? found[0] ?? ahead[0];
+    const previous =
+      ahead.findLast(({ step }) => step < cursor.step) ??
+      found[findFirst(cursor.step) - 1] ??
+      ahead.at(-1) ??
+      found.at(-1);
+    const hit = direction === 1 ? next : previous;
+    if (hit === undefined || search === null) return;
+    const { step, i } = search.toListed(hit);
+    seekStep(step);
+    select(i < 0 ? null : { kind: 'event', step, i });
+  };
+
+  const count = search === null ? null : found.length + ahead.length;
+  return { value, onChange, problem, servers: getQueryServers(timeline, name), count, scanning, hits, go };
+}
+
+export function EventSearchField({ search }: { readonly search: SearchState }) {
+  const { value, onChange, problem, servers, count, scanning, go } = search;
+  const text = useText();
+  const { events } = text;
+  const input = useRef<HTMLInputElement>(null);
+  const [caret, setCaret] = useState(0);
+  const id = useId();
+  useFocusOnRequest(input);
+
+  const { from, words } = getQueryCompletions(value, caret, servers);
+  const before = value.slice(0, from);
+  const completions = before === '' && value === '' ? [] : words.slice(0, MAX_COMPLETIONS);
+
+  return (
+    <>
+      <input
+        ref={input}
+        type="search"
+        className="text-input"
+        list={`${id}-words`}
+        aria-label={events.search}
+        aria-invalid={problem !== null}
+        aria-describedby={`${id}-said`}
+        placeholder={events.find}
+        title={events.searchExample}
+        autoComplete="off"
+        spellCheck={false}
+        value={value}
+        onChange={({ target }) => {
+          onChange(target.value);
+          setCaret(target.selectionStart ?? target.value.length);
+        }}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') go(event.shiftKey ? -1 : 1);
+          if (event.key === 'Escape' && value !== '') onChange('');
+        }}
+      />
+      <datalist id={`${id}-words`}>
+        {completions.map((word) => (
+          <option key={word} value={before + word} />
+        ))}
+      </datalist>
+      <p id={`${id}-said`} role="status" className="query-problem">
+        {problem !== null && (
+          <>
+            <mark>{value.slice(problem.at, problem.at + Math.max(1, problem.length)) || '…'}</mark>{' '}
+            {describeQueryError(problem, text)}
+          </>
+        )}
+        {problem === null && count !== null && events.found(count)}
+      </p>
+      {count !== null && count > 0 && (
+        <span className="story-hits">
+          <Button aria-label={events.previous} onClick={() => go(-1)}>
+            <Icon name="previous" />
+          </Button>
+          <Button aria-label={events.next} onClick={() => go(1)}>
+            <Icon name="next" />
+          </Button>
+        </span>
+      )}
+      {count !== null && <ScanProgressBar scanning={scanning} />}
+    </>
+  );
+}
+
+function useFocusOnRequest(input: { readonly current: HTMLInputElement | null }): void {
+  const isRequested = useAppState((state) => state.requestedField === 'eventSearch');
+  useEffect(() => {
+    if (!isRequested) return;
+    input.current?.focus();
+    input.current?.select();
+    clearFocusRequest();
+  }, [input, isRequested]);
+}
+
+/** A running search and its results so far. */
+interface EventSearch {
+  readonly scan: IncrementalScan & { readonly hits: readonly ListedEvent[] };
+  readonly glance: SamplingSearch;
+  readonly toListed: (hit: ListedEvent) => ListedEvent;
+}
+
+/** Input that matches this pattern is parsed as a condition. Other input is a full-text search. */
+const CONDITION_SYNTAX = /==|!=|<|>|&&|\|\||^\s*!|\b(?:leader|any|all|broken)\(/;
+
+/**
+ * Parses search input as either a query-language condition or words to find in event descriptions. Returns the search,
+ * or the parse error of an invalid condition.
+ */
+export function parseEventSearch(
+  value: string,
+  timeline: Timeline,
+  text: Messages,
+  name: HostNamer,
+): { readonly search: EventSearch | null; readonly problem: QueryProblem | null } {
+  const words = value.toLowerCase().split(/\s+/).filter(Boolean);
+  if (words.length === 0) return { search: null, problem: null };
+
+  if (!CONDITION_SYNTAX.test(value) && value.trim() !== 'logsDiffer') {
+    const scan = new WordScan(timeline, words, (event) => getSearchText(event, text, name));
+    const glance = new SamplingSearch(timeline, EVERY_EVENT, (step) => {
+      let hits: ListedEvent[] = [];
+      timeline.visitEvents(step, step, (_, events) => (hits = scan.findHits(events.slice(0, EVENT_BATCH_SIZE))));
+      return hits;
+    });
+    return { search: createSearch(scan, glance), problem: null };
+  }
+
+  const parsed = parseCondition(value, getQueryServers(timeline, name));
+  if ('problem' in parsed) return { search: null, problem: parsed.problem };
+  return {
+    search: createSearch(getHitScan(timeline, parsed.query), new SamplingSearch(timeline, parsed.query)),
+    problem: null,
+  };
+}
+
+/** A condition on the state matches a whole step rather than one of its events. */
+function createSearch(scan: EventSearch['scan'], glance: SamplingSearch): EventSearch {
+  return { scan, glance, toListed: ({ step, i }) => ({ step, i: scan.query.usesEvents ? i : -1 }) };
+}
+
+function getSearchText(event: TraceEvent, text: Messages, name: HostNamer): string {
+  const { title, sentence } = describeEvent(event, name, text, null);
+  return `#${event.step} ${event.fact.type} ${title} ${sentence}`.toLowerCase();
+}
+
+const EVERY_EVENT: Query = {
+  source: '',
+  kind: 'flag',
+  claim: null,
+  usesEvents: true,
+  usesViolations: false,
+  usesChanges: false,
+  usesEveryStep: true,
+  narrowed: { server: null, kinds: null },
+  read: () => true,
+};
+
+/** Number of events formatted per batch, which takes a few milliseconds. A single step can have 10,000 events. */
+const EVENT_BATCH_SIZE = 1000;
+
+/** Finds the events whose description contains all the given words. */
+class WordScan extends IncrementalScan {
+  readonly hits: ListedEvent[] = [];
+  private readonly words: readonly string[];
+  private readonly getSearchText: (event: TraceEvent) => string;
+  /** Events after step `readTo` that are replayed but not yet searched, and the hits among those already searched. */
+  private readonly unread: TraceEvent[] = [];
+  private readonly found: ListedEvent[] = [];
+  private readTo = -1;
+
+  constructor(timeline: Timeline, words: readonly string[], getSearchText: (event: TraceEvent) => string) {
+    super(timeline, EVERY_EVENT);
+    this.words = words;
+    this.getSearchText = getSearchText;
+  }
+
+  override get step(): number {
+    return this.readTo;
+  }
+
+  override scanTo(step: number, most?: number): boolean {
+    if (this.unread.length === 0) super.scanTo(step, most);
+    this.found.push(...this.findHits(this.unread.splice(0, EVENT_BATCH_SIZE)));
+    if (this.unread.length > 0) return false;
+    for (const hit of this.found.splice(0)) this.hits.push(hit);
+    this.readTo = super.step;
+    return this.readTo >= step;
+  }
+
+  protected visit(_: QueryScope, events: readonly TraceEvent[]): undefined {
+    for (const event of events) this.unread.push(event);
+  }
+
+  findHits(events: readonly TraceEvent[]): ListedEvent[] {
+    return events.flatMap((event) => {
+      const searchText = this.getSearchText(event);
+      return this.words.every((word) => searchText.includes(word)) ? { step: event.step, i: event.i } : [];
+    });
+  }
+}

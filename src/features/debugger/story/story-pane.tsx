@@ -1,0 +1,179 @@
+import '../../../page/controls/controls.css';
+import { useMemo, useState } from 'react';
+import { Button } from '../../../page/controls/button.tsx';
+import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
+import { lazyComponent } from '../../../page/controls/lazy-component.ts';
+import { useLayout } from '../../../page/layout/use-layout.ts';
+import { getHiddenValues } from '../../../page/scene/focus.ts';
+import { findOtherVersion } from '../../../page/store/branching.ts';
+import { compareWith } from '../../../page/store/comparison.ts';
+import { useAppState } from '../../../page/store/hooks.ts';
+import { getSteppedLine } from '../../../page/store/script.ts';
+import { currentBranch, findVisibleStep, showsEveryEvent } from '../../../page/store/store.ts';
+import { useText } from '../../../page/store/text.ts';
+import { clearStorySubject, showEveryEvent } from '../../../page/store/view-actions.ts';
+import { hidesServerState } from '../../../run/questions/hidden-values.ts';
+import { createItemLocator } from '../../../run/story/navigation.ts';
+import { buildStory, listStepNumbers, type Story, type StoryItem } from '../../../run/story/story.ts';
+import { isScaffoldingStep } from '../../../run/timeline/source-map.ts';
+import { OmittedActions } from '../what-ifs/omitted-actions.tsx';
+import { EventSearchField, useEventSearch } from './event-search.tsx';
+import type { ListedEvent } from './story-sheet.ts';
+import { StoryView } from './story-view.tsx';
+import { useStoryWindow } from './story-window.ts';
+
+const ChoicesPanel = lazyComponent(() => import('../event/choices-panel.tsx'));
+
+/** The story of the current run. Any of its rows might answer a question that hides something in the picture. */
+export default function StoryPane() {
+  const { hidden } = useText().workbench;
+  const values = useAppState(getHiddenValues);
+  return values.commitment || hidesServerState(values) ? <p className="story-hidden">{hidden}</p> : <OpenStory />;
+}
+
+/** Identifies an item while the run grows. */
+function getItemKey(item: StoryItem): number {
+  return item.kind === 'quiet' ? -1 - item.fromUs : Math.min(...listStepNumbers(item));
+}
+
+function toggle(keys: ReadonlySet<number>, key: number): ReadonlySet<number> {
+  return new Set(keys.has(key) ? [...keys].filter((other) => other !== key) : [...keys, key]);
+}
+
+function OpenStory() {
+  const { workbench } = useText();
+  const { hasPaneControls } = useLayout();
+  const displayed = useDisplayedStep();
+  const { timeline } = displayed;
+  const step = useAppState((state) => findVisibleStep(state, displayed.step, -1));
+  const { run, firstStep, lastStep, showEarlier, showLater } = useStoryWindow(displayed);
+  const subjectStep = useAppState(({ storySubject }) =>
+    storySubject?.timeline === timeline ? storySubject.step : null,
+  );
+  const isChoosing = useAppState((state) => state.isChoosing);
+  const stepsByLines = useAppState((state) => getSteppedLine(state) !== null);
+  const isPlaying = useAppState((state) => state.playing);
+  const showsEvery = useAppState(showsEveryEvent);
+  const [openFolds, setOpenFolds] = useState<ReadonlySet<number>>(new Set());
+  const [openItems, setOpenItems] = useState<ReadonlySet<number>>(new Set());
+
+  const story = useMemo(() => {
+    const subject = subjectStep === null ? null : ({ kind: 'event', step: subjectStep } as const);
+    return buildStory(run, { firstStep, lastStep, subject, openFolds });
+  }, [run, firstStep, lastStep, subjectStep, openFolds]);
+
+  const search = useEventSearch(run, firstStep, lastStep);
+  const { hits } = search;
+  const hasRow = useMemo(
+    () => step === 0 || story.items.some((item) => listStepNumbers(item).includes(step)),
+    [story, step],
+  );
+  // A step without a row gets a line while the cursor is on it.
+  const ownStep =
+    hasRow || isPlaying || stepsByLines || !hasPaneControls || step < firstStep || step > lastStep ? null : step;
+  const events = useMemo(
+    () =>
+      listEvents(story, lastStep, {
+        hits,
+        ownStep,
+        showsScaffolding: showsEvery,
+        isListed: (item) => showsEvery || (item !== undefined && openItems.has(getItemKey(item))),
+      }),
+    [story, lastStep, hits, ownStep, showsEvery, openItems],
+  );
+
+  const open = (item: StoryItem): void => {
+    if (item.kind === 'fold') setOpenFolds(toggle(openFolds, getItemKey(item)));
+    else if (hasPaneControls) setOpenItems(toggle(openItems, getItemKey(item)));
+  };
+
+  return (
+    <div className="story-pane">
+      {hasPaneControls && (
+        <div className="story-tools text-buttons">
+          <EventSearchField search={search} />
+          <label>
+            <input type="checkbox" checked={showsEvery} onChange={() => showEveryEvent(!showsEvery)} />
+            {workbench.everyEvent}
+          </label>
+        </div>
+      )}
+      {hasPaneControls && <StoryContext subjectStep={subjectStep} />}
+      <StoryView
+        story={story}
+        step={step}
+        events={events}
+        onOpen={open}
+        isOpen={(item) => item.kind !== 'fold' && (showsEvery || openItems.has(getItemKey(item)))}
+        before={<PageButton label={workbench.earlier} onClick={showEarlier} />}
+        after={
+          <>
+            <PageButton label={workbench.later} onClick={showLater} />
+            {hasPaneControls && showLater === null && <OmittedActions run={run} />}
+          </>
+        }
+      />
+      {isChoosing && <ChoicesPanel />}
+    </div>
+  );
+}
+
+interface Listing {
+  readonly hits: readonly ListedEvent[];
+  readonly ownStep: number | null;
+  readonly showsScaffolding: boolean;
+  /** Whether all events of an item are listed. The steps before the first item have none. */
+  readonly isListed: (item: StoryItem | undefined) => boolean;
+}
+
+/** Lists a step's search hits, or else its principal event if that is wanted. */
+function listEvents(story: Story, lastStep: number, listing: Listing): ListedEvent[] {
+  const { hits, ownStep, showsScaffolding, isListed } = listing;
+  const locate = createItemLocator(story);
+  const listed = [undefined, ...story.items].map(isListed);
+  const found = new Set(hits.map(({ step }) => step));
+  const steps = Array.from({ length: lastStep - story.firstStep + 1 }, (_, offset) => story.firstStep + offset);
+  const visible = showsScaffolding ? steps : steps.filter((step) => !isScaffoldingStep(story.timeline.spec, step));
+  const wanted = visible.filter((step) => !found.has(step) && (step === ownStep || listed[locate(step) + 1] === true));
+  return [...hits, ...wanted.map((step) => ({ step, i: -1 }))].sort((a, b) => a.step - b.step);
+}
+
+function PageButton({ label, onClick }: { readonly label: string; readonly onClick: (() => void) | null }) {
+  return (
+    onClick && (
+      <Button className="quiet story-page" onClick={onClick}>
+        {label}
+      </Button>
+    )
+  );
+}
+
+/** Names the story's subject and the what-if, each with the way out of it. */
+function StoryContext({ subjectStep }: { readonly subjectStep: number | null }) {
+  const { workbench, branches } = useText();
+  const { name, parent } = useAppState(currentBranch);
+  const version = useAppState(findOtherVersion);
+
+  return (
+    <p className="story-context text-buttons">
+      {parent !== null && (
+        <>
+          <span>{workbench.whatIf(name)}</span>
+          <Button onClick={() => compareWith(parent)}>{branches.compare}</Button>
+        </>
+      )}
+      {parent === null && version !== null && (
+        <>
+          <span>{workbench.otherVersion}</span>
+          <Button onClick={() => compareWith(version.id)}>{branches.compare}</Button>
+        </>
+      )}
+      {subjectStep !== null && (
+        <>
+          <span>{workbench.about(subjectStep)}</span>
+          <Button onClick={clearStorySubject}>{workbench.wholeStory}</Button>
+        </>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,11 @@
+import { ModalDialog } from '../../../page/controls/modal-dialog.tsx';
+import { useText } from '../../../page/store/text.ts';
+import WhatIfsPane from './what-ifs-pane.tsx';
+
+export default function BranchesDialog() {
+  return (
+    <ModalDialog title={useText().branches.title} wide>
+      <WhatIfsPane />
+    </ModalDialog>
+  );
+}

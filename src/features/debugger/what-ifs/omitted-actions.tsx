@@ -1,0 +1,58 @@
+import { usToMs } from '../../../base/time.ts';
+import type { ClusterPlacedAction } from '../../../engine/cluster/types.ts';
+import { useShowMoreList } from '../../../page/controls/inspector/inspector-components.tsx';
+import { editActions } from '../../../page/store/action-edit.ts';
+import { useAppState } from '../../../page/store/hooks.ts';
+import { currentBranch } from '../../../page/store/store.ts';
+import { useTextContext } from '../../../page/store/text.ts';
+import { listActionsInRunOrder } from '../../../run/timeline/edit.ts';
+import { toLeftOutLapse } from '../../../run/timeline/lapsed-actions.ts';
+import type { Timeline } from '../../../run/timeline/timeline.ts';
+import { describeLapsedAction, describeUserAction } from '../../../texts/describe/actions.ts';
+import { canTellFuture } from '../story/story-window.ts';
+
+/** The actions that have no place in the story: switched off, not reached, or left out by other settings. */
+export function OmittedActions({ run }: { readonly run: Timeline }) {
+  const { text, name } = useTextContext();
+  const labels = text.branches;
+  const { leftOut = [] } = useAppState(currentBranch);
+  const showsFuture = useAppState(canTellFuture);
+
+  const omitted = listActionsInRunOrder(run).filter(
+    ({ placed, step }) => step === null && (showsFuture || placed.off === true),
+  );
+  const [shown, more] = useShowMoreList(omitted);
+  if (omitted.length + leftOut.length === 0) return null;
+
+  const toggle = (placed: ClusterPlacedAction, description: string): void => {
+    const { off = false, ...on } = placed;
+    editActions(new Map([[placed, [off ? on : { ...on, off: true }]]]), labels[off ? 'with' : 'without'](description));
+  };
+  const describeTime = ({ place }: ClusterPlacedAction): string => {
+    if ('atUs' in place) return labels.at(String(usToMs(place.atUs)));
+    return 'when' in place ? labels.waits : labels.after(place.afterStep);
+  };
+
+  return (
+    <section className="story-omitted" aria-label={labels.notDone}>
+      <h3>{labels.notDone}</h3>
+      {shown.map(({ placed }) => {
+        const description = describeUserAction(placed.action, name, text);
+        return (
+          <label key={run.spec.actions.indexOf(placed)} className="check">
+            <input type="checkbox" checked={placed.off !== true} onChange={() => toggle(placed, description)} />
+            {description} <small>{describeTime(placed)}</small>
+          </label>
+        );
+      })}
+      {more}
+      {leftOut.length > 0 && (
+        <p>
+          {leftOut
+            .map((action) => describeLapsedAction(toLeftOutLapse(action), name, text))
+            .join(text.betweenSentences)}
+        </p>
+      )}
+    </section>
+  );
+}

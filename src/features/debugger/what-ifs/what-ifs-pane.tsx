@@ -1,0 +1,73 @@
+import { Button } from '../../../page/controls/button.tsx';
+import './branches.css';
+import '../../../page/controls/dialogs.css';
+import { compareWith } from '../../../page/store/comparison.ts';
+import { useAppState } from '../../../page/store/hooks.ts';
+import { appStore } from '../../../page/store/store.ts';
+import { useText } from '../../../page/store/text.ts';
+import type { Branch } from '../../../page/store/types.ts';
+
+/** Lists the branches. Fills and scrolls its container. */
+export default function WhatIfsPane() {
+  const labels = useText().branches;
+  const branches = useAppState((state) => state.branches);
+  return (
+    <div className="what-ifs">
+      {branches.length === 1 && <p className="window-note">{labels.about}</p>}
+      <ul>
+        {branches.map((branch) => (
+          <BranchRow key={branch.id} branch={branch} />
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function BranchRow({ branch }: { readonly branch: Branch }) {
+  const labels = useText().branches;
+  const { id, name, parent, forkStep } = branch;
+  const parentName = useAppState((state) => state.branches.find((other) => other.id === parent)?.name);
+  const isShown = useAppState((state) => state.branchId === id);
+  const { renameBranch, switchBranch, removeBranch } = appStore.getState();
+
+  return (
+    <li className="branch-row">
+      <input
+        className="text-input"
+        aria-label={labels.name(name)}
+        value={name}
+        onChange={(event) => renameBranch(id, event.target.value)}
+        aria-current={isShown ? 'true' : undefined}
+      />
+      {isShown ? (
+        <span>{labels.current}</span>
+      ) : (
+        <span className="text-buttons">
+          <Button
+            aria-label={labels.switchToName(name)}
+            onClick={(event) => {
+              // This button is about to unmount, so move the focus to the input in the same row.
+              event.currentTarget.closest('.branch-row')?.querySelector('input')?.focus();
+              switchBranch(id);
+            }}
+          >
+            {labels.switchTo}
+          </Button>
+          <Button aria-label={labels.compareName(name)} onClick={() => compareWith(id)}>
+            {labels.compare}
+          </Button>
+          <Button
+            aria-label={labels.removeName(name)}
+            onClick={(event) => {
+              event.currentTarget.closest('ul')?.querySelector('input')?.focus();
+              removeBranch(id);
+            }}
+          >
+            {labels.remove}
+          </Button>
+        </span>
+      )}
+      <small>{parentName === undefined ? labels.root : labels.fork(parentName, forkStep)}</small>
+    </li>
+  );
+}

@@ -1,0 +1,230 @@
+import {
+  acceptCompletion,
+  autocompletion,
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
+  moveCompletionSelection,
+} from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, insertNewline, isolateHistory } from '@codemirror/commands';
+import { type Annotation, EditorState, type Extension, Transaction } from '@codemirror/state';
+import { BlockType, EditorView, keymap, lineNumbers, placeholder, type ViewUpdate } from '@codemirror/view';
+import { useLayoutEffect, useRef } from 'react';
+import { clamp } from '../../base/clamp.ts';
+import { useElementSize } from '../../page/controls/use-size.ts';
+import { endTypedEdit } from '../../page/script/editing.ts';
+import { getMoment } from '../../page/script/inserting.ts';
+import { findChange, saveScript } from '../../page/script/saved-scripts.ts';
+import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '../../page/script/typing.ts';
+import { getScriptLine } from '../../page/store/script.ts';
+import { appStore, isPresentationMode } from '../../page/store/store.ts';
+import { useText } from '../../page/store/text.ts';
+import { normalizeLineBreaks } from '../../run/script/source-lines.ts';
+import { searchRuleLines } from '../../texts/describe/rule-search.ts';
+import type { Messages } from '../../texts/index.ts';
+import { type Annotations, annotate, annotationField, hasAnnotations } from './decorations.ts';
+import { listCompletions } from './model/completion.ts';
+
+/** Receives the line that is being typed, or null once the caret has left it. */
+type TypingListener = (line: number | null) => void;
+
+const getCaretLine = ({ doc, selection }: EditorState): number => doc.lineAt(selection.main.head).number;
+
+function complete({ state, pos, explicit }: CompletionContext, texts: Messages): CompletionResult | null {
+  const { text, number, to } = state.doc.lineAt(pos);
+  const typed = text.trimStart();
+  if (pos < to || (typed === '' && !explicit)) return null;
+
+  // The lines above the caret are the same in the store's text, which is compiled already.
+  const before = getMoment(appStore.getState().scriptDraft ?? '', number - 1);
+  const options = before.isInSetup ? completeRule(typed, texts) : [];
+  if (options.length === 0) options.push(...listCompletions(typed, before).map((label) => ({ label })));
+  return { from: to - typed.length, options, filter: false };
+}
+
+/** After `break:`, the user may type what the rule does. */
+function completeRule(typed: string, texts: Messages): Completion[] {
+  const words = /^(?:br|bre|brea|break(?::(.*))?)$/i.exec(typed);
+  if (words === null) return [];
+
+  const rules = searchRuleLines(words[1] ?? '', texts);
+  if (rules.some(({ line }) => line === typed)) return [];
+  return rules.map(({ line, description }) => ({ label: line, detail: description }));
+}
+
+function acceptFirstCompletion(view: EditorView): boolean {
+  return acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view));
+}
+
+/**
+ * Next to a note, the browser misplaces line breaks when it replaces a selection or inserts several lines, as the
+ * clipboard of an on-screen keyboard does. So the editor makes these changes itself.
+ */
+function insertAcrossLines({ inputType, data }: InputEvent, view: EditorView): boolean {
+  if (inputType !== 'insertText' || data === null || view.composing) return false;
+  const text = normalizeLineBreaks(data);
+  if (view.state.selection.main.empty && !text.includes('\n')) return false;
+
+  view.dispatch(view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
+  return true;
+}
+
+/** Gives the keys back to the page. */
+function leave({ dom }: EditorView): boolean {
+  dom.closest('section')?.focus();
+  return true;
+}
+
+function changesOnlyLine({ changes, startState, state }: ViewUpdate, line: number): boolean {
+  const { from, to } = startState.doc.line(line);
+  let isWithinLine = state.doc.lines === startState.doc.lines;
+  changes.iterChangedRanges((start, end) => {
+    if (start < from || end > to) isWithinLine = false;
+  });
+  return isWithinLine;
+}
+
+function reportUpdate(update: ViewUpdate, onTyping: TypingListener): void {
+  const { state, startState, transactions } = update;
+  if (transactions.some((transaction) => transaction.annotation(Transaction.remote) === true)) return;
+
+  const line = getCaretLine(state);
+  const lineBefore = getCaretLine(startState);
+  if (update.docChanged) {
+    const text = state.doc.toString();
+    const isTyping = line === lineBefore && changesOnlyLine(update, line);
+    const isEnter = line === lineBefore + 1 && text.length === startState.doc.length + 1;
+    onTyping(isTyping ? line : null);
+    saveScript(text, startState.doc.toString());
+    void scheduleEdit({ text, line, isTyping, playFrom: isEnter ? lineBefore : undefined });
+  } else if (update.selectionSet && (line !== lineBefore || getScriptLine(appStore.getState()) === null)) {
+    onTyping(null);
+    followCaret(line);
+  }
+}
+
+/** How long leaving the editor may block, so that what the user does next sees the whole text. */
+const MAX_FINISH_MS = 100;
+
+/** Leaving a half-typed line ends it, so that a link has the whole text. */
+function finishTyping({ state }: EditorView): void {
+  finishPendingEdit(MAX_FINISH_MS);
+  const { scriptDraft, scenario } = appStore.getState();
+  const isBehind = hasPendingEdit() || (scriptDraft !== null && scriptDraft.trimEnd() !== scenario.script?.text);
+  if (isBehind) followCaret(getCaretLine(state));
+  if (!hasPendingEdit()) endTypedEdit();
+}
+
+/** On macOS, CodeMirror binds Control-K to deleting the rest of the line. The page opens the palette with it. */
+export const EDITING_KEYS = defaultKeymap.filter(({ mac }) => mac !== 'Ctrl-k');
+
+/** Scrolling to the caret also reveals the notes below its line, as far as they fit into the editor. */
+function getNoteMargin(view: EditorView): { readonly bottom: number } {
+  const { type } = view.lineBlockAt(view.state.selection.main.head);
+  const notes = typeof type === 'number' ? [] : type.filter((block) => block.type === BlockType.WidgetAfter);
+  const noteHeight = notes.reduce((sum, { height }) => sum + height, 0);
+  return { bottom: clamp(view.scrollDOM.clientHeight - 1.5 * view.defaultLineHeight, 0, noteHeight) };
+}
+
+function createExtensions(texts: Messages, onTyping: TypingListener): Extension {
+  const { actionBar, scriptEditor } = texts;
+  return [
+    lineNumbers(),
+    history(),
+    annotationField,
+    // The editor must count lines as the parser does, or verdicts would stand beside the wrong ones.
+    EditorView.clipboardInputFilter.of(normalizeLineBreaks),
+    placeholder(scriptEditor.placeholder),
+    // Nothing is selected at first, so that Enter ends the line as it was typed.
+    autocompletion({
+      override: [(context) => complete(context, texts)],
+      selectOnOpen: false,
+      icons: false,
+      interactionDelay: 0,
+    }),
+    keymap.of([
+      { key: 'Enter', run: insertNewline },
+      { key: 'Tab', run: acceptFirstCompletion },
+      { key: 'Escape', run: leave },
+      ...EDITING_KEYS,
+      ...historyKeymap,
+    ]),
+    EditorView.lineWrapping,
+    EditorView.scrollMargins.of(getNoteMargin),
+    EditorView.contentAttributes.of({ 'aria-label': actionBar.script, tabindex: '0' }),
+    EditorState.phrases.of({
+      Completions: scriptEditor.completions,
+      'Selection deleted': scriptEditor.selectionDeleted,
+      'Control character': scriptEditor.controlCharacter,
+    }),
+    EditorView.updateListener.of((update) => reportUpdate(update, onTyping)),
+    EditorView.domEventHandlers({
+      beforeinput: insertAcrossLines,
+      // The page opens dropped files.
+      drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0,
+      blur: (_, view) => {
+        onTyping(null);
+        finishTyping(view);
+      },
+    }),
+  ];
+}
+
+/** Each transaction makes the browser lay out the page, so this dispatches at most one. */
+function showInEditor(view: EditorView, text: string, annotations: Annotations): void {
+  const { state } = view;
+  const shown = state.doc.toString();
+  if (shown === text && hasAnnotations(state, annotations)) return;
+
+  const changes = state.changes(findChange(shown, text));
+  const doc = changes.apply(state.doc);
+  const line = clamp(annotations.currentLine ?? getCaretLine(state), 1, doc.lines);
+  const keepsCaret = shown === text && view.hasFocus;
+
+  const transactionAnnotations: Annotation<unknown>[] = [Transaction.remote.of(true)];
+  if (shown !== text) transactionAnnotations.push(isolateHistory.of('full'));
+  view.dispatch({
+    changes,
+    effects: annotate.of(annotations),
+    selection: keepsCaret ? undefined : { anchor: doc.line(line).to },
+    annotations: transactionAnnotations,
+    scrollIntoView: true,
+  });
+}
+
+interface Props extends Annotations {
+  readonly text: string;
+  readonly onTyping: TypingListener;
+}
+
+/** CodeMirror, connected to the store. */
+export function CodeEditor({ text, onTyping, ...annotations }: Props) {
+  const texts = useText();
+  const [box, { height }] = useElementSize<HTMLDivElement>();
+  const editor = useRef<EditorView>(null);
+
+  useLayoutEffect(() => {
+    if (box.current === null) return;
+    const state = appStore.getState();
+    const extensions = createExtensions(texts, onTyping);
+    const view = new EditorView({ parent: box.current, doc: state.scriptDraft ?? '', extensions });
+    editor.current = view;
+
+    // A phone's keyboard would cover the picture, and in a presentation or a playlist the keys belong to the clicker. The
+    // caret is placed first.
+    const isLecture = isPresentationMode(state) || state.source.kind === 'own';
+    if (!isLecture && !matchMedia('(pointer: coarse)').matches) queueMicrotask(() => view.focus());
+    return () => view.destroy();
+  }, [box, texts, onTyping]);
+
+  useLayoutEffect(() => {
+    if (editor.current !== null && !hasPendingEdit()) showInEditor(editor.current, text, annotations);
+  });
+
+  // The suggestions below the editor take their space from it.
+  useLayoutEffect(() => {
+    if (height > 0) editor.current?.dispatch({ scrollIntoView: true });
+  }, [height]);
+
+  return <div ref={box} className="script-editor" />;
+}

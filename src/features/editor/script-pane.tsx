@@ -1,0 +1,241 @@
+import { isAwaitingAnswer } from '../../page/scene/quiz.ts';
+import { hidesAnswers } from '../../page/script/log-answer-state.ts';
+import { getWorldAtCursor } from '../../page/store/hooks.ts';
+import { FIRST_SLICE_MS, getDraft, prepareDraft, tryGetDraft } from '../../page/store/script-drafts.ts';
+import { writeStartingLogs } from '../../run/script/writing/from-run.ts';
+import '../../page/controls/side-pane.css';
+import './script.css';
+import { useEffect, useLayoutEffect, useMemo, useReducer, useState } from 'react';
+import { runToCompletion } from '../../base/work.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { ToolSlot } from '../../page/controls/tool-slot.tsx';
+import { startPresenting } from '../../page/scene/presenting.ts';
+import { editScript, getExample, moveToLine, openText } from '../../page/script/editing.ts';
+import { findInsertion, getMoment, insertAtCurrentLine } from '../../page/script/inserting.ts';
+import { savedScripts } from '../../page/script/saved-scripts.ts';
+import { waitForPaint } from '../../page/script/typing.ts';
+import { useAppState } from '../../page/store/hooks.ts';
+import { closeScriptEditor, getScriptLine } from '../../page/store/script.ts';
+import { appStore, isPresentationMode } from '../../page/store/store.ts';
+import { useText } from '../../page/store/text.ts';
+import type { AppState } from '../../page/store/types.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
+import { EMPTY_SCRIPT, EXAMPLE_SCRIPTS, type ExampleName } from '../../run/script/writing/examples.ts';
+import { listPossibleLines } from '../../run/script/writing/next-lines.ts';
+import { whileBusy } from '../../scheduler/busy.ts';
+import { runWork } from '../../scheduler/run-work.ts';
+import { CodeEditor } from './code-editor.tsx';
+import { listLineExamples } from './model/completion.ts';
+import { useNotes } from './use-notes.ts';
+
+const SHEETS = ['examples', 'help'] as const;
+
+/** The audience sees a verdict only when its line has been played. */
+function getLastRevealedLine(state: AppState): number {
+  const current = isPresentationMode(state) ? getScriptLine(state) : null;
+  if (current === null) return Infinity;
+  return isAwaitingAnswer(state) || state.playing ? current - 1 : current;
+}
+
+function presentFromStart(): void {
+  moveToLine(0);
+  startPresenting('presentation');
+}
+
+/** A mistake in the line that is being typed shows only after a pause this long. */
+const TYPING_PAUSE_MS = 1500;
+
+/** A script that arrives with a scenario is not compiled yet. A long one shows once it is. */
+export default function ScriptPane({ text }: { readonly text: string }) {
+  const language = useAppState((state) => state.language);
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  const isCompiled = tryGetDraft(text, FIRST_SLICE_MS, language) !== null;
+
+  useEffect(() => {
+    if (isCompiled) return;
+    const controller = new AbortController();
+    void prepareDraft(text, controller.signal).then(rerender);
+    return () => controller.abort();
+  }, [text, isCompiled]);
+
+  return isCompiled ? <CompiledPane text={text} /> : <section className="side-pane script-pane" aria-busy="true" />;
+}
+
+/** The script editor, beside the run. */
+function CompiledPane({ text }: { readonly text: string }) {
+  const { actionBar, shell, scriptEditor: labels } = useText();
+  const isPresenting = useAppState(isPresentationMode);
+  const currentLine = useAppState(getScriptLine);
+  const lastRevealed = useAppState(getLastRevealedLine);
+  const [sheet, setSheet] = useState<(typeof SHEETS)[number] | null>(null);
+  const [typedLine, setTypedLine] = useState<number | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new text restarts the pause
+  useEffect(() => {
+    const timer = setTimeout(() => setTypedLine(null), TYPING_PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [text]);
+
+  const script = getDraft(text).script?.compiled ?? null;
+  const isExercise = useAppState(() => hidesAnswers(script));
+  const isSecret = (line: number): boolean =>
+    line > lastRevealed ||
+    (isExercise && script?.lines.some((played) => played.line === line && played.asksAboutLogs) === true);
+  const [textWithOutcome, askForOutcome] = useState<string | null>(null);
+  const revealed = useNotes(text, askForOutcome).filter(({ kind, line }) =>
+    kind === 'mistake' ? line !== typedLine : !isSecret(line),
+  );
+  // In a presentation, the headline has the verdict.
+  const notes = revealed.map((note) =>
+    isPresenting && note.kind !== 'mistake' && note.kind !== 'departed' ? { ...note, message: '' } : note,
+  );
+  const spoken = revealed.findLast(({ line }) => line <= (currentLine ?? 0));
+  const names = script?.names ?? [];
+
+  return (
+    <section className="side-pane script-pane" aria-label={actionBar.script} tabIndex={-1}>
+      <header>
+        <h2>{actionBar.script}</h2>
+        {SHEETS.map((name) => (
+          <Button
+            key={name}
+            className="quiet"
+            aria-expanded={sheet === name}
+            onClick={() => setSheet(sheet === name ? null : name)}
+          >
+            {labels[name]}
+          </Button>
+        ))}
+        {!isPresenting && (
+          <Button className="quiet" onClick={presentFromStart}>
+            {labels.present}
+          </Button>
+        )}
+        <Button className="region-close" aria-label={shell.closePane(actionBar.script)} onClick={closeScriptEditor}>
+          <Icon name="close" size={14} />
+        </Button>
+      </header>
+      {sheet === 'examples' && <Examples onChosen={() => setSheet(null)} />}
+      {sheet === 'help' && <LineHelp names={getMoment(text, 0).writtenNames} />}
+      <CodeEditor text={text} notes={notes} names={names} currentLine={currentLine} onTyping={setTypedLine} />
+      <p className="visually-hidden" role="status">
+        {spoken &&
+          [
+            actionBar.lineOf(spoken.line, Math.max(spoken.line, text.trimEnd().split('\n').length)),
+            spoken.title,
+            spoken.message || labels.done,
+          ].join(' ')}
+      </p>
+      {!isPresenting && sheet === null && text === getExample('takeover') && (
+        <p className="script-hint">{labels.typeLogs}</p>
+      )}
+      {!isExercise && (
+        <>
+          <ToolSlot at="scriptEnd" text={text} asksForOutcome={text === textWithOutcome} edit={editScript} />
+          {!isPresenting && <PossibleLines text={text} currentLine={currentLine ?? Infinity} />}
+        </>
+      )}
+    </section>
+  );
+}
+
+function Examples({ onChosen }: { readonly onChosen: () => void }) {
+  const { actionBar, scriptEditor: labels } = useText();
+  const logs = writeStartingLogs(getWorldAtCursor(appStore.getState()));
+  const saved = savedScripts.get();
+
+  const renderChoice = (label: string, text: string) => {
+    const choose = async (): Promise<void> => {
+      onChosen();
+      await prepareDraft(text);
+      openText(text);
+    };
+    return (
+      <Button key={text} className="quiet" onClick={() => void choose()}>
+        {label}
+      </Button>
+    );
+  };
+
+  return (
+    <div className="script-sheet">
+      {renderChoice(labels.empty, EMPTY_SCRIPT)}
+      {logs !== null && renderChoice(actionBar.fromLogs, logs)}
+      {(Object.keys(EXAMPLE_SCRIPTS) as ExampleName[]).map((name) =>
+        renderChoice(labels.titles[name], getExample(name)),
+      )}
+      {saved.length > 0 && <h3>{labels.saved}</h3>}
+      {saved.map((text) => renderChoice(text.trim().replace(/\n(?:.*\n)*/, ' … '), text))}
+    </div>
+  );
+}
+
+function LineHelp({ names }: { readonly names: readonly string[] }) {
+  const { help, aboutLines, meanings } = useText().scriptEditor;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+    <section className="script-sheet" aria-label={help} tabIndex={0}>
+      <p>{aboutLines}</p>
+      {listLineExamples(names).map(({ kind, examples }) => (
+        <figure key={kind}>
+          <figcaption>{meanings[kind]}</figcaption>
+          <pre>{examples.join('\n')}</pre>
+        </figure>
+      ))}
+    </section>
+  );
+}
+
+/** Trying the lines must not delay the run, so the earlier ones stay until it has been painted, unless `isUrgent`. */
+function usePossibleLines(text: string, position: number, isUrgent: boolean): readonly string[] {
+  const [lines, setLines] = useState<readonly string[]>([]);
+  const urgentLines = useMemo(
+    () => (isUrgent ? runToCompletion(listPossibleLines(getMoment(text, position))) : null),
+    [text, position, isUrgent],
+  );
+  if (urgentLines !== null && urgentLines !== lines) setLines(urgentLines);
+
+  useLayoutEffect(() => {
+    if (isUrgent) return;
+
+    const work = listPossibleLines(getMoment(text, position));
+    const controller = new AbortController();
+    const search = async (): Promise<void> => {
+      await waitForPaint();
+      const found = await runWork(work, { signal: controller.signal });
+      if (found !== undefined) setLines(found);
+    };
+    void whileBusy(search());
+    return () => controller.abort();
+  }, [text, position, isUrgent]);
+
+  return lines;
+}
+
+function PossibleLines({ text, currentLine }: { readonly text: string; readonly currentLine: number }) {
+  const labels = useText().scriptEditor;
+  const insertion = findInsertion(text, currentLine);
+  // After a click the next one may follow at once, and the line must not change under the pointer.
+  const [textAfterClick, setTextAfterClick] = useState<string | null>(null);
+  const possible = usePossibleLines(text, insertion.position, text === textAfterClick);
+  const correction = getDraft(text).corrections.get(insertion.position + 1);
+  const lines = insertion.isInstead && correction !== undefined ? [...new Set([correction, ...possible])] : possible;
+
+  const choose = (line: string): void => {
+    insertAtCurrentLine(line);
+    setTextAfterClick(appStore.getState().scriptDraft);
+  };
+
+  return (
+    <fieldset className="script-next">
+      <legend>{insertion.isInstead ? labels.instead : labels.next}</legend>
+      <div className="ways">
+        {lines.map((line, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the focus stays on a button when its line changes
+          <Button key={index} className="way" onClick={() => choose(line)}>
+            {line}
+          </Button>
+        ))}
+      </div>
+    </fieldset>
+  );
+}

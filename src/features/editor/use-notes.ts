@@ -1,0 +1,214 @@
+import { useEffect, useState } from 'react';
+import type { Work } from '../../base/work.ts';
+import { editScript, findFirstDepartedLine, openStepsToLogs, returnToScript } from '../../page/script/editing.ts';
+import { findOutdatedLine } from '../../page/script/outdated.ts';
+import { useAppState, useAppStateShallow, useCurrentTimeline } from '../../page/store/hooks.ts';
+import { withProgressBar } from '../../page/store/resource-loading.ts';
+import { getDraft } from '../../page/store/script-drafts.ts';
+import { currentTimeline } from '../../page/store/store.ts';
+import { useHostNamer, useText } from '../../page/store/text.ts';
+import { checkStateReachability, type ReachabilityResult } from '../../run/reachability/reachability.ts';
+import { splitLines } from '../../run/script/source-lines.ts';
+import { writeTermPlans } from '../../run/script/writing/from-plan.ts';
+import { whileBusy } from '../../scheduler/busy.ts';
+import { delay, runWork } from '../../scheduler/run-work.ts';
+import { type DescribedLine, type DescribedScript, VERDICT_MARKS } from '../../texts/describe/script.ts';
+import { describeLineViolations } from '../../texts/describe/script-draft.ts';
+import type { Messages } from '../../texts/index.ts';
+import { fillTemplate } from '../../texts/text.ts';
+import type { LineNote, NoteAction } from './decorations.ts';
+import { type ChangedScript, findAllowingRule, findForcedLine } from './model/allow-line.ts';
+
+/** Returns what stands at the lines of a text: mistakes, and the verdicts of the lines that the picture is running. */
+export function useNotes(text: string, onOutcomeAsked: OutcomeListener): readonly LineNote[] {
+  const departedLine = useAppState((state) => findFirstDepartedLine(text, state));
+  const outdatedLine = useAppState(findOutdatedLine);
+  const texts = useText();
+  const { script } = getDraft(text);
+  const overrides = useOverrides(text);
+  const logNotes = useLogNotes(text, script);
+  const violationNotes = useViolationNotes();
+
+  const verdicts = (script?.lines ?? []).map((line) => toVerdictNote(line, overrides, texts, onOutcomeAsked));
+  const notes = [
+    ...logNotes,
+    ...(script?.notes ?? []).map(({ line, message }): LineNote => ({ line: line ?? 1, kind: 'answered', message })),
+    ...verdicts,
+    ...violationNotes,
+  ].filter(({ line }) => line < (departedLine ?? outdatedLine ?? Infinity));
+
+  if (outdatedLine !== null && outdatedLine <= (departedLine ?? Infinity)) {
+    const line = outdatedLine;
+    const actions = [{ label: texts.scriptEditor.playAnew, key: text, run: () => editScript({ text, line }) }];
+    notes.push({ line, kind: 'departed', message: fillTemplate(texts.scriptEditor.outdated, { line }), actions });
+  } else if (departedLine !== null) {
+    const actions = [{ label: texts.scenePlayback.toScript, key: 'back', run: returnToScript }];
+    notes.push({ line: departedLine, kind: 'departed', message: texts.scriptEditor.departed, actions });
+  }
+  return [...notes, ...listMistakeNotes(text, texts)];
+}
+
+/** Receives the text in which a broken rule lets the last line happen. */
+type OutcomeListener = (text: string) => void;
+
+/** The first mistake also says why the lines below it have no verdict. */
+function listMistakeNotes(text: string, { scriptEditor }: Messages): LineNote[] {
+  const { script, problems } = getDraft(text);
+  const isRefused = script?.lines.at(-1)?.status === 'refused';
+  const lastLine = text.trimEnd().split('\n').length;
+
+  return problems.map(({ line, message }, index) => {
+    const actions = [
+      ...listCorrectActions(text, line ?? 1, scriptEditor.correct),
+      ...listSetupActions(text, line ?? 1, scriptEditor),
+    ];
+    const note: LineNote = { line: line ?? 1, kind: 'mistake', mark: '?', message, actions };
+    const stopsScript = index === 0 && !isRefused && note.line < lastLine;
+    return stopsScript ? { ...note, title: scriptEditor.stops } : note;
+  });
+}
+
+/** The correction keeps what stands around the step, such as a list marker or a comment. */
+function listCorrectActions(text: string, line: number, label: string): NoteAction[] {
+  const meant = getDraft(text).corrections.get(line);
+  if (meant === undefined) return [];
+
+  const typed = splitLines(text).lines.find((source) => source.line === line)?.text;
+  const lines = text.split('\n');
+  const written = lines[line - 1] ?? '';
+  if (typed === undefined || !written.includes(typed)) return [];
+
+  const corrected = lines.with(line - 1, written.split(typed).join(meant)).join('\n');
+  return [{ label, key: corrected, run: () => editScript({ text: corrected, line }) }];
+}
+
+/** The missing line goes before the first step or narration, so a title and a code fence stay above it. */
+function listSetupActions(text: string, line: number, labels: Messages['scriptEditor']): NoteAction[] {
+  const setup = getDraft(text).missingSetup.get(line);
+  if (setup === undefined) return [];
+
+  const { lines, narration } = splitLines(text);
+  const firstLine = Math.min(lines[0]?.line ?? line, narration[0]?.line ?? line);
+  const completed = text
+    .split('\n')
+    .toSpliced(firstLine - 1, 0, setup)
+    .join('\n');
+  const label = fillTemplate(labels.addSetup, { setup });
+  return [{ label, key: completed, run: () => editScript({ text: completed, line: line + 1 }) }];
+}
+
+function toVerdictNote(
+  played: DescribedLine,
+  overrides: readonly Override[],
+  { scriptEditor }: Messages,
+  onOutcomeAsked: OutcomeListener,
+): LineNote {
+  const { line, status, verdict } = played;
+  const note: LineNote = { line, kind: status, mark: VERDICT_MARKS[status], message: verdict };
+  if (status !== 'refused') return note;
+
+  const actions = overrides.map(({ label, changed }) => ({
+    label: scriptEditor[label],
+    key: changed.text,
+    run: () => applyOverride({ label, changed }, onOutcomeAsked),
+  }));
+  return { ...note, title: scriptEditor.refused, actions };
+}
+
+/** A change of the script with which its refused line happens. */
+interface Override {
+  readonly label: 'whatIf' | 'anyway';
+  readonly changed: ChangedScript;
+}
+
+/** If nothing follows the line that a broken rule lets happen, a tool may show what comes of it. */
+function applyOverride({ label, changed }: Override, onOutcomeAsked: OutcomeListener): void {
+  editScript(changed);
+  if (label !== 'whatIf' || splitLines(changed.text).lines.at(-1)?.line !== changed.line) return;
+  onOutcomeAsked(changed.text);
+}
+
+function* findOverrides(text: string, { compiled }: DescribedScript): Work<Override[]> {
+  const overrides: Override[] = [];
+  const allowed = yield* findAllowingRule(text, compiled);
+  if (allowed !== null) overrides.push({ label: 'whatIf', changed: allowed });
+
+  const forced = yield* findForcedLine(text, compiled);
+  if (forced !== null) overrides.push({ label: 'anyway', changed: forced });
+  return overrides;
+}
+
+/** The search plays the script once for each rule, so it waits until the typing rests. */
+const SEARCH_DELAY_MS = 150;
+
+function useOverrides(text: string): readonly Override[] {
+  const [found, setFound] = useState<{ readonly text: string; readonly overrides: readonly Override[] } | null>(null);
+
+  useEffect(() => {
+    const { script } = getDraft(text);
+    if (script?.lines.at(-1)?.status !== 'refused') return;
+
+    const controller = new AbortController();
+    const search = async (): Promise<void> => {
+      await delay(SEARCH_DELAY_MS);
+      const overrides = await runWork(findOverrides(text, script), { signal: controller.signal });
+      if (overrides !== undefined) setFound({ text, overrides });
+    };
+    void whileBusy(search());
+    return () => controller.abort();
+  }, [text]);
+
+  return found?.text === text ? found.overrides : [];
+}
+
+/** Tells of the first violation in each line, or of a stale read that the settings allow. */
+function useViolationNotes(): LineNote[] {
+  const texts = useText();
+  const name = useHostNamer();
+  const { spec } = useCurrentTimeline();
+  const violations = useAppStateShallow((state) => {
+    const timeline = currentTimeline(state);
+    return [...timeline.violations, ...timeline.staleReads];
+  });
+
+  const byLine = describeLineViolations({ spec, violations }, name, texts);
+  return [...byLine].map(([line, message]) => ({ line, kind: 'violation', message }));
+}
+
+/** Says below the set-up whether a run of Raft leads to the starting logs. */
+function useLogNotes(text: string, script: DescribedScript | null): LineNote[] {
+  const texts = useText();
+  const [longer, setLonger] = useState<{ readonly key: string; readonly result: ReachabilityResult } | null>(null);
+  const hasLogMistake = script?.lines.length === 0 && getDraft(text).problems.length > 0;
+  if (script === null || script.compiled.reachability === null || hasLogMistake) return [];
+
+  const labels = texts.scriptEditor.logs;
+  const { startingState, names, setup } = script.compiled;
+  const key = JSON.stringify([startingState, names]);
+  const result = longer?.key === key ? longer.result : script.compiled.reachability;
+  const line = setup.at(-1)?.line ?? 1;
+
+  if (result.possible === null) {
+    const note: LineNote = { line, kind: 'answered', message: labels.undecided };
+    const search = async (): Promise<void> =>
+      setLonger({ key, result: await withProgressBar(runWork(checkStateReachability(startingState))) });
+    const run = (): void => void search();
+    return [longer?.key === key ? note : { ...note, actions: [{ label: labels.searchLonger, key, run }] }];
+  }
+  if (result.possible) {
+    const run = (): void => openStepsToLogs(writeTermPlans(result.terms, startingState, names));
+    return [{ line, kind: 'answered', message: labels.possible, actions: [{ label: labels.show, key, run }] }];
+  }
+
+  const message = describeUnreachable(result, texts);
+  return [{ line, kind: 'refused', title: texts.scriptTexts.problems.unreachable, message }];
+}
+
+/** Logs that contradict each other are mistakes in the text, and do not get here. */
+function describeUnreachable(
+  { why }: Extract<ReachabilityResult, { possible: false }>,
+  { scriptEditor: { logs } }: Messages,
+): string {
+  if (why.because === 'noMajority') return fillTemplate(logs.noMajority, why);
+  return why.because === 'committedIsLost' || why.because === 'leaderCannotWin' ? logs[why.because] : '';
+}

@@ -1,0 +1,47 @@
+import type { Work } from '../../../base/work.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
+import type { Scenario } from '../../../run/scenario/types.ts';
+import type { RuleSources } from '../../../run/story/custom-rules.ts';
+import { breaksGuarantee } from '../../../run/timeline/guarantees.ts';
+import { type ScriptedCounterexample, writeCounterexample } from './counterexample-script.ts';
+import { createCustomRuleSearch } from './random.ts';
+import { replaceNoOps } from './readable.ts';
+import { type RuleVerdict, SEARCHED_CLUSTER_SIZES } from './rule-verdict.ts';
+
+/** Returns the script that shows a verdict: the stored one that led to it, or one written for an unsafe run. */
+export function* writeVerdictScript(verdict: RuleVerdict): Work<ScriptedCounterexample | null> {
+  if ('step' in verdict && verdict.stored !== undefined) return verdict.stored;
+  if (verdict.kind !== 'unsafe') return null;
+  const { scenario, step, violation } = verdict;
+  const script = yield* writeCounterexample({ scenario, step, invariant: violation.invariant });
+  return script ?? (yield* writeOtherRun(scenario.rules ?? {}));
+}
+
+const MAX_EVENTS = 60_000;
+const MAX_RUNS = 4;
+const EVENTS_PER_BATCH = 100;
+
+/** Some runs depend on what no script can say. Those of other seeds may not. */
+function* writeOtherRun(rules: RuleSources): Work<ScriptedCounterexample | null> {
+  const base: Scenario = { raftlight: 1, servers: SEARCHED_CLUSTER_SIZES[0], rules };
+  let eventsLeft = MAX_EVENTS;
+
+  for (let seed = 1; seed <= MAX_RUNS; seed++) {
+    const search = createCustomRuleSearch(scenarioToSpec(base), {
+      seed,
+      wanted: breaksGuarantee,
+      finish: ({ foundRun }) => replaceNoOps(foundRun, breaksGuarantee),
+    });
+    while (search.shortest === null && search.progress.events < eventsLeft) {
+      search.advance(EVENTS_PER_BATCH);
+      yield;
+    }
+    if (search.shortest === null) return null;
+
+    const { spec, step } = search.shortest.foundRun;
+    const script = yield* writeCounterexample({ scenario: mergeSpecIntoScenario(base, spec), step });
+    if (script !== null) return script;
+    eventsLeft -= search.progress.events;
+  }
+  return null;
+}

@@ -1,0 +1,71 @@
+import './demonstration-page.css';
+import { useEffect, useMemo, useState } from 'react';
+import { type BrokenRuleName, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
+import { useAppState, useToolTexts } from '../../../page/api/state.ts';
+import { Button, RouteLink, RoutePageHeader, ToolSlot } from '../../../page/api/ui.ts';
+import {
+  type Demonstration,
+  getDemonstration,
+  getDemonstrationTitle,
+  toSymptomPart,
+  translateDemonstration,
+} from '../../../run/scenario/demonstrations.ts';
+import { runWork } from '../../../scheduler/run-work.ts';
+import { playDemonstration } from '../demonstration.ts';
+import type { ComparedRuns } from '../describe/compared-runs.ts';
+import { getSearchTexts } from '../texts/index.ts';
+import { CounterexampleView } from './counterexample-view.tsx';
+import { RunButtons } from './run-buttons.tsx';
+
+interface Props {
+  readonly rule: BrokenRuleName;
+  /** Starts a search for another run with this broken rule. */
+  readonly onSearch: () => void;
+}
+
+/** Shows what goes wrong with a broken rule: its stored run, with the mistake and the harm marked. */
+export default function DemonstrationPage({ rule, onSearch }: Props) {
+  const { findRun, brokenRules } = useToolTexts(getSearchTexts);
+  const language = useAppState((state) => state.language);
+  const demonstration = useMemo(() => translateDemonstration(getDemonstration(rule), language), [rule, language]);
+  const runs = usePlayedDemonstration(demonstration, language);
+  const messages = findRun.demonstration;
+
+  return (
+    <section className="demonstration" aria-busy={runs === null}>
+      <RoutePageHeader title={getDemonstrationTitle(demonstration)} about={messages.mistake(brokenRules[rule])}>
+        {runs !== null && <RunButtons scenario={runs.scenario} />}
+      </RoutePageHeader>
+      {runs !== null && (
+        <>
+          <CounterexampleView runs={runs} startsWithHarm />
+          <ToolSlot at="cause" rule={rule} />
+          <div className="place-actions">
+            <RouteLink className="place-link" route="learn" part={toSymptomPart(demonstration.symptom)}>
+              {messages.otherCauses}
+            </RouteLink>
+            {!preservesLiveness(rule) && (
+              <Button className="place-link" onClick={onSearch}>
+                {messages.search}
+              </Button>
+            )}
+          </div>
+        </>
+      )}
+    </section>
+  );
+}
+
+function usePlayedDemonstration(demonstration: Demonstration, language: string): ComparedRuns | null {
+  const texts = useToolTexts(getSearchTexts);
+  const [played, setPlayed] = useState<ComparedRuns | null>(null);
+
+  useEffect(() => {
+    const controller = new AbortController();
+    void runWork(playDemonstration(demonstration, texts, language), { signal: controller.signal }).then((result) => {
+      if (result !== undefined) setPlayed(result);
+    });
+    return () => controller.abort();
+  }, [demonstration, texts, language]);
+  return played;
+}

@@ -1,0 +1,79 @@
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
+import { playNextEvent } from '../../../page/api/scene.ts';
+import {
+  appStore,
+  type ToolSlotProps,
+  useAppState,
+  useCurrentTimeline,
+  useToolTexts,
+} from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
+import type { SearchGoal } from '../../../run/query/goal.ts';
+import type { Timeline } from '../../../run/timeline/timeline.ts';
+import type { ClientVisibleHarm } from '../model/moves.ts';
+import { openDemonstration, openSearchPage } from '../state/search-store.ts';
+import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
+
+/** A button next to a rule or property that shows a matching run. `what` names the rule for screen readers. */
+export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlotProps['rule']) {
+  const { findRun: messages } = useToolTexts(getSearchTexts);
+  const { label, named } = getButtonLabels(goal, messages);
+  if (useCurrentTimeline().spec.recorded !== undefined && breaking === undefined) return null;
+
+  const open = (): void => (breaking === undefined ? openSearchPage({ aim: goal }) : openDemonstration(breaking));
+  return (
+    <Button className="quiet" aria-label={named(what)} onClick={open}>
+      {isShort ? messages.buttonShort : label}
+    </Button>
+  );
+}
+
+/** Picks the label: find the harm of a broken rule, find an example of a "sometimes" property, or find a violation. */
+function getButtonLabels({ kind }: SearchGoal, messages: SearchTexts['findRun']) {
+  if (kind === 'anyRule') return { label: messages.buttonHarm, named: messages.buttonHarmFor };
+  if (kind === 'sometimes') return { label: messages.buttonShow, named: messages.buttonShowFor };
+  return { label: messages.button, named: messages.buttonFor };
+}
+
+/** The decisive event of the run that the last search found. */
+interface UpcomingFoundEvent {
+  readonly harm: ClientVisibleHarm | undefined;
+  readonly timeline: Timeline;
+  readonly step: number;
+}
+
+declare module '../../../page/api/state.ts' {
+  interface ViewState {
+    readonly foundEvent?: UpcomingFoundEvent;
+  }
+}
+
+/**
+ * A button shown just before the found run's decisive event, which plays that event. A stop describes what it will do.
+ */
+export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event']) {
+  const { findRun: messages } = useToolTexts(getSearchTexts);
+  const last = useAppState((state) => state.foundEvent);
+  if (last?.timeline !== timeline || last.step !== step + 1) return null;
+
+  const kind = last.harm?.kind;
+  const isPermanent = kind === 'standstill' || kind === 'leftOut';
+  const show = (): void => {
+    const { seekTime } = appStore.getState();
+    // A single event cannot show a stall, so skip ahead in time.
+    if (isPermanent)
+      seekTime(timeline.index.atUs(last.step) + RECOVERY_LIMIT_IN_TIMEOUTS * timeline.spec.electionTimeout.highUs);
+    else playNextEvent();
+  };
+
+  return (
+    <Button
+      className="quiet"
+      // Take the focus: the search page has just closed, and this is the button that the user will press next.
+      ref={(button) => button?.focus()}
+      onClick={show}
+    >
+      {isPermanent ? messages.showLasting[kind] : messages.showEvent}
+    </Button>
+  );
+}

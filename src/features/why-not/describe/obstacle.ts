@@ -1,0 +1,80 @@
+import type { WhyNotCondition } from '../../../run/preconditions/condition.ts';
+import { type EventTextContext, formatHostList } from '../../../texts/describe/event-context.ts';
+import { getTallyValues } from '../../../texts/describe/tally.ts';
+import { formatDurationMs, toTemplateValues } from '../../../texts/describe/template-values.ts';
+import { describeCondition } from '../../../texts/describe/why-not.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
+import type { WhyNotFinding } from '../model/finding.ts';
+import type { Obstacle } from '../model/obstacle.ts';
+import type { MissingQuorum } from '../model/quorum.ts';
+
+type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
+
+/** Says in one sentence which rule holds things up, and with which values. */
+export function describeObstacle(obstacle: Obstacle, finding: WhyNotFinding, context: FormatContext): string {
+  if (obstacle.kind === 'quorum') return describeQuorum(obstacle.quorum, finding, context);
+  if (obstacle.kind === 'leaderDisk') return describeLeaderDisk(obstacle.server, finding, context);
+
+  const { condition } = obstacle;
+  const rule = chooseRule(condition, finding, context);
+  if (rule === null) return describeCondition(condition, context);
+  return fillTemplateUnchecked(rule, toTemplateValues(condition.claim, context.name));
+}
+
+function describeQuorum(missing: MissingQuorum, { question }: WhyNotFinding, context: FormatContext): string {
+  const { tally, index = 0, absences } = missing;
+  const { quorum } = context.texts.whyAnswers;
+  const server = context.name(tally.server);
+
+  const share = fillTemplateUnchecked(
+    tally.halves.length > 1 ? quorum.jointShare : quorum.share,
+    getTallyValues(tally),
+  );
+  const clauses = absences.map(({ reason, servers }) =>
+    fillTemplate(quorum.absences[reason], { names: formatHostList(servers, context), count: servers.length, server }),
+  );
+
+  const isForLaterEntry = 'index' in question && index > question.index;
+  return fillTemplate(isForLaterEntry ? quorum.laterCopies : quorum[tally.of], {
+    server,
+    index,
+    share,
+    absences: clauses.join(quorum.betweenAbsences),
+  });
+}
+
+function describeLeaderDisk(id: number, { outlook }: WhyNotFinding, { name, texts }: FormatContext): string {
+  const { rules } = texts.whyAnswers;
+  const server = name(id);
+  const silentSinceUs = outlook?.leaderSilentSinceUs ?? null;
+  if (silentSinceUs === null) return fillTemplate(rules.leaderDisk, { server });
+  return fillTemplate(rules.silentLeaderDisk, { server, time: formatDurationMs(silentSinceUs) });
+}
+
+/** Returns null where the condition's own sentence says enough. */
+function chooseRule({ claim }: WhyNotCondition, finding: WhyNotFinding, { texts }: FormatContext): string | null {
+  const { rules } = texts.whyAnswers;
+  const { question, facts, command } = finding;
+
+  switch (claim.key) {
+    case 'timerOut':
+      if (claim.isLast === true) return null;
+      if (claim.dueAtUs === null) return rules.timerStopped;
+      if (facts.leaders.some(({ state }) => state === 'followed')) return rules.timerReset;
+      if (question.kind === 'commit') return rules.noLeader;
+      return 'index' in question || question.kind === 'answer' ? rules.leaderFirst : rules.timerRuns;
+    case 'running':
+      if (question.kind !== 'answer' && command === undefined) return null;
+      return claim.state === 'paused' ? rules.askedFrozen : rules.askedCrashed;
+    case 'upToDate':
+      return claim.candidateLastIndex === 0 ? rules.emptyLog : rules.upToDate;
+    case 'voteFree':
+    case 'holdsEntry':
+    case 'ownTermEntry':
+    case 'termCommitted':
+    case 'told':
+      return rules[claim.key];
+    default:
+      return null;
+  }
+}

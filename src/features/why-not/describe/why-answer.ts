@@ -1,0 +1,207 @@
+import { formatOperation } from '../../../engine/cluster/command-text.ts';
+import { describeCopies, describeProspect, formatListWithOr } from '../../../texts/describe/entry-fate.ts';
+import type { EventTextContext } from '../../../texts/describe/event-context.ts';
+import { describeLeaders, describeUnavailable } from '../../../texts/describe/leadership.ts';
+import { toTemplateValues } from '../../../texts/describe/template-values.ts';
+import { describeFirstViolation } from '../../../texts/describe/violations.ts';
+import { describeWhyNotSubject } from '../../../texts/describe/why-not.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
+import type { OutageCause } from '../model/causes.ts';
+import type { WhyNotFinding } from '../model/finding.ts';
+import { hasAbsence } from '../model/obstacle.ts';
+import type { PastOutage } from '../model/past-outage.ts';
+import { describeCause, quoteActions, quoteAll } from './causes.ts';
+import { describeObstacle } from './obstacle.ts';
+import { describeClientResults, describeStuckFollowers, describeWaiting } from './outlook.ts';
+import { describeExperiment, getActionsLabel, toClause } from './repairs.ts';
+
+type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
+
+const MAX_SENTENCES = 3;
+const MAX_NAMED_REPAIRS = 3;
+
+/** Says what is the case, which rule holds things up, and what would help. The trouble comes first. */
+export function describeWhyNotAnswer(finding: WhyNotFinding, context: FormatContext): string[] {
+  const { question, facts, command } = finding;
+  const situation = describeSituation(finding, context);
+  const reasons = describeReasons(finding, context);
+  const isGoodNews = question.kind === 'anyLeader' && facts.leaders[0]?.state === 'followed' && command === undefined;
+
+  const sentences = isGoodNews ? [...reasons, situation] : [situation, ...reasons];
+  const [violation] = finding.violations;
+  if (violation !== undefined) sentences.unshift(describeFirstViolation(violation, context));
+  return sentences.filter((sentence) => sentence !== null).slice(0, MAX_SENTENCES);
+}
+
+function describeSituation(finding: WhyNotFinding, context: FormatContext): string {
+  const { question, happened, entry, isCommitted, facts, command } = finding;
+  const { name, texts } = context;
+
+  if (entry !== null && !happened) {
+    if (!isCommitted) return describeCopies(entry, context);
+    const isSafe = facts.isCommitSafe && finding.violations.length === 0;
+    const template = isSafe ? texts.outages.committedUnknown : texts.outages.committedForgotten;
+    return fillTemplateUnchecked(template, toTemplateValues(question, name));
+  }
+  if (question.kind !== 'anyLeader') return describeWhyNotSubject(question, happened, context);
+
+  const [leader] = facts.leaders;
+  if (leader === undefined || command === undefined)
+    return describeLeaders(facts.leaders, context)[0] ?? texts.leadership.none;
+  return fillTemplate(texts.whyAnswers.unserved, {
+    server: name(leader.server),
+    term: leader.term,
+    client: name(command.client),
+    operation: formatOperation(command.operation),
+  });
+}
+
+function describeReasons(finding: WhyNotFinding, context: FormatContext): (string | null)[] {
+  const { question, happened, outlook, facts, entry } = finding;
+  if ((happened && question.kind !== 'anyLeader') || entry?.holders.length === 0) return [];
+
+  const mechanism = describeMechanism(finding, context);
+  if (mechanism !== null) return [mechanism, describeHelp(finding, context)];
+  if (question.kind !== 'anyLeader' && question.kind !== 'answer') return [context.texts.whyNot.nothingMissing];
+
+  const stuck = question.kind === 'anyLeader' ? describeStuckFollowers(finding, context) : [];
+  if (stuck.length > 0) return stuck.slice(0, 1);
+
+  // Nothing is in the way now.
+  const pastOutage = outlook?.isComplete === true && finding.violations.length === 0 ? outlook.pastOutage : null;
+  if (pastOutage !== null) return describePastOutage(pastOutage, context);
+  return [facts.clients && describeClientResults(facts.clients, context)];
+}
+
+/** These causes restate in several sentences what the conditions say. */
+const RESTATING_CAUSES: readonly OutageCause['key'][] = ['tooFewRun', 'split', 'outdated', 'heldBack', 'alsoCut'];
+/** These causes name something to change, but not what it does. */
+const BARE_CAUSES: readonly OutageCause['key'][] = ['factor', 'stops', 'cuts', 'unexplained'];
+
+/** An obstacle that would pass but keeps coming back, such as one election after another, is explained by its cause. */
+function describeMechanism(finding: WhyNotFinding, context: FormatContext): string | null {
+  const { obstacle, outlook, facts } = finding;
+  if (obstacle?.isLasting === true) return describeObstacle(obstacle, finding, context);
+
+  const causes = (outlook?.causes ?? []).filter(({ key }) => !RESTATING_CAUSES.includes(key));
+  const telling = causes.find(({ key }) => !BARE_CAUSES.includes(key));
+  if (telling !== undefined) return describeCause(telling, context);
+  if (obstacle !== null) return describeObstacle(obstacle, finding, context);
+
+  // No server is left whose election could be explained.
+  const [stopped] = describeUnavailable(facts.unavailable, context);
+  if (stopped !== undefined && facts.leaders.length === 0) return stopped;
+
+  // How commands fail says more than the name of a setting.
+  const [cause] = causes;
+  const isSetting = cause?.key === 'factor' && cause.factor.kind === 'setting';
+  if (isSetting && facts.clients !== null) return describeClientResults(facts.clients, context);
+  return cause === undefined ? null : describeCause(cause, context);
+}
+
+function describeHelp(finding: WhyNotFinding, context: FormatContext): string | null {
+  const { question, obstacle } = finding;
+  const { help } = context.texts.whyAnswers;
+  if (question.kind === 'lead' || question.kind === 'stand' || question.kind === 'vote') {
+    const advice = describeCandidateHelp(finding, context);
+    if (advice !== null) return advice;
+  }
+
+  const claim = obstacle?.kind === 'condition' ? obstacle.condition.claim : null;
+  if (claim?.key === 'ownTermEntry' || claim?.key === 'termCommitted')
+    return fillTemplate(help.newEntry, { server: context.name(claim.server) });
+  return describeClientHelp(finding, context) ?? describeTriedHelp(finding, context);
+}
+
+/** No repair helps a client that waits for a leader which has been replaced. */
+function describeClientHelp(
+  { question, command, obstacle, facts }: WhyNotFinding,
+  { name, texts }: FormatContext,
+): string | null {
+  if (question.kind !== 'answer' && command === undefined) return null;
+
+  const [leader] = facts.leaders;
+  if (leader?.state !== 'followed' || obstacle?.kind !== 'quorum') return null;
+  const asked = facts.leaders.find(({ server }) => server === obstacle.quorum.tally.server);
+  if (asked === undefined || asked.term === leader.term) return null;
+  return fillTemplate(texts.whyAnswers.help.newerLeader, { server: name(leader.server) });
+}
+
+/** Says what has helped when the run was played on. */
+function describeTriedHelp(finding: WhyNotFinding, context: FormatContext): string | null {
+  const { outlook } = finding;
+  if (outlook?.isKnown !== true) return null;
+
+  const { fate } = outlook;
+  // After a violation, only endings that were played say anything.
+  const holds = fate !== null && !finding.isCommitted && (finding.violations.length === 0 || 'endings' in fate);
+  const prospect = holds ? describeProspect(fate, context) : null;
+  if (prospect !== null) return prospect;
+
+  // A change of the past is poor advice where waiting is enough.
+  const waiting = describeWaiting(finding, context);
+  if (waiting !== null && outlook.waiting !== null && outlook.experiment?.from === 'onset') return waiting;
+
+  return describeRepairs(finding, context) ?? waiting;
+}
+
+function describeRepairs(finding: WhyNotFinding, context: FormatContext): string | null {
+  const { outlook } = finding;
+  const helping = describeExperiment(finding, context)?.helping ?? [];
+  if (outlook?.isKnown !== true || helping.length === 0) return null;
+
+  // Alternatives that each take several steps do not fit into one sentence.
+  const areSingle = outlook.experiment?.sets.every(({ members }) => members.length === 1) === true;
+  const labels = helping.slice(0, areSingle ? MAX_NAMED_REPAIRS : 1).map(({ text }) => text);
+  // Trials of an outage measure new commands, and say nothing about the one that is waiting.
+  const { repairs, repairsForLater } = context.texts.whyAnswers.help;
+  const isAboutOthers = finding.question.kind === 'answer' && outlook.outage !== null;
+  return fillTemplate(isAboutOthers ? repairsForLater : repairs, {
+    repairs: formatListWithOr(labels.map(toClause), context),
+  });
+}
+
+/** Trial runs look for any leader, so advice for one candidate comes from its conditions. */
+function describeCandidateHelp({ obstacle, facts }: WhyNotFinding, context: FormatContext): string | null {
+  const { help } = context.texts.whyAnswers;
+  if (obstacle?.kind === 'quorum' && obstacle.isLasting && hasAbsence(obstacle, 'newerLog')) return help.catchUp;
+  if (obstacle?.kind !== 'condition') return null;
+
+  const { claim, next } = obstacle.condition;
+  if (claim.key === 'upToDate') return help.catchUp;
+  const step = next.find((remedy) => remedy.kind === 'act');
+  if (step === undefined || (claim.key === 'timerOut' && facts.leaders.length === 0)) return null;
+  return fillTemplate(help.firstStep, { repair: toClause(getActionsLabel(step.actions, context)) });
+}
+
+function describePastOutage(outage: PastOutage, context: FormatContext): string[] {
+  const { name, texts } = context;
+  const { past } = texts.whyAnswers;
+  const { shortage, beganWith, endedWith, leader } = outage;
+  const fromLine = name.script?.findLine(Math.max(1, outage.fromStep)) ?? 0;
+  const untilLine = name.script?.findLine(outage.untilStep) ?? 0;
+  const span = { ...toTemplateValues(outage, name), fromLine, untilLine };
+  const what =
+    shortage === null
+      ? fillTemplate(past.noLeader, span)
+      : fillTemplate(past.noMajority, { ...span, ...shortage, voters: past.voters[shortage.half ?? 'all'] });
+
+  if (name.script !== undefined) {
+    // A line may hold several steps, so an outage can begin and end in it.
+    if (fromLine === untilLine) return [];
+    const end = fillTemplate(past.byActions, { actions: quoteAll([name.script.getText(untilLine)], context) });
+    if (outage.fromStep === 0) return [what, fillTemplate(past.ended, { end })];
+    return [
+      what,
+      fillTemplate(past.beganAndEnded, { actions: quoteAll([name.script.getText(fromLine)], context), end }),
+    ];
+  }
+  if (endedWith.length === 0 && leader === null) return [what];
+
+  const end =
+    endedWith.length > 0
+      ? fillTemplate(past.byActions, { actions: quoteActions(endedWith, context) })
+      : fillTemplate(past.byLeader, { server: context.name(leader ?? 0) });
+  if (beganWith.length === 0) return [what, fillTemplate(past.ended, { end })];
+  return [what, fillTemplate(past.beganAndEnded, { actions: quoteActions(beganWith, context), end })];
+}

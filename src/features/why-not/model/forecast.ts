@@ -1,0 +1,366 @@
+import { getLeadershipStatus } from '../../../analysis/preconditions/stall.ts';
+import { clamp } from '../../../base/clamp.ts';
+import { US_PER_SECOND } from '../../../base/time.ts';
+import type { Work } from '../../../base/work.ts';
+import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
+import type { ClusterSpec, World } from '../../../engine/cluster/types.ts';
+import type { ServerId } from '../../../raft/configuration.ts';
+import { findEntryFateAt } from '../../../run/driver/entry-fate.ts';
+import type { EntryFate } from '../../../run/driver/fate-types.ts';
+import type { WhyNotQuestion } from '../../../run/preconditions/question.ts';
+import { ClusterView, findFinishedOperation } from '../../../run/timeline/cluster-view.ts';
+import { listCauses, type OutageCause } from './causes.ts';
+import { Experiment, type ExperimentSetup, replayUntil } from './experiment.ts';
+import { listNudges, listPastActions, listSwitchesToTurnOn, listUndoings, undoLackOfWrites } from './factors.ts';
+import {
+  type EntryOrClientQuestion,
+  type GoalOccurrence,
+  isEntryOrClientQuestion,
+  simulateUntilGoal,
+} from './future.ts';
+import { type EndedLeadership, type RunHistory, replayHistory } from './history.ts';
+import { isServing, MIN_REPRODUCED_TROUBLE, setUpCommandExperiment, setUpDowntimeExperiment } from './onset.ts';
+import type { PastOutage } from './past-outage.ts';
+import { type ObservedLeaderTenure, RunObservation } from './run-observation.ts';
+import {
+  DEFAULT_UNIT_US,
+  hasEnoughCommands,
+  isWrite,
+  LONG_WAIT_US,
+  MIN_OUTAGE_TROUBLE,
+  measureService,
+  repeatAsProbe,
+  type ServiceReport,
+  TRIAL_UNITS,
+  WATCHED_UNITS,
+} from './service.ts';
+import { isClientCommand, toSteadyState, withActions } from './steady-state.ts';
+import { leaveScript, type TrialStartState } from './trial-start.ts';
+import { getCommandKind, listUnservedCommands } from './unserved.ts';
+import { answerWhyNotQuestion } from './why-not.ts';
+
+/** How far the run is simulated when nobody intervenes. */
+const FORECAST_HORIZON = { electionTimeouts: 60, leastUs: 60 * US_PER_SECOND };
+/** A longer wait is an outage, even where the election timeout is longer still. */
+const MAX_ORDINARY_WAIT_US = 10 * DEFAULT_UNIT_US;
+
+/**
+ * What happens if nobody intervenes. For a leader, `atUs` is its election or, if it already leads, when a majority
+ * responds.
+ */
+export interface PredictedOutcome extends GoalOccurrence {
+  /** Set if the server is already leader, and says whether a majority responds to it immediately or later. */
+  readonly leads?: 'now' | 'later';
+  /** Whether the server that was asked about receives this leader's heartbeats. */
+  readonly isHeard?: boolean;
+  /** Set if other leaders, to which no majority responds, are elected first. */
+  readonly comesAfterOthers?: boolean;
+  /** When a newer term or a lost majority ends the leadership, if that happens soon. */
+  readonly untilUs?: number;
+  /** Set if it ends because the leader has committed its own removal: its commitIndex then. */
+  readonly leftAtIndex?: number;
+  /** The next leader that a majority follows after that removal. */
+  readonly successor?: { readonly server: ServerId; readonly atUs: number };
+}
+
+/**
+ * Predicts by simulation what happens when the run continues with its scripted actions. If the event is late or clients
+ * are not served, it also finds the cause by experiment.
+ */
+export class WhyNotForecast {
+  /** Whether the prediction has been computed. Until then the other fields are meaningless. */
+  isKnown = false;
+  /** The predicted outcome, or null if the event does not happen until `horizonUs`. */
+  waiting: PredictedOutcome | null = null;
+  /** The time up to which the run has been played. Null if nothing is awaited: the request has ended. */
+  horizonUs: number | null = null;
+  /** True if only actions that the scenario plans for later prevent the event. */
+  isPrevented = false;
+  /** How the last leadership ended. Null if a server leads, or if the run does not show it. */
+  lastLeadership: EndedLeadership | null = null;
+  /** What becomes of an entry that no leader is about to commit. */
+  fate: EntryFate | null = null;
+  /** The latest outage that is over. */
+  pastOutage: PastOutage | null = null;
+  /** When the leader's last heartbeat arrived anywhere, if that is longer ago than an election timeout. */
+  leaderSilentSinceUs: number | null = null;
+  /** What clients get if things stay as they are. Null unless that is an outage which the answer is about. */
+  outage: ServiceReport | null = null;
+  /** The search for the cause, while it runs and afterwards. Null if nothing needs a cause. */
+  experiment: Experiment | null = null;
+  /** Empty until the search has ended. */
+  causes: readonly OutageCause[] = [];
+  isComplete = false;
+  /** Fills in the fields above. */
+  readonly work: Work;
+  /** The moment of the question, and the state from which trials start. They differ within a script. */
+  private readonly asked: TrialStartState;
+  private readonly now: TrialStartState;
+  private readonly question: WhyNotQuestion;
+  private history: RunHistory | null = null;
+
+  constructor(spec: ClusterSpec, world: World, question: WhyNotQuestion) {
+    this.asked = { spec, world };
+    this.now = leaveScript(this.asked);
+    this.question = question;
+    this.work = this.compute();
+  }
+
+  private *compute(): Work {
+    const { now, question } = this;
+    yield;
+    if (!hasRequestEnded(now, question)) yield* this.forecastWaiting();
+    yield* this.findFate();
+    this.isKnown = true;
+    // A recording cannot be played in another way, and a small protocol has no leader that serves clients.
+    if (now.spec.recorded === undefined && now.spec.lesson === undefined) {
+      yield* this.lookBack();
+      yield* this.findCauses();
+    }
+    this.isComplete = true;
+  }
+
+  /** No repair commits an entry that the leader lacks, so its future depends on who leads next. */
+  private *findFate(): Work {
+    const { question, waiting } = this;
+    const { spec, world } = this.now;
+    if (question.kind !== 'commit' || waiting !== null || spec.recorded !== undefined) return;
+    if (findCurrentLeader(world)?.raft.log.termAt(question.index) === question.term) return;
+    this.fate = yield* findEntryFateAt({ spec, world, committed: null }, question, false);
+  }
+
+  private *lookBack(): Work {
+    const { spec, world } = this.now;
+    this.history = yield* replayHistory(this.asked);
+    if (this.history === null) return;
+    this.pastOutage = this.history.pastOutage;
+
+    const leader = findCurrentLeader(world);
+    if (leader === null) {
+      this.lastLeadership = this.history.lastLeadership;
+      return;
+    }
+    const heardUs = this.history.lastHeartbeatUs.get(leader.raft.id) ?? world.nowUs;
+    if (world.nowUs - heardUs > spec.electionTimeout.lowUs) this.leaderSilentSinceUs = heardUs;
+  }
+
+  private *forecastWaiting(): Work {
+    const { now, question } = this;
+    const { waiting, endUs } = yield* predictOutcome(now, question);
+    this.waiting = waiting;
+    const wholeUs = endUs - (endUs % US_PER_SECOND);
+    this.horizonUs = wholeUs > now.world.nowUs ? wholeUs : endUs;
+    if (waiting === null)
+      this.isPrevented = (yield* predictOutcome(toSteadyState(now, endUs), question)).waiting !== null;
+  }
+
+  private *findCauses(): Work {
+    const { now, question, waiting } = this;
+    const waitUs = waiting === null ? Infinity : waiting.atUs - now.world.nowUs;
+    const unitUs = chooseUnitUs(now.spec, waitUs);
+    const isAboutEntry = isEntryOrClientQuestion(question);
+    const succeeds = waiting !== null && (waiting.outcome ?? 'ok') === 'ok';
+    const isOnTime = succeeds && waitUs <= LONG_WAIT_US;
+    if (isAboutEntry && (isOnTime || this.isPrevented)) return;
+
+    const toSteady = (start: TrialStartState): TrialStartState =>
+      withFailingCommands(start, toSteadyState(start, start.world.nowUs + TRIAL_UNITS * unitUs), unitUs);
+    const steady = toSteady(now);
+    const { service, mayProbe } = yield* measureBaseline(steady, unitUs);
+
+    const setup: Omit<ExperimentSetup, 'measure'> = {
+      steady,
+      undoings: [
+        ...listUndoings(steady, unitUs),
+        ...(!mayProbe && onlyReads(steady) ? [undoLackOfWrites(unitUs)] : []),
+      ],
+      nudges: listNudges(steady, isAboutEntry),
+      lastResorts: listSwitchesToTurnOn(steady),
+      pastActions: listPastActions(now),
+      // A script's actions name the messages of one run, so they fit no other.
+      replay:
+        now.spec.script === undefined ? (rewrite) => replayUntil(rewrite(now.spec), now.world.nowUs, toSteady) : null,
+    };
+
+    if (isAboutEntry && this.horizonUs !== null) {
+      // The event has to come much sooner than by itself, unless it would be a failure.
+      const forUs = Math.min(WATCHED_UNITS * unitUs, succeeds ? waitUs / 2 : Infinity);
+      const experiment = yield* this.runExperiment({ ...setup, measure: createGoalMeasure(question, forUs) }, 1);
+      if (experiment.hasFound) {
+        this.causes = listCauses(now, steady, service, experiment).filter(({ key }) => key !== 'unexplained');
+        return;
+      }
+    }
+
+    yield* this.findOutageCauses(setup, service, unitUs, mayProbe);
+  }
+
+  /** Tries to restore the service from now on and, if that names no cause, from before the trouble began. */
+  private *findOutageCauses(
+    setup: Omit<ExperimentSetup, 'measure'>,
+    service: ServiceReport,
+    unitUs: number,
+    mayProbe: boolean,
+  ): Work {
+    const { now } = this;
+    const { steady } = setup;
+    if (service.trouble >= MIN_OUTAGE_TROUBLE) {
+      this.outage = service;
+      const measure = createServiceMeasure(unitUs, mayProbe);
+      const experiment = yield* this.runExperiment({ ...setup, measure }, MIN_OUTAGE_TROUBLE);
+      if (!experiment.isChance) this.causes = listCauses(now, steady, service, experiment);
+      if (this.causes.some(({ key }) => key !== 'unexplained')) return;
+    }
+
+    const before = this.experiment;
+    const found = yield* this.searchFromOnset(steady, unitUs);
+    if (found !== null) this.causes = listCauses(now, steady, service, found);
+    // A nudge is no cause, but unlike a change of the past, a user can still try it.
+    if (found === null || before?.hasFound === true) this.experiment = before;
+  }
+
+  /** Explains a long time without service that ends by itself, or else commands that the trials above would serve. */
+  private *searchFromOnset(steady: TrialStartState, unitUs: number): Work<Experiment | null> {
+    const { now } = this;
+    const { nowUs } = now.world;
+    const isDown = !(yield* isServing(steady));
+    const unserved = listUnservedCommands(now, nowUs - WATCHED_UNITS * unitUs).find(
+      ({ sinceUs, count, isWaiting }) => nowUs - sinceUs > LONG_WAIT_US && (count > 1 || isWaiting),
+    );
+    const history = isDown || unserved !== undefined ? this.history : null;
+    if (history === null) return null;
+    const evidence = { now, history, untilUs: nowUs + TRIAL_UNITS * unitUs, isLasting: this.outage !== null };
+    const found = isDown ? yield* this.tryExperiment(yield* setUpDowntimeExperiment(evidence)) : null;
+    if (found !== null || unserved === undefined) return found;
+    return yield* this.tryExperiment(setUpCommandExperiment(evidence, unserved));
+  }
+
+  /** Returns the experiment if it finds something. */
+  private *tryExperiment(setup: ExperimentSetup | null): Work<Experiment | null> {
+    if (setup === null) return null;
+    const experiment = yield* this.runExperiment(setup, MIN_REPRODUCED_TROUBLE);
+    return experiment.hasFound ? experiment : null;
+  }
+
+  private *runExperiment(setup: ExperimentSetup, minTrouble: number): Work<Experiment> {
+    const experiment = new Experiment(setup);
+    this.experiment = experiment;
+    yield* experiment.search(minTrouble);
+    return experiment;
+  }
+}
+
+function onlyReads({ spec }: TrialStartState): boolean {
+  const commands = spec.actions.map(({ action }) => action).filter(isClientCommand);
+  return commands.length > 0 && !commands.some(isWrite);
+}
+
+function hasRequestEnded({ spec, world }: TrialStartState, question: WhyNotQuestion): boolean {
+  if (question.kind !== 'answer') return false;
+  const client = new ClusterView(spec, world).client(question.client);
+  return client !== null && findFinishedOperation(client, question.request) !== null;
+}
+
+/** A trial's unit of time is the election timeout, unless that is very short, or is itself what takes too long. */
+function chooseUnitUs({ electionTimeout }: ClusterSpec, waitUs: number): number {
+  const shortenedUs = waitUs > MAX_ORDINARY_WAIT_US ? Math.ceil(waitUs / WATCHED_UNITS) : Infinity;
+  return clamp(shortenedUs, DEFAULT_UNIT_US, electionTimeout.highUs);
+}
+
+/** Under a leader that works, each client repeats the commands that it does not get through, unless it does so anyway. */
+function withFailingCommands(
+  { spec, world }: TrialStartState,
+  steady: TrialStartState,
+  unitUs: number,
+): TrialStartState {
+  if (!getLeadershipStatus(spec, world).leaders.some(({ state }) => state === 'followed')) return steady;
+  const repeated = listUnservedCommands({ spec, world }, world.nowUs - WATCHED_UNITS * unitUs)
+    .filter(({ action }) => {
+      const kind = getCommandKind(action);
+      return !hasEnoughCommands(steady, unitUs, (other) => getCommandKind(other) === kind);
+    })
+    .map(({ action }) => repeatAsProbe(action, world.nowUs, unitUs));
+  return withActions(steady, [...steady.spec.actions, ...repeated]);
+}
+
+/** Probes make the logs differ, and that can end a rivalry which would go on in an idle cluster. */
+function* measureBaseline(
+  steady: TrialStartState,
+  unitUs: number,
+): Work<{ service: ServiceReport; mayProbe: boolean }> {
+  const probed = yield* measureService(steady, unitUs);
+  if (probed.trouble >= MIN_OUTAGE_TROUBLE) return { service: probed, mayProbe: true };
+  return { service: yield* measureService(steady, unitUs, false), mayProbe: false };
+}
+
+function createServiceMeasure(unitUs: number, mayProbe: boolean): ExperimentSetup['measure'] {
+  return function* (start) {
+    const { trouble, isCutShort, observation } = yield* measureService(start, unitUs, mayProbe);
+    // A trial that was too busy to judge any command has not shown that anything helps.
+    return { trouble: isCutShort ? 1 : trouble, events: observation.events };
+  };
+}
+
+function createGoalMeasure(question: EntryOrClientQuestion, forUs: number): ExperimentSetup['measure'] {
+  return function* (start) {
+    if (answerWhyNotQuestion(start.spec, start.world, question).happened) return { trouble: 0, events: 0 };
+    const { reached, world } = yield* simulateUntilGoal(start, question, forUs);
+    const succeeds = reached !== null && (reached.outcome ?? 'ok') === 'ok';
+    return { trouble: succeeds ? 0 : 1, events: world.step - start.world.step };
+  };
+}
+
+/** Returns what happens in this run, and how far it has been played. */
+function* predictOutcome(
+  start: TrialStartState,
+  question: WhyNotQuestion,
+): Work<{ waiting: PredictedOutcome | null; endUs: number }> {
+  const { spec, world } = start;
+  const timeoutUs = spec.electionTimeout.highUs;
+  const forUs = Math.max(FORECAST_HORIZON.leastUs, FORECAST_HORIZON.electionTimeouts * timeoutUs);
+  if (isEntryOrClientQuestion(question)) {
+    const { reached, endUs } = yield* simulateUntilGoal(start, question, forUs);
+    return { waiting: reached, endUs };
+  }
+
+  const observation = yield* RunObservation.observe(start, WATCHED_UNITS * timeoutUs);
+  yield* observation.awaitLeader(world.nowUs + forUs);
+  const { endUs } = observation;
+  if (observation.firstFollowedLeader === null) return { waiting: findLeaderInManualRun(start), endUs };
+
+  const { server, electedAtUs, rounds, end, asked } = observation.firstFollowedLeader;
+  const atUs = electedAtUs ?? rounds[0] ?? world.nowUs;
+  const leads = atUs <= world.nowUs + timeoutUs + spec.heartbeatUs ? 'now' : 'later';
+  const waiting: PredictedOutcome = {
+    atUs,
+    server,
+    isPlanned: observation.firstActionUs <= atUs,
+    ...(electedAtUs === null && { leads }),
+    ...(question.kind === 'lead' && { isHeard: asked.has(question.server) }),
+    ...(observation.tenures.some((other) => (other.electedAtUs ?? atUs) < atUs) && { comesAfterOthers: true }),
+    ...(end?.isByAction === false && { untilUs: end.atUs }),
+    ...describeDeparture(observation, observation.firstFollowedLeader),
+  };
+  return { waiting, endUs };
+}
+
+function describeDeparture(
+  { tenures }: RunObservation,
+  { end }: ObservedLeaderTenure,
+): Pick<PredictedOutcome, 'leftAtIndex' | 'successor'> {
+  if (end === null || end.leftAtIndex === null) return {};
+  const next = tenures.find(({ electedAtUs, rounds }) => (electedAtUs ?? 0) >= end.atUs && rounds.length > 0);
+  const successor =
+    next === undefined ? {} : { successor: { server: next.server, atUs: next.electedAtUs ?? end.atUs } };
+  return { leftAtIndex: end.leftAtIndex, ...successor };
+}
+
+/**
+ * In a manually stepped run no heartbeats are sent automatically, so the current state alone decides whether a leader
+ * works.
+ */
+function findLeaderInManualRun({ spec, world }: TrialStartState): PredictedOutcome | null {
+  if (!spec.holdMessages && !spec.freezeTimers) return null;
+  const leader = getLeadershipStatus(spec, world).leaders.find(({ state }) => state === 'followed');
+  return leader === undefined ? null : { atUs: world.nowUs, server: leader.server, isPlanned: false, leads: 'now' };
+}

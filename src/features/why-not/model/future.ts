@@ -1,0 +1,89 @@
+import type { Work } from '../../../base/work.ts';
+import { openClusterRun } from '../../../engine/cluster/cluster.ts';
+import type { ClusterRun, FinishedOperation, World } from '../../../engine/cluster/types.ts';
+import type { ServerId } from '../../../raft/configuration.ts';
+import type { Server } from '../../../raft/server.ts';
+import { hasEntry } from '../../../run/logs/entry-copies.ts';
+import type { WhyNotQuestion } from '../../../run/preconditions/question.ts';
+import { findFinishedOperation } from '../../../run/timeline/cluster-view.ts';
+import type { TrialStartState } from './trial-start.ts';
+
+/** The step limit of a trial run, so that an answer takes only seconds even for a heavily loaded cluster. */
+export const MAX_TRIAL_STEPS = 150_000;
+
+/** A trial run yields after this many steps. */
+export const TRIAL_STEPS_PER_SLICE = 250;
+
+/** When and where the event that the user asked about happens. */
+export interface GoalOccurrence {
+  readonly atUs: number;
+  /** The leader, or the server on which it happens. Null for a response to a client. */
+  readonly server: ServerId | null;
+  /** The outcome of a client's request. */
+  readonly outcome?: FinishedOperation['outcome'];
+  /** True if scripted actions occur before it. */
+  readonly isPlanned: boolean;
+}
+
+/** The result of a trial run, and the state in which it stopped. */
+export interface TrialOutcome {
+  readonly reached: GoalOccurrence | null;
+  readonly world: World;
+  /** The time up to which the run has been played. */
+  readonly endUs: number;
+}
+
+/** A question about an entry or a client. Questions about leadership are handled by `RunObservation`. */
+export type EntryOrClientQuestion = Extract<WhyNotQuestion, { readonly kind: 'commit' | 'store' | 'apply' | 'answer' }>;
+
+export function isEntryOrClientQuestion(question: WhyNotQuestion): question is EntryOrClientQuestion {
+  return 'index' in question || question.kind === 'answer';
+}
+
+/** Simulates the run for the given duration, or until the event that was asked about happens. */
+export function* simulateUntilGoal(
+  { spec, world }: TrialStartState,
+  question: EntryOrClientQuestion,
+  forUs: number,
+): Work<TrialOutcome> {
+  const run = openClusterRun(spec, world);
+  const reaches = createReachTest(question);
+  let isPlanned = false;
+  while (run.step < world.step + MAX_TRIAL_STEPS && run.advance(world.nowUs + forUs)) {
+    isPlanned ||= run.record.action !== null;
+    const reached = reaches(run);
+    if (reached !== null) return { reached: { ...reached, isPlanned }, world: run.world(), endUs: run.nowUs };
+    if (run.step % TRIAL_STEPS_PER_SLICE === 0) yield;
+  }
+  const endUs = run.step < world.step + MAX_TRIAL_STEPS ? world.nowUs + forUs : run.nowUs;
+  return { reached: null, world: run.world(), endUs };
+}
+
+/** Tests whether the last step brought about the event that was asked about. */
+type ReachTest = (run: ClusterRun) => Omit<GoalOccurrence, 'isPlanned'> | null;
+
+function createReachTest(question: EntryOrClientQuestion): ReachTest {
+  switch (question.kind) {
+    case 'commit':
+      return onServer(null, (raft) => {
+        return raft.commitIndex >= question.index && hasEntry(raft.log, question);
+      });
+    case 'store':
+      return onServer(question.server, (raft) => hasEntry(raft.log, question));
+    case 'apply':
+      return onServer(question.server, ({ lastApplied }) => lastApplied >= question.index);
+    case 'answer':
+      return ({ record: { after, atUs } }) => {
+        if (after?.address !== question.client || after.state.kind !== 'client') return null;
+        const finished = findFinishedOperation(after.state, question.request);
+        return finished === null ? null : { atUs, server: null, outcome: finished.outcome };
+      };
+  }
+}
+
+function onServer(id: ServerId | null, predicate: (raft: Server) => boolean): ReachTest {
+  return ({ record: { after, atUs } }) => {
+    if (after?.state.kind !== 'server' || (id !== null && after.address !== id)) return null;
+    return predicate(after.state.raft) ? { atUs, server: after.address } : null;
+  };
+}

@@ -1,0 +1,24 @@
+import { openClusterRun } from '../../../engine/cluster/cluster.ts';
+import type { ClusterSpec, World } from '../../../engine/cluster/types.ts';
+import { runActionNow } from '../../../engine/simulation/actions.ts';
+import { INITIAL_PLAN_PROGRESS } from '../../../engine/simulation/world.ts';
+import { isWithinScript, listScriptReleases } from '../../../run/timeline/source-map.ts';
+
+/** The state from which a trial run is simulated, with the spec's remaining scripted actions. */
+export interface TrialStartState {
+  readonly spec: ClusterSpec;
+  readonly world: World;
+}
+
+/**
+ * Returns the moment from which a question is answered. Within a script, that is the cluster as if the script ended
+ * there: its later lines are left out, and the timers that it has frozen run again.
+ */
+export function leaveScript(start: TrialStartState): TrialStartState {
+  if (!isWithinScript(start.spec, start.world.step)) return start;
+
+  const spec = { ...start.spec, actions: [] };
+  const run = openClusterRun(spec, { ...start.world, actionsDone: INITIAL_PLAN_PROGRESS });
+  for (const action of listScriptReleases(start.spec, start.world)) runActionNow(run, action);
+  return { spec, world: run.world() };
+}

@@ -1,0 +1,35 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import { Button } from '../../../page/controls/button.tsx';
+import { closeWhyNotPanel } from '../../../page/layout/panes.ts';
+import { useText } from '../../../page/store/text.ts';
+
+interface Props {
+  readonly title: string;
+  readonly sentences: readonly string[];
+  readonly isBusy: boolean;
+  readonly children?: ReactNode;
+}
+
+/** Shows a short answer above whatever supports it. */
+export function AnswerFrame({ title, sentences, isBusy, children }: Props) {
+  const { whyNot, betweenSentences } = useText();
+  const heading = useRef<HTMLHeadingElement>(null);
+
+  // Focus the heading, so that screen readers read the answer from the start.
+  useEffect(() => {
+    heading.current?.focus();
+  }, []);
+
+  return (
+    <section className="whynot" aria-label={whyNot.region} aria-busy={isBusy}>
+      <p className="text-buttons insp-back">
+        <Button onClick={() => closeWhyNotPanel()}>{whyNot.close}</Button>
+      </p>
+      <h2 className="visually-hidden" ref={heading} tabIndex={-1}>
+        {title}
+      </h2>
+      <p className="insp-why">{sentences.join(betweenSentences)}</p>
+      {children}
+    </section>
+  );
+}

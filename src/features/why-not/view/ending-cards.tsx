@@ -1,0 +1,41 @@
+import './ending-cards.css';
+import { Button } from '../../../page/controls/button.tsx';
+import { useHostNamer, useText } from '../../../page/store/text.ts';
+import type { Ending, EndingKind, EntryEndings } from '../../../run/driver/fate-types.ts';
+import { formatEnding } from '../../../texts/describe/entry-fate.ts';
+
+interface Props {
+  readonly endings: EntryEndings;
+  readonly action: { readonly label: string; readonly run: (ending: Ending, outcome: string) => void } | null;
+}
+
+/** Shows the lines after which an entry survives, and those after which it is lost. */
+export function EndingCards({ endings, action }: Props) {
+  const { titles, outcomes } = useText().whyAnswers.fate;
+  const name = useHostNamer();
+
+  const renderCard = (kind: EndingKind) => {
+    const ending = endings[kind];
+    if (ending === null) return null;
+    return (
+      <section aria-label={titles[kind]}>
+        <header>
+          <h3>{titles[kind]}</h3>
+          {action !== null && (
+            <Button className="quiet" onClick={() => action.run(ending, outcomes[kind])}>
+              {action.label}
+            </Button>
+          )}
+        </header>
+        <pre>{formatEnding(ending, name).join('\n')}</pre>
+      </section>
+    );
+  };
+
+  return (
+    <div className="ending-cards">
+      {renderCard('kept')}
+      {renderCard('lost')}
+    </div>
+  );
+}

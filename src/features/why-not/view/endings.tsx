@@ -1,0 +1,51 @@
+import { useCallback } from 'react';
+import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
+import { useWork } from '../../../page/controls/use-work.ts';
+import { appStore } from '../../../page/store/store.ts';
+import { useHostNamer, useText } from '../../../page/store/text.ts';
+import { findEntryFateAt } from '../../../run/driver/entry-fate.ts';
+import type { Ending, EntryEndings } from '../../../run/driver/fate-types.ts';
+import type { EntryId } from '../../../run/logs/entry-copies.ts';
+import { observeMoment } from '../../../run/logs/observed-moment.ts';
+import { describeEntryFate } from '../../../texts/describe/entry-fate.ts';
+import { describeFirstViolation } from '../../../texts/describe/violations.ts';
+import { createEndingTimeline } from '../model/ending-timeline.ts';
+import { AnswerFrame } from './answer-frame.tsx';
+import { EndingCards } from './ending-cards.tsx';
+
+/** Says whether an entry can still be lost, and shows how it can end. */
+export function FateAnswer({ entry }: { readonly entry: EntryId }) {
+  const texts = useText();
+  const context = { name: useHostNamer(), texts };
+  const { timeline, step } = useDisplayedStep();
+  const violation = timeline.violations.find((one) => one.step <= step);
+
+  const search = useCallback(
+    () => findEntryFateAt(observeMoment(timeline, step), entry, violation !== undefined),
+    [timeline, step, entry, violation],
+  );
+  const fate = useWork(search);
+  const sentences = fate === null ? [texts.whyAnswers.fate.trying] : describeEntryFate(fate, context);
+  if (violation !== undefined) sentences.unshift(describeFirstViolation(violation, context));
+
+  return (
+    <AnswerFrame title={texts.whyNot.questions.lose} sentences={sentences} isBusy={fate === null}>
+      {fate !== null && 'endings' in fate && <PlayableEndings endings={fate.endings} />}
+    </AnswerFrame>
+  );
+}
+
+/** Shows the two endings, each with a button that opens it as a what-if. */
+export function PlayableEndings({ endings }: { readonly endings: EntryEndings }) {
+  const { show } = useText().whyAnswers.fate;
+  const { timeline, step } = useDisplayedStep();
+
+  const open = (ending: Ending, title: string): void => {
+    const { openBranch, seekStep } = appStore.getState();
+    const branch = createEndingTimeline(timeline, step, ending);
+    const lastStep = branch.steps;
+    openBranch(branch, step, title, []);
+    seekStep(lastStep);
+  };
+  return <EndingCards endings={endings} action={{ label: show, run: open }} />;
+}

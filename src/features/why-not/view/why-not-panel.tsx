@@ -1,0 +1,126 @@
+import { useMemo, useState } from 'react';
+import { formatMs } from '../../../base/time.ts';
+import { performActions } from '../../../page/commands/action-command.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
+import { useHostNamer, useText } from '../../../page/store/text.ts';
+import type { PanelQuestion, WhyNotQuestion } from '../../../run/preconditions/question.ts';
+import { describeWhyNotDetails } from '../describe/outlook.ts';
+import { describeExperiment, type ExperimentReport } from '../describe/repairs.ts';
+import { describeWhyNotAnswer } from '../describe/why-answer.ts';
+import { diagnoseWhyNotAt, type WhyNotFinding } from '../model/finding.ts';
+import type { WhyNotForecast } from '../model/forecast.ts';
+import { AnswerFrame } from './answer-frame.tsx';
+import { FateAnswer, PlayableEndings } from './endings.tsx';
+import { useWhyNotForecast } from './use-why-not-forecast.ts';
+import { ConditionList, TimeButton } from './why-not-conditions.tsx';
+import { WinnersAnswer } from './winners-answer.tsx';
+
+/** Answers a question about the moment at the cursor. */
+export default function WhyNotPanel({ question }: { readonly question: PanelQuestion }) {
+  if (question.kind === 'lose') return <FateAnswer entry={question} />;
+  if (question.kind === 'winners') return <WinnersAnswer />;
+  return <Explanation question={question} />;
+}
+
+/** Explains why something has not happened: the short answer at once, what helps as it is found, and the conditions. */
+function Explanation({ question }: { readonly question: WhyNotQuestion }) {
+  const text = useText();
+  const { whyNot } = text;
+  const context = { name: useHostNamer(), texts: text };
+  const { timeline, step } = useDisplayedStep();
+  const [isStopped, setStopped] = useState(false);
+
+  const present = useMemo(() => diagnoseWhyNotAt(timeline, step, question), [timeline, step, question]);
+  const outlook = useWhyNotForecast(timeline, step, question, isStopped);
+  const finding = { ...present, outlook };
+  const sentences = describeWhyNotAnswer(finding, context);
+  const report = describeExperiment(finding, context);
+  const details = describeWhyNotDetails(finding, sentences, context);
+  if (report !== null && report.helping.length > 0)
+    details.push(report.heading, ...report.helping.map((repair) => repair.text));
+  const fate = present.isCommitted ? null : (outlook?.fate ?? null);
+  const isBusy = outlook?.isComplete === false;
+
+  return (
+    <AnswerFrame title={whyNot.title} sentences={sentences} isBusy={outlook?.isKnown === false && !isStopped}>
+      {fate !== null && 'endings' in fate && <PlayableEndings endings={fate.endings} />}
+      {isBusy && <SearchProgress outlook={outlook} isStopped={isStopped} onToggle={() => setStopped(!isStopped)} />}
+      <Remedies finding={finding} report={report} nowUs={timeline.index.atUs(step)} />
+      <Collapsed summary={text.whyAnswers.details} lines={details} />
+      {report !== null && <Collapsed summary={report.summary} lines={report.tried} />}
+      {present.conditions.length > 0 && (
+        <ConditionList answer={present} outlook={outlook} timeline={timeline} step={step} />
+      )}
+    </AnswerFrame>
+  );
+}
+
+interface SearchProgressProps {
+  readonly outlook: WhyNotForecast;
+  readonly isStopped: boolean;
+  readonly onToggle: () => void;
+}
+
+function SearchProgress({ outlook, isStopped, onToggle }: SearchProgressProps) {
+  const { whyNot, dialogs } = useText();
+  return (
+    <p className="looking">
+      <progress value={outlook.experiment?.spent ?? 0} aria-label={whyNot.outlook.playing} />{' '}
+      <span>
+        {outlook.isKnown ? whyNot.outlook.searching(outlook.experiment?.trials ?? 0) : whyNot.outlook.playing}
+      </span>{' '}
+      <Button className="button" onClick={onToggle}>
+        {isStopped ? dialogs.breakpoints.goOnLooking : dialogs.breakpoints.stopLooking}
+      </Button>
+    </p>
+  );
+}
+
+interface RemediesProps {
+  readonly finding: WhyNotFinding;
+  readonly report: ExperimentReport | null;
+  readonly nowUs: number;
+}
+
+/** Offers to wait until the event happens by itself, and the changes that have helped in trial runs. */
+function Remedies({ finding, report, nowUs }: RemediesProps) {
+  const { whyNot } = useText();
+  // In a script, nothing happens by waiting.
+  const waiting = useHostNamer().script === undefined ? (finding.outlook?.waiting ?? null) : null;
+  const isAwaited = !finding.happened || finding.question.kind === 'anyLeader';
+
+  return (
+    <>
+      {report?.helping.some(({ actions }) => actions !== null) === true && (
+        <ul className="whynot-next whynot-repairs" aria-label={report.heading}>
+          {report.helping.map(
+            ({ text, actions }) =>
+              actions !== null && (
+                <li key={text}>
+                  <Button onClick={() => performActions(...actions)}>{text}</Button>
+                </li>
+              ),
+          )}
+        </ul>
+      )}
+      {isAwaited && waiting !== null && waiting.leads !== 'now' && waiting.atUs > nowUs && (
+        <p className="text-buttons">
+          <TimeButton text={whyNot.outlook.goThere(formatMs(waiting.atUs))} atUs={waiting.atUs} />
+        </p>
+      )}
+    </>
+  );
+}
+
+function Collapsed({ summary, lines }: { readonly summary: string; readonly lines: readonly string[] }) {
+  if (lines.length === 0) return null;
+  return (
+    <details>
+      <summary>{summary}</summary>
+      {lines.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+    </details>
+  );
+}

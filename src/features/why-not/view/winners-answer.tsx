@@ -1,0 +1,35 @@
+import { useMemo } from 'react';
+import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
+import { useHostNamer, useText } from '../../../page/store/text.ts';
+import { explainDefeat, explainWhoCanWin } from '../../../run/driver/procedures/winners.ts';
+import type { Remark } from '../../../run/driver/remarks.ts';
+import { startDriver } from '../../../run/driver/start.ts';
+import { describeRemark } from '../../../texts/describe/script.ts';
+import { AnswerFrame } from './answer-frame.tsx';
+
+/** Says who can win an election, and why each other running server cannot, as a script would at this moment. */
+export function WinnersAnswer() {
+  const texts = useText();
+  const name = useHostNamer();
+  const { timeline, step } = useDisplayedStep();
+
+  const { summary, defeats } = useMemo(() => {
+    const driver = startDriver({ spec: timeline.spec, world: timeline.worldAt(step) });
+    const running = driver.servers.filter((server) => driver.run.host(server).up);
+    return { summary: explainWhoCanWin(driver), defeats: running.map((server) => explainDefeat(driver, server)) };
+  }, [timeline, step]);
+
+  const describe = (remarks: readonly Remark[]): string[] =>
+    remarks.map((remark) => describeRemark(remark, { name, texts }));
+  const paragraphs = defeats
+    .filter((remarks) => remarks !== null)
+    .map((remarks) => describe(remarks).join(texts.betweenSentences));
+
+  return (
+    <AnswerFrame title={texts.whyNot.questions.winners} sentences={describe(summary)} isBusy={false}>
+      {paragraphs.map((paragraph) => (
+        <p key={paragraph}>{paragraph}</p>
+      ))}
+    </AnswerFrame>
+  );
+}

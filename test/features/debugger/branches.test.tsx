@@ -1,0 +1,41 @@
+import { act, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, expect, it } from 'vitest';
+import { editActions } from '../../../src/page/store/action-edit.ts';
+import { currentBranch } from '../../../src/page/store/store.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, applyActions, openDefaultRun, renderDialog, seekToMs, timeline } from '../../page/page.tsx';
+
+/** Sets up a run of half a second in which S1 and S2 crash, and a what-if without the second crash. */
+beforeEach(() => {
+  openDefaultRun({}, 300);
+  applyActions({ do: 'crash', server: 1 });
+  seekToMs(350);
+  applyActions({ do: 'crash', server: 2 });
+  seekToMs(700);
+  act(() =>
+    editActions(
+      new Map(
+        timeline()
+          .spec.actions.slice(1)
+          .map((placed) => [placed, []]),
+      ),
+      'without: crash S2',
+    ),
+  );
+});
+
+it('puts another branch beside the current one', async () => {
+  const pane = await renderDialog({ kind: 'branches' }, en.branches.title);
+  await userEvent.click(within(pane).getByRole('button', { name: en.branches.compareName(en.shell.mainBranch) }));
+  expect(app()).toMatchObject({ branchId: 2, besideId: 1 });
+});
+
+it('renames a branch, shows another one and deletes it', async () => {
+  const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
+  await userEvent.click(within(dialog).getByRole('button', { name: en.branches.switchToName(en.shell.mainBranch) }));
+  expect(currentBranch(app()).name).toBe('main');
+  expect(within(dialog).getByRole('textbox', { name: en.branches.name('main') })).toHaveFocus();
+  await userEvent.click(within(dialog).getByRole('button', { name: en.branches.removeName('without: crash S2') }));
+  expect(app().branches.map(({ name }) => name)).toEqual(['main']);
+});

@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
+import { formatComparedValues, formatComparison } from '../../../src/features/debugger/event/compared-values.ts';
+import { listHandlerLines } from '../../../src/features/debugger/event/handler-steps.ts';
+import { explainComparisons } from '../../../src/raft/rules/explain.ts';
+import { listDecisionsAt } from '../../../src/run/timeline/decisions.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { simulateSceneToLastStop } from '../../browser/stops.ts';
+
+const SCENES = ['repairing-logs', 'snapshot', 'joint-consensus', 'one-at-a-time', 'split-vote', 'lease', 'transfer'];
+
+async function simulate(scene: string) {
+  const { timeline, stops } = await simulateSceneToLastStop(scene);
+  const steps = Array.from({ length: Math.min(400, stops.at(-1)?.step ?? 0) }, (_, nth) => nth + 1);
+  return { timeline, steps };
+}
+
+it('writes each comparison with one operator where it holds, and with its negation where it does not', async () => {
+  const operators = new Map<string, Set<string>>();
+  for (const scene of SCENES) {
+    const { timeline, steps } = await simulate(scene);
+    for (const { decision } of steps.flatMap((step) => listDecisionsAt(timeline, step))) {
+      for (const line of explainComparisons(decision)) {
+        const [operator] = formatComparison(line, en, formatAddress).match(/[=≠<≤>≥]/) ?? [];
+        if (operator === undefined || line.holds === null || line.comparison === 'lastEntryIsOfNewerTerm') continue;
+        const key = `${line.comparison} ${line.holds}`;
+        operators.set(key, (operators.get(key) ?? new Set<string>()).add(operator));
+      }
+    }
+  }
+
+  // A wrong operator in the table would show as two operators for one result.
+  expect([...operators].filter(([, seen]) => seen.size > 1)).toEqual([]);
+  expect(operators.get('previousEntryMatches false')).toEqual(new Set(['≠']));
+  expect(operators.size).toBeGreaterThan(30);
+});
+
+it.each(['repairing-logs', 'snapshot', 'joint-consensus'])('lists the checks and changes of %s', async (scene) => {
+  const { timeline, steps } = await simulate(scene);
+  const kinds = new Map<string, string>();
+  for (const line of steps.flatMap((step) => listHandlerLines(timeline, step, en, formatAddress))) {
+    let text = `${line.kind}:`;
+    if (line.kind === 'check') {
+      const { rule, outcome } = line.check.decision;
+      text = `${en.workbench.outcomes[rule][outcome ? 0 : 1]} [${formatComparedValues(line.check, en, formatAddress).join(', ')}]`;
+    }
+    text = [text, line.changes.join('; ')].join(' ').trim();
+
+    // The first line of each kind is enough to read.
+    const kind = text.replace(/\d+/g, '');
+    if (!kinds.has(kind)) kinds.set(kind, text);
+  }
+  expect([...kinds.values()].join('\n')).toMatchSnapshot();
+});

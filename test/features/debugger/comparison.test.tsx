@@ -1,0 +1,233 @@
+import { act, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import ComparisonView from '../../../src/features/debugger/what-ifs/comparison-view.tsx';
+import WhatIfsPane from '../../../src/features/debugger/what-ifs/what-ifs-pane.tsx';
+import { HeadlineActions, WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
+import { askWhyNot, openPane } from '../../../src/page/layout/panes.ts';
+import { getLayout } from '../../../src/page/layout/use-layout.ts';
+import { getScreen } from '../../../src/page/sharing/link-screen.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
+import { compareWith, getComparedBranches } from '../../../src/page/store/comparison.ts';
+import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
+import { appStore, currentBranch } from '../../../src/page/store/store.ts';
+import { openBesideVariant, openVariant, withRaftRules } from '../../../src/page/store/variants.ts';
+import { appendLinkScreen } from '../../../src/run/scenario/link.ts';
+import { deflateCompression } from '../../../src/scheduler/compression.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { fillTemplate } from '../../../src/texts/text.ts';
+import { ANY, exactly, patternOf, startingWith } from '../../message-patterns.ts';
+import {
+  app,
+  applyActions,
+  openDefaultRun,
+  openSceneAt,
+  renderDialog,
+  seekStep,
+  seekToMs,
+  select,
+  serverUpStates,
+  timeline,
+  world,
+} from '../../page/page.tsx';
+import { stubElementSize } from '../../page/stub-element-size.ts';
+
+stubElementSize(1200, 600);
+
+const { side } = en.branches;
+
+beforeEach(() => {
+  openDefaultRun({}, 500);
+  applyActions({ do: 'crash', server: 1 }, { do: 'crash', server: 5 });
+  seekToMs(700);
+});
+
+const shrink = (): void => act(() => void openVariant((scenario) => ({ ...scenario, servers: 3 }), 'three'));
+
+describe('a change of settings', () => {
+  it('keeps the actions, the moment and the old run, and offers the comparison', async () => {
+    const dialog = await renderDialog({ kind: 'settings' }, en.dialogs.settings.title);
+    await userEvent.click(within(dialog).getByLabelText(en.dialogs.settings.switches.preVote));
+    await userEvent.click(within(dialog).getByText(en.dialogs.settings.apply));
+    expect(serverUpStates()).toEqual([false, true, true, true, false]);
+    expect(app().cursor.atUs).toBe(700_000);
+    expect(currentBranch(app()).name).toMatch(exactly(en.branches.variant.flag('PreVote', true)));
+    render(<WhatIfActions />);
+    await userEvent.click(screen.getByRole('button', { name: en.branches.compare }));
+    expect(getComparedBranches(app())?.map(({ id }) => id)).toEqual([1, 2]);
+    act(() => app().switchBranch(1));
+    expect(app().scenario.raft?.preVote).not.toBe(true);
+  });
+
+  it('lists an action that names a server that is gone', async () => {
+    shrink();
+    await expect
+      .poll(() => app().notice?.text)
+      .toContain(en.branches.variant.lacks.hosts(fillTemplate(en.actions.crash.sentence, { server: 'S5' })));
+    expect(serverUpStates()).toEqual([false, true, true]);
+  });
+
+  it('leaves the narration with the old run', async () => {
+    const scene = await openSceneAt('figure-8', 'off', 100);
+    act(() => void openVariant(withRaftRules, 'Raft'));
+    expect(app().scenario).not.toHaveProperty('beats');
+    expect(app().scenario).not.toHaveProperty('title');
+    act(() => app().switchBranch(1));
+    expect(app()).toMatchObject({ scenario: scene, source: { kind: 'scene' } });
+  });
+
+  it('survives in a stored session, with the comparison', () => {
+    shrink();
+    act(() => compareWith(1));
+    const restored = restoreSession(JSON.parse(JSON.stringify(serializeSession(app(), app().cursor))));
+    expect(restored?.branches.map((branch) => branch.timeline.spec.servers)).toEqual([5, 3]);
+    expect(restored?.besideId).toBe(1);
+  });
+});
+
+it('offers the 2015 fix once the membership bug has struck, and shows it beside the bug', async () => {
+  await openSceneAt('one-at-a-time', 'off');
+  seekToMs(600);
+  render(<HeadlineActions />);
+  await userEvent.click(await screen.findByRole('button', { name: en.narration.compareWithFix }));
+  expect(app().scenario.title).toBe(en.narration.withFix);
+  expect(app().cursor.atUs).toBe(600_000);
+  expect(getComparedBranches(app())?.map((branch) => branch.timeline.violations.length > 0)).toEqual([true, false]);
+});
+
+it('shows a bug beside Raft as two stories with one beginning, and steps through both', async () => {
+  const { beats: _, ...scenario } = await openSceneAt('figure-8', 'off');
+  act(() => void openBesideVariant({ scenario, change: withRaftRules, names: ['bug', 'Raft'] }));
+  act(() => app().jump(['violation'], 1));
+  render(<ComparisonView />);
+  const first = await screen.findByRole('button', { name: startingWith(en.branches.side.part(ANY, ANY)) });
+  const rowsOf = (name: string) => within(screen.getByRole('region', { name }));
+  expect(screen.getByRole('region', { name: 'bug' })).toHaveTextContent(en.topbar.notRaft);
+  expect(screen.getByRole('region', { name: 'Raft' })).not.toHaveTextContent(en.topbar.notRaft);
+  expect(rowsOf('bug').getAllByRole('button', { name: patternOf(en.story.deviations.oldTerm) })).not.toEqual([]);
+  expect(rowsOf('Raft').getAllByRole('button', { name: patternOf(en.story.logs.withholds.oldTerm) })).not.toEqual([]);
+  expect(
+    screen.getAllByRole('button', { name: patternOf(en.story.elections.wins, { candidate: 'S5', term: 3 }) }),
+  ).toHaveLength(1);
+  await userEvent.click(first);
+  expect(appStore.getState().firstDifferenceUs).toBe(app().cursor.atUs);
+  expect(screen.getAllByRole('button', { current: 'step' })).toHaveLength(2);
+  seekStep(1);
+  expect(screen.getAllByRole('button', { current: 'step' })).toHaveLength(1);
+  const { cursor } = app();
+  await userEvent.click(screen.getByRole('button', { name: side.goThereName('Raft') }));
+  expect(app()).toMatchObject({ cursor, branchId: 2, besideId: 1 });
+  await userEvent.click(screen.getByRole('button', { name: side.close }));
+  expect(screen.queryByRole('region', { name: side.title })).toBeNull();
+});
+
+describe('a link', () => {
+  async function reopen(hash: string) {
+    openDefaultRun({ seed: 99 });
+    return act(() => openUrlHash(hash));
+  }
+
+  it('has no new part if the screen has nothing to say', async () => {
+    openDefaultRun({}, 100);
+    expect(await buildLinkHash()).toMatch(/^#\/run\/v1\.[\w-]+\.[0-9a-f]{8}$/);
+  });
+
+  it('carries a comparison, and the command line takes its first run', async () => {
+    shrink();
+    act(() => compareWith(1));
+    const { cursor } = app();
+    const expected = stateHash(world());
+    const hash = await buildLinkHash();
+    expect(await reopen(hash)).toEqual({ kind: 'fine' });
+    expect(getComparedBranches(app())?.map(({ name }) => name)).toEqual(['main', 'three']);
+    expect(app().cursor).toEqual(cursor);
+    expect(stateHash(world())).toBe(expected);
+  });
+
+  it('of a scene stays a scene link, and carries the comparison, the selection and the question', async () => {
+    await openSceneAt('figure-8', 'off', 100);
+    act(() => void openVariant(withRaftRules, 'Raft'));
+    act(() => compareWith(1));
+    select({ kind: 'server', id: 3 });
+    act(() => askWhyNot({ kind: 'lead', server: 3 }));
+    const hash = await buildLinkHash();
+    expect(hash).toMatch(/^#\/scene\/figure-8\/off\?s=\d+.*&show=[\w-]{1,400}$/);
+    for (const received of [hash, `${hash}).`, `${hash.slice(0, -20)}\n${hash.slice(-20)} and so on`]) {
+      expect(await reopen(received)).toEqual({ kind: 'fine' });
+      expect(timeline().spec.broken).toEqual([]);
+      expect(app().selection).toEqual({ kind: 'server', id: 3 });
+      expect(appStore.getState().whyNot).toEqual({ kind: 'lead', server: 3 });
+    }
+  });
+
+  it('opens its run and says so if the part about the screen is damaged or names what is not there', async () => {
+    openDefaultRun({}, 100);
+    const plain = await buildLinkHash();
+    const patch = { members: { servers: 99 } };
+    const beside = { patch, names: ['a', 'b'] as [string, string], step: 0, fingerprint: '', isCurrent: false };
+    const screens = [
+      { selection: { kind: 'server', id: 8 } },
+      { whyNot: { kind: 'lead', server: 8 } },
+      { beside },
+    ] as const;
+    const links = await Promise.all(
+      screens.map((linkScreen) => appendLinkScreen(plain, linkScreen, deflateCompression)),
+    );
+    for (const hash of [...links, `${plain}?show=`, `${links[0]?.slice(0, -3)}`]) {
+      expect(await reopen(hash)).toEqual({ kind: 'badScreen' });
+      expect(app()).toMatchObject({ cursor: { atUs: 100_000 }, selection: null, besideId: null });
+    }
+  });
+
+  it.each([
+    [['logs', 'spaceTime', 'events', 'details'], null, 'story', null],
+    [['details', 'list-whatIfs', 'events', 'logs', 'spaceTime'], 'lists', 'list-whatIfs', 'story'],
+    [['list-events', 'events', 'list-watches'], 'servers', 'story', 'now'],
+    [['logs', 'spaceTime', 'events', 'details'], 'time', 'spaceTime', 'story'],
+    [['spaceTime', 'logs', 'events', 'details'], 'event', 'spaceTime', 'event'],
+  ])(
+    'of five panes with the tabs %j, maximising %s, leads to their successors',
+    async (tabs, maximised, front, area) => {
+      const panes = { isOpen: true, tabs, maximised };
+      await reopen(await appendLinkScreen(await buildLinkHash(), { panes }, deflateCompression));
+      expect([getLayout(app()).debugger?.story.active, app().maximised]).toEqual([front, area]);
+    },
+  );
+
+  it('carries the panes', async () => {
+    act(() => openPane('list-watches'));
+    const view = getScreen();
+    await reopen(await buildLinkHash());
+    expect(getScreen()).toEqual(view);
+  });
+});
+
+it('shows a comparison that is hidden behind the list of what-ifs', async () => {
+  shrink();
+  compareWith(1);
+  openPane('list-whatIfs');
+  render(<WhatIfsPane />);
+  expect(screen.getByText('a variant of main')).toBeInTheDocument();
+  await userEvent.click(screen.getByRole('button', { name: en.branches.compareName('main') }));
+  expect(getLayout(app())).toMatchObject({ isComparison: true, debugger: { story: { active: 'story' } } });
+});
+
+it('does not call two runs the same before it has compared them', async () => {
+  shrink();
+  act(() => compareWith(1));
+  render(<ComparisonView />);
+  expect(screen.queryByText(side.together)).toBeNull();
+  expect(await screen.findByText(startingWith(en.branches.side.part(ANY, ANY)))).toBeVisible();
+});
+
+it('opens where the runs part, even if the cursor is far before that', async () => {
+  const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
+  onTestFinished(() => scroll.mockRestore());
+  seekToMs(600);
+  applyActions({ do: 'crash', server: 2 });
+  seekStep(1);
+  act(() => compareWith(1));
+  render(<ComparisonView />);
+  await expect.poll(() => scroll.mock.contexts.at(-1)).toBe(document.querySelector('.sides'));
+});

@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest';
+import { parseBreakpoint } from '../../../../src/features/debugger/model/breakpoint.ts';
+import { parseCondition, parseSceneQuery } from '../../../../src/run/query/compile.ts';
+import { getQueryCompletions } from '../../../../src/run/query/complete.ts';
+import { findHitsBetween } from '../../../../src/run/timeline/query-scan.ts';
+import { runTimeline } from '../../../run-timeline.ts';
+
+it.each([
+  ['S2.votedFor changes', 'changed(S2.votedFor)'],
+  [' when S2’s currentTerm Changes. ', 'changed(S2.currentTerm)'],
+  ['lastApplied changes', 'any(changed(lastApplied))'],
+  ['S2 becomes the leader', 'changed(S2.role) && S2.role == "leader"'],
+  ['any server becomes a candidate', 'any(changed(role) && role == "candidate")'],
+  ['S2.commitIndex becomes 4', 'S2.commitIndex == 4'],
+])('reads "%s" as a breakpoint, and nowhere else', (phrase, source) => {
+  expect(parseBreakpoint(phrase, 3)).toMatchObject({ query: { source } });
+  expect(parseCondition(phrase, 3)).toHaveProperty('problem');
+});
+
+it.each([
+  ['S2.comitIndex changes', { type: 'unknownField', near: 'commitIndex' }],
+  ['S2 becomes leeder', { type: 'unknownWord', near: 'leader' }],
+  ['S2 changes', { type: 'needsState' }],
+  ['changed(S2.nextIndex)', { type: 'needsState' }],
+  ['changed(time)', { type: 'needsState' }],
+  ['changed(event.type)', { type: 'needsState' }],
+])('says why "%s" cannot be a breakpoint', (source, problem) => {
+  expect(parseBreakpoint(source, 3)).toMatchObject({ problem });
+});
+
+it('a scene’s question cannot ask for a change', () => {
+  expect(parseSceneQuery('changed(S1.role)')).toHaveProperty('problem');
+});
+
+it.each([
+  ['changed(S1.currentTerm)', [1, 2, 3]],
+  ['changed(S1.currentTerm) && event.type == "EditedByHand"', [1, 2, 3]],
+  ['changed(S2.currentTerm) || S1.currentTerm > 4', [2]],
+])('%s matches in consecutive steps only where something changes', (source, steps) => {
+  const actions = [4, 5, 6].map((currentTerm) => ({ at: 1, do: 'edit', server: 'S1', currentTerm }));
+  const timeline = runTimeline({ raftlight: 1, servers: 3, actions }, { atUs: 2000 });
+  const parsed = parseCondition(source);
+  expect(
+    'query' in parsed && findHitsBetween(timeline, parsed.query, 0, timeline.steps).map(({ step }) => step),
+  ).toEqual(steps);
+});
+
+it('refuses an overlong phrase by its length, and suggests nothing for it', () => {
+  const padding = ' '.repeat(20_000);
+  expect(parseBreakpoint(`${padding}S2 becomes leader`, 3)).toMatchObject({ problem: { type: 'tooLong' } });
+  expect(getQueryCompletions(padding, padding.length, 3).words).toEqual([]);
+});
+
+it('reads a run of spaces in a phrase as one', () => {
+  expect(parseBreakpoint('S1.commitIndex   +   1 changes', 3)).toMatchObject({
+    query: { source: 'changed(S1.commitIndex + 1)' },
+  });
+});

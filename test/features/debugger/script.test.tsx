@@ -1,0 +1,90 @@
+import { act, render, screen } from '@testing-library/react';
+import { assert, beforeEach, expect, it } from 'vitest';
+import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
+import { answerWhyNotAt } from '../../../src/features/why-not/model/why-not.ts';
+import { runToBreakpointHit } from '../../../src/page/commands/stepping.ts';
+import { describeSituation } from '../../../src/page/headline/situation.ts';
+import { createBreakpoint } from '../../../src/page/store/breakpoints.ts';
+import { getQueryServers } from '../../../src/page/store/query-servers.ts';
+import { getCurrentNamer } from '../../../src/page/store/text.ts';
+import { showEveryEvent } from '../../../src/page/store/view-actions.ts';
+import { getScriptScale } from '../../../src/picture/layout/time-scale.ts';
+import { parseCondition } from '../../../src/run/query/compile.ts';
+import { compileScript } from '../../../src/run/script/compile.ts';
+import { findScriptLine, isScaffoldingStep } from '../../../src/run/timeline/source-map.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, seekStep, timeline } from '../../page/page.tsx';
+
+const STALE =
+  'servers: A B C\nwith: reads=local\nA wins\nA commits x=1\nA is isolated\nB wins\nB commits x=2\nA reads x';
+const lastStep = () => timeline().spec.actions.length;
+
+beforeEach(() => {
+  const compiled = compileScript(STALE);
+  assert(compiled.ok);
+  act(() => app().openScenario(compiled.value.scenario, { kind: 'custom' }));
+  act(() => showEveryEvent(false));
+});
+
+function listStepsBack(): number[] {
+  seekStep(lastStep());
+  const visited = [];
+  while (app().cursor.step > 0) {
+    act(() => app().stepBack());
+    visited.push(app().cursor.step);
+  }
+  return visited;
+}
+
+it('does not say that servers wait for their timers', () => {
+  seekStep(1);
+  const { sentence } = describeSituation(
+    { timeline: timeline(), step: 1 },
+    { text: en, name: getCurrentNamer(app()), localize: String },
+  );
+  expect(sentence).toBe(en.leadership.none);
+});
+
+it('steps over scaffolding, unless every event is on', () => {
+  const isScaffolding = (step: number) => isScaffoldingStep(timeline().spec, step);
+  expect(listStepsBack().filter(isScaffolding)).toEqual([]);
+  act(() => showEveryEvent(true));
+  expect(listStepsBack()).toHaveLength(lastStep());
+});
+
+it('shows the last real event of a line, and steps no further than the script', () => {
+  seekStep(lastStep());
+  render(<Inspector />);
+  expect(screen.getByRole('heading', { name: /Line 8/ })).toBeDefined();
+  expect(document.body).not.toHaveTextContent(/timer/);
+
+  act(() => app().stepForward());
+  expect(app().cursor.step).toBe(lastStep());
+  expect(app().notice?.text).toBe(en.shell.scriptEnds);
+});
+
+it('breaks on a condition in the script’s names, and then stops at its end', () => {
+  const parsed = parseCondition('B.commitIndex > A.commitIndex', getQueryServers(timeline(), getCurrentNamer(app())));
+  assert('query' in parsed);
+  act(() => app().setBreakpoints([createBreakpoint(parsed.query)]));
+
+  act(() => runToBreakpointHit(1));
+  expect(findScriptLine(timeline().spec, app().cursor.step)).toBe(7);
+  act(() => runToBreakpointHit(1));
+  expect(app().cursor.step).toBe(lastStep());
+  expect(app().notice?.text).toBe(en.dialogs.breakpoints.noneInScript);
+});
+
+it('says that a later read has not been sent yet', () => {
+  seekStep(lastStep());
+  const { conditions } = answerWhyNotAt(timeline(), 20, { kind: 'answer', client: 101, request: 3 });
+  expect(conditions.map(({ claim }) => claim.key)).toEqual(['requested']);
+});
+
+it('gives the waits for a timer no more room on the time axis than a message', () => {
+  seekStep(lastStep());
+  const { toAxis, toTime, lineStarts = [] } = getScriptScale(timeline());
+  expect(lineStarts.map(({ line }) => line)).toEqual([3, 4, 5, 6, 7, 8]);
+  expect(toAxis(timeline().endUs)).toBeLessThan(timeline().endUs / 10);
+  for (const { atUs } of lineStarts) expect(toTime(toAxis(atUs))).toBeCloseTo(atUs);
+});

@@ -1,0 +1,26 @@
+import { EditorView } from '@codemirror/view';
+import { act, render } from '@testing-library/react';
+import { expect, it, onTestFinished } from 'vitest';
+import { CodeEditor, EDITING_KEYS } from '../../../src/features/editor/code-editor.tsx';
+import { appStore } from '../../../src/page/store/store.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { loadMessages } from '../../../src/texts/index.ts';
+
+it('leaves Control-K to the palette on macOS', () => {
+  const macKeys = EDITING_KEYS.map(({ key, mac = key }) => mac);
+  expect(macKeys).toContain('Ctrl-a');
+  expect(macKeys).not.toContain('Ctrl-k');
+});
+
+it.each([en.scriptEditor.completions, en.scriptEditor.selectionDeleted, en.scriptEditor.controlCharacter])(
+  'translates CodeMirror’s “%s”',
+  async (phrase) => {
+    await loadMessages('zh-Hans');
+    act(() => appStore.setState({ language: 'zh-Hans' }));
+    onTestFinished(() => appStore.setState({ language: 'en' }));
+    const { container } = render(
+      <CodeEditor text="" onTyping={() => undefined} currentLine={null} notes={[]} names={[]} />,
+    );
+    expect(EditorView.findFromDOM(container)?.state.phrase(phrase)).toMatch(/^\p{Script=Han}+$/u);
+  },
+);

@@ -1,0 +1,54 @@
+import { EditorView } from '@codemirror/view';
+import { act, render, renderHook } from '@testing-library/react';
+import { beforeEach, expect, it } from 'vitest';
+import { CodeEditor } from '../../../src/features/editor/code-editor.tsx';
+import { useNotes } from '../../../src/features/editor/use-notes.ts';
+import { openText } from '../../../src/page/script/editing.ts';
+import { scriptRuntime } from '../../../src/page/script/open.ts';
+import { finishPendingEdit } from '../../../src/page/script/typing.ts';
+import { getDraft } from '../../../src/page/store/script-drafts.ts';
+import { app } from '../../page/page.tsx';
+
+beforeEach(async () => {
+  await scriptRuntime.load();
+});
+
+function listMistakes(text: string) {
+  openText(text);
+  return renderHook(() => useNotes(text, () => undefined)).result.current.filter(({ kind }) => kind === 'mistake');
+}
+
+it('shows the run of a pasted script that has as many lines as the old one, and a mistake in the last', () => {
+  const old = 'S1 wins\nS1 crashes';
+  const pasted = 'S2 wins\nS4 crashes';
+  openText(old);
+  const { container } = render(
+    <CodeEditor text={old} onTyping={() => undefined} currentLine={2} notes={[]} names={[]} />,
+  );
+
+  act(() => {
+    const editor = EditorView.findFromDOM(container);
+    editor?.dispatch({ selection: { anchor: 0, head: old.length } });
+    editor?.dispatch(editor.state.replaceSelection(pasted));
+    finishPendingEdit();
+  });
+  expect(app().scenario.script?.text).toBe(pasted);
+});
+
+it('offers a “servers:” line that covers every server of a script without one', () => {
+  const [mistake] = listMistakes('# Title\nS1 wins\nS4 crashes\nS5 and s7 crash');
+  expect(mistake?.message).toContain('Add “servers: 7”');
+
+  act(() => mistake?.actions?.[0]?.run());
+  expect(app().scriptDraft).toMatch(/^# Title\nservers: 7\nS1 wins/);
+  expect(getDraft(app().scriptDraft ?? '').problems).toEqual([]);
+});
+
+it.each(['3 servers\nS4 wins', 'S1: 1\nS2: 1\nS4 wins', 'Alice wins'])(
+  'neither quotes nor offers a “servers:” line for %j',
+  (text) => {
+    const [mistake] = listMistakes(text);
+    expect(mistake?.message).not.toMatch(/servers: \w/);
+    expect(mistake?.actions).toEqual([]);
+  },
+);

@@ -1,0 +1,260 @@
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { at } from '../../../src/base/assert.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
+import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
+import { listCommands } from '../../../src/page/commands/commands.ts';
+import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
+import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
+import { closeWhyNotPanel } from '../../../src/page/layout/panes.ts';
+import { createCommandContext } from '../../../src/page/store/command.ts';
+import type { MenuTarget } from '../../../src/page/store/view-types.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { fillTemplate } from '../../../src/texts/text.ts';
+import { ANY, consecutive, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
+import {
+  app,
+  applyActions,
+  currentLeaderId,
+  mountLazyComponents,
+  openDefaultRun,
+  openSceneAt,
+  seekStep,
+  seekToMs,
+  select,
+  world,
+} from '../../page/page.tsx';
+
+const CLIENT = CLIENT_ADDRESS_BASE + 1;
+
+beforeEach(() => {
+  act(closeWhyNotPanel);
+  openDefaultRun({}, 300);
+  render(<Inspector />);
+});
+
+async function answer() {
+  await mountLazyComponents();
+  return screen.findByRole('region', { name: en.whyNot.region, busy: false });
+}
+
+function askAbout(item: MenuTarget, question: string): void {
+  const asking = listCommands(item, createCommandContext(world(), app())).filter(({ label }) => label === question);
+  act(at(asking, 0).run);
+}
+
+/** Returns the top-level conditions as a screen reader reads them, without their subconditions. */
+async function conditions(): Promise<readonly string[]> {
+  const list = (await answer()).querySelector('ol');
+  return [...(list?.children ?? [])].map((item) => item.querySelector('p')?.textContent ?? '');
+}
+
+it('explains why a server is not the leader, and lists what is missing first', async () => {
+  const other = currentLeaderId() === 1 ? 2 : 1;
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
+  const region = await answer();
+  expect(within(region).getByRole('heading', { name: en.whyNot.title })).toHaveFocus();
+  expect(region).toHaveTextContent(
+    consecutive(
+      patternOf(en.whyNotTexts.notHappened.lead, { server: `S${other}` }),
+      patternOf(en.whyAnswers.rules.timerReset, { server: `S${other}` }),
+    ),
+  );
+  expect(region).toHaveTextContent(
+    fillTemplate(en.leadership.leaders.followed, { server: `S${currentLeaderId()}`, term: 1 }),
+  );
+  const said = await conditions();
+  expect(said[2]).toMatch(
+    startingWith(consecutive(en.whyNot.holds, patternOf(en.whyNotTexts.conditions.running, { server: `S${other}` }))),
+  );
+  expect(said[0]).toMatch(startingWith(consecutive(en.whyNot.missing, en.whyNotTexts.conditions.timerRuns)));
+  expect(said[1]).toMatch(
+    startingWith(
+      consecutive(
+        en.whyNot.missing,
+        patternOf(en.whyNotTexts.conditions.votesNeeded, {
+          server: `S${other}`,
+          needed: 3,
+          all: 5,
+          votes: en.whyNotTexts.votes.votes,
+        }),
+        en.whyNot.enough(ANY),
+      ),
+    ),
+  );
+});
+
+it('applies the action that would make a condition true, and updates the answer', async () => {
+  const other = currentLeaderId() === 1 ? 2 : 1;
+  applyActions({ do: 'crash', server: other });
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
+  expect((await conditions())[0]).toMatch(
+    startingWith(consecutive(en.whyNot.missing, patternOf(en.whyNotTexts.conditions.down, { server: `S${other}` }))),
+  );
+  await userEvent.click(
+    within(await answer()).getByRole('button', {
+      name: fillTemplate(en.actions.restart.repair, { server: `S${other}` }),
+    }),
+  );
+  expect((await conditions()).join()).toContain(
+    `${en.whyNot.holds} ${fillTemplate(en.whyNotTexts.conditions.running, { server: `S${other}` })}`,
+  );
+  await userEvent.click(within(await answer()).getByRole('button', { name: en.whyNot.acts.timeOut(`S${other}`) }));
+  expect((await conditions()).join()).toMatch(consecutive(en.whyNot.holds, en.whyNotTexts.conditions.timerOut));
+});
+
+it('shows since when a condition has held, and jumps there', async () => {
+  const other = currentLeaderId() === 1 ? 2 : 1;
+  applyActions({ do: 'crash', server: other });
+  const { step } = app().cursor;
+  seekToMs(330);
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
+  const [link] = await within(await answer()).findAllByRole('button', { name: startingWith(en.transport.event(step)) });
+  await userEvent.click(link as HTMLElement);
+  expect(app().cursor.step).toBe(step);
+  expect(await answer()).toHaveTextContent(fillTemplate(en.whyNotTexts.conditions.down, { server: `S${other}` }));
+});
+
+it('names the voters that an entry needs to commit, and reports when it does commit', async () => {
+  const id = currentLeaderId();
+  const others = [1, 2, 3, 4, 5].filter((other) => other !== id);
+  applyActions(...others.slice(0, 2).map((server) => ({ do: 'crash', server }) as const));
+  applyActions({ do: 'pause', server: others[2] ?? 0 });
+  applyActions({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
+  seekToMs(350);
+  askAbout({ kind: 'entry', index: 1, term: 1 }, en.whyNot.questions.commit);
+  expect(await answer()).toHaveTextContent(
+    inOrder(
+      patternOf(en.whyAnswers.fate.uncommitted, {
+        entry: fillTemplate(en.whyAnswers.fate.named, { label: 'x=1', index: 1 }),
+        holders: patternOf(en.whyAnswers.fate.onSome, { count: 2, all: 5 }),
+      }),
+      patternOf(en.whyAnswers.quorum.copies, {
+        share: fillTemplate(en.whyAnswers.quorum.share, { needed: 3, all: 5 }),
+      }),
+    ),
+  );
+  await within(await answer()).findByText(
+    startingWith(
+      patternOf(en.outages.causes.found, { causes: patternOf(en.leadership.causes.tooFewRun, { needed: 3, all: 5 }) }),
+    ),
+    {},
+  );
+  const paused = others[2] ?? 0;
+  // The button moves from its condition to the list of repairs once the repair has been simulated.
+  const repairs = await within(await answer()).findByRole('list', { name: en.outages.trials.goal });
+  await userEvent.click(
+    await within(repairs).findByRole('button', {
+      name: fillTemplate(en.actions.resume.repair, { server: `S${paused}` }),
+    }),
+  );
+  seekToMs(390);
+  expect(await answer()).toHaveTextContent(fillTemplate(en.whyNotTexts.happened.commit, { index: 1, term: 1 }));
+});
+
+it('shows the facts at once, and lets the search for the cause be stopped and resumed', async () => {
+  applyActions(...[1, 2, 3, 4, 5].map((server) => ({ do: 'crash', server }) as const));
+  askAbout({ kind: 'cluster' }, en.whyNot.questions.anyLeader);
+  const region = await screen.findByRole('region', { name: en.whyNot.region });
+  expect(region).toHaveTextContent(
+    consecutive(en.leadership.none, patternOf(en.leadership.causes.crashed, { names: 'S1, S2, S3, S4 and S5' })),
+  );
+  expect(within(region).getByRole('progressbar')).toBeInTheDocument();
+  fireEvent.click(within(region).getByRole('button', { name: en.dialogs.breakpoints.stopLooking }));
+  expect(within(await answer()).queryByText(startingWith(en.outages.causes.found))).toBeNull();
+  fireEvent.click(within(region).getByRole('button', { name: en.dialogs.breakpoints.goOnLooking }));
+  await within(region).findByText(/^Cause: There is no majority/);
+  expect(within(region).queryByRole('progressbar')).toBeNull();
+});
+
+it('shows what a client’s response is waiting for', async () => {
+  const id = currentLeaderId();
+  applyActions({ do: 'cut', from: id, to: CLIENT });
+  applyActions({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
+  seekToMs(340);
+  askAbout({ kind: 'client', id: CLIENT }, en.whyNot.questions.answer('set x 1'));
+  expect(await answer()).toHaveTextContent(
+    fillTemplate(en.whyNotTexts.notHappened.answer, { client: 'C1', request: 1 }),
+  );
+  expect(
+    (await conditions()).some((said) =>
+      said.startsWith(
+        `${en.whyNot.missing} ${fillTemplate(en.whyNotTexts.conditions.linkCut, { from: `S${id}`, to: 'C1' })}`,
+      ),
+    ),
+  ).toBe(true);
+});
+
+it('explains a refused vote where it was refused', async () => {
+  await openSceneAt('old-term-trap');
+  seekStep(32);
+  render(<ContextMenu />);
+  await userEvent.click(screen.getByRole('button', { name: en.inspector.more }));
+  await userEvent.click(screen.getByRole('menuitem', { name: en.whyNot.questions.voteFor('S5') }));
+  expect(await answer()).toHaveTextContent(
+    consecutive(
+      patternOf(en.whyNotTexts.notHappened.vote, { candidate: 'S5', voter: 'S2' }),
+      patternOf(en.whyAnswers.rules.upToDate, {
+        voter: 'S2',
+        lastIndex: 2,
+        lastTerm: 2,
+        candidate: 'S5',
+        candidateLastIndex: 1,
+        candidateLastTerm: 1,
+      }),
+    ),
+  );
+});
+
+it('opens by a key for the selection, and closes on Esc or another selection', async () => {
+  onTestFinished(installKeyboardShortcuts());
+  select({ kind: 'server', id: currentLeaderId() === 1 ? 2 : 1 });
+  await userEvent.keyboard('w');
+  await answer();
+  await userEvent.keyboard('{Escape}');
+  expect(screen.queryByRole('region', { name: en.whyNot.region })).toBeNull();
+  select({ kind: 'server', id: currentLeaderId() === 1 ? 2 : 1 });
+  await userEvent.keyboard('w');
+  await answer();
+  select({ kind: 'server', id: currentLeaderId() });
+  expect(screen.queryByRole('region', { name: en.whyNot.region })).toBeNull();
+});
+
+it.each([
+  [
+    'kept',
+    patternOf(en.whyAnswers.fate.verdicts.safe, {
+      entry: fillTemplate(en.whyAnswers.fate.named, { label: 'x=7', index: 1 }),
+    }),
+  ],
+  [
+    'lost',
+    patternOf(en.whyAnswers.fate.verdicts.doomed, {
+      entry: fillTemplate(en.whyAnswers.fate.named, { label: 'x=7', index: 1 }),
+    }),
+  ],
+] as const)('opens the ending in which an entry is %s as a what-if', async (outcome, afterwards) => {
+  const { titles, show } = en.whyAnswers.fate;
+  await openSceneAt('half-copied');
+  seekToMs(50);
+  askAbout({ kind: 'entry', index: 1, term: 1 }, en.whyNot.questions.lose);
+  const ending = within(await answer()).getByRole('region', { name: titles[outcome] });
+  await userEvent.click(within(ending).getByRole('button', { name: show }));
+  expect(app().branches).toHaveLength(2);
+  expect(await answer()).toHaveTextContent(afterwards);
+});
+
+it('says who can win', async () => {
+  await openSceneAt('half-copied');
+  seekToMs(50);
+  askAbout({ kind: 'cluster' }, en.whyNot.questions.winners);
+  expect(await answer()).toHaveTextContent(/S2, S3, S4 (and|or) S5/);
+});
+
+it('reports when nothing is pending', async () => {
+  onTestFinished(installKeyboardShortcuts());
+  await userEvent.keyboard('w');
+  await screen.findByRole('complementary');
+  expect(app().notice?.text).toBe(en.whyNot.nothingOpen);
+});
