@@ -63,8 +63,8 @@ const served = {
       ),
       chunkGroup('what-if', 8, 'page/headline/received-changes.tsx'),
       // Scripts and demonstrations need these without the menus and the panels. Each further file costs a phone time.
-      chunkGroup('driver', 7, 'run/driver/play.ts', 'run/story/story.ts'),
-      chunkGroup('source-lines', 6, 'run/script/source-lines.ts'),
+      chunkGroup('driver', 7, 'analysis/driver/play.ts', 'story/story.ts'),
+      chunkGroup('source-lines', 6, 'script/source-lines.ts'),
       chunkGroup('parser', 5, 'page/sharing/open-script.ts', 'page/store/open-script.ts'),
       chunkGroup('diagram', 4, 'picture/figure/diagram.ts'),
       chunkGroup('menus', 3, 'page/commands/context-menu.tsx', 'features/why-not/view/repair-suggestions.tsx'),

@@ -6,6 +6,7 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { buildLogTableAt } from '../src/analysis/driver/entry-fate.ts';
 import { List } from '../src/base/list.ts';
 import { runToCompletion } from '../src/base/work.ts';
 import { openClusterRun } from '../src/engine/cluster/cluster.ts';
@@ -15,19 +16,18 @@ import type { ClusterPlacedAction, ClusterSpec } from '../src/engine/cluster/typ
 import { INVARIANTS_IN_CHECK_ORDER } from '../src/engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../src/engine/safety/monitor.ts';
 import { CLIENT_ADDRESS_BASE } from '../src/engine/simulation/types.ts';
-import { buildLogTableAt } from '../src/run/driver/entry-fate.ts';
-import { parseCondition } from '../src/run/query/compile.ts';
-import { parseScenario } from '../src/run/scenario/parse.ts';
-import { PRESETS } from '../src/run/scenario/presets.ts';
-import { scenarioToSpec } from '../src/run/scenario/spec.ts';
-import type { Scenario } from '../src/run/scenario/types.ts';
-import { compileScript } from '../src/run/script/compile.ts';
-import { buildStory } from '../src/run/story/story.ts';
-import { findDivergenceStep, replaceActionsInRun } from '../src/run/timeline/edit.ts';
-import { findHitsBetween } from '../src/run/timeline/query-scan.ts';
-import { Timeline } from '../src/run/timeline/timeline.ts';
+import { parseCondition } from '../src/scenario/conditions/compile.ts';
+import { parseScenario } from '../src/scenario/parse.ts';
+import { PRESETS } from '../src/scenario/presets.ts';
+import { scenarioToSpec } from '../src/scenario/spec.ts';
+import type { Scenario } from '../src/scenario/types.ts';
+import { compileScript } from '../src/script/compile.ts';
+import { buildStory } from '../src/story/story.ts';
 import { describeStoryItem } from '../src/texts/describe/story/story.ts';
 import { en } from '../src/texts/en/index.ts';
+import { findDivergenceStep, replaceActionsInRun } from '../src/timeline/editing/edit.ts';
+import { findHitsBetween } from '../src/timeline/query-scan.ts';
+import { Timeline } from '../src/timeline/timeline.ts';
 
 const SECOND = 1_000_000;
 

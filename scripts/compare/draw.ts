@@ -2,9 +2,9 @@ import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.
 import { RandomStream } from '../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
 import { SWITCHES, type Switch } from '../../src/raft/switches.ts';
-import { scheduledActionToJson } from '../../src/run/scenario/action-json.ts';
-import { parseScenario } from '../../src/run/scenario/parse.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import { scheduledActionToJson } from '../../src/scenario/json/action-json.ts';
+import { parseScenario } from '../../src/scenario/parse.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
 
 /** A random stream of its own, independent of the swarm's. */
 const STREAM = 20;

@@ -4,10 +4,10 @@ import { FACT_FIELDS } from '../../src/engine/cluster/fact-fields.ts';
 import { INVARIANTS } from '../../src/engine/safety/invariants.ts';
 import { getRuleCode, getRuleSources, type RuleName } from '../../src/raft/rules/catalog.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
-import { PRESETS } from '../../src/run/scenario/presets.ts';
-import { LINES } from '../../src/run/script/lines.ts';
-import { SETUP_LINES } from '../../src/run/script/setup/lines.ts';
-import { NARRATION_LINES } from '../../src/run/script/source-lines.ts';
+import { PRESETS } from '../../src/scenario/presets.ts';
+import { LINES } from '../../src/script/grammar/lines.ts';
+import { SETUP_LINES } from '../../src/script/setup/lines.ts';
+import { NARRATION_LINES } from '../../src/script/source-lines.ts';
 import LAYERS from '../layers.json' with { type: 'json' };
 import { listLegendSections } from './legend.ts';
 

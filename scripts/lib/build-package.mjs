@@ -101,7 +101,7 @@ function resolveForCompiler(...parts) {
  * type, which is derived from its schema and gets inlined.
  */
 function createTypeProgram() {
-  const files = ['src/package/index.ts', 'src/package/element.ts', 'src/run/scenario/virtual.d.ts'].map((file) =>
+  const files = ['src/package/index.ts', 'src/package/element.ts', 'src/scenario/library/virtual.d.ts'].map((file) =>
     resolveForCompiler(file),
   );
   return compiler.createProgram(files, compiler.parseConfigFile(resolveForCompiler('tsconfig.json')).options);

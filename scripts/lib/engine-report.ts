@@ -19,7 +19,7 @@ import type { LessonProtocol, LessonSetting } from '../../src/engine/protocols/p
 import { primaryBackupProtocol } from '../../src/engine/protocols/replicas.ts';
 import { ringElectionProtocol } from '../../src/engine/protocols/ring.ts';
 import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
 import { hashInternalState } from '../../test/engine/cluster/internal-hash.ts';
 
 const STEPS = 400;

@@ -7,8 +7,8 @@ import {
 import type { FoundRun } from '../../src/features/find-run/model/moves.ts';
 import { createRandomSearch } from '../../src/features/find-run/model/random.ts';
 import { listStartPointsForBrokenRule } from '../../src/features/find-run/model/starts.ts';
-import { emptyClusterScenario } from '../../src/run/scenario/defaults.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import { emptyClusterScenario } from '../../src/scenario/defaults.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
 import { createRandomHarmSearch, crossCheckFoundStall } from '../../test/features/find-run/model/harm.ts';
 
 // npm run more -- broken-rules

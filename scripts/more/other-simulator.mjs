@@ -17,9 +17,9 @@ const WARM_ROUNDS = 30;
 const COLD_PROCESSES = 21;
 
 const program = `
-import { parseScenario } from '${resolve('src/run/scenario/parse.ts')}';
-import { scenarioToSpec } from '${resolve('src/run/scenario/spec.ts')}';
-import { Timeline } from '${resolve('src/run/timeline/timeline.ts')}';
+import { parseScenario } from '${resolve('src/scenario/parse.ts')}';
+import { scenarioToSpec } from '${resolve('src/scenario/spec.ts')}';
+import { Timeline } from '${resolve('src/timeline/timeline.ts')}';
 import { run, scenario } from '@/lib/sim/simulation';
 
 const raft = { electionTimeoutMs: [100, 200], heartbeatMs: 50 };

@@ -1,12 +1,12 @@
 import { runToCompletion } from '../../src/base/work.ts';
 import { BROKEN_RULE_NAMES, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
 import { writeCounterexample } from '../../src/features/find-run/model/counterexample-script.ts';
-import { emptyClusterScenario } from '../../src/run/scenario/defaults.ts';
-import { mergeSpecIntoScenario } from '../../src/run/scenario/spec.ts';
-import { writeRun } from '../../src/run/transcription/write-run.ts';
+import { emptyClusterScenario } from '../../src/scenario/defaults.ts';
+import { mergeSpecIntoScenario } from '../../src/scenario/spec.ts';
+import { writeRun } from '../../src/script/transcription/write-run.ts';
 import { createRandomHarmSearch } from '../../test/features/find-run/model/harm.ts';
-import { compareKnownAndTold } from '../../test/run/transcription/known-and-told.ts';
-import { interruptReplication, listRaftSceneRuns, playFreely } from '../../test/run/transcription/runs.ts';
+import { compareKnownAndTold } from '../../test/script/transcription/known-and-told.ts';
+import { interruptReplication, listRaftSceneRuns, playFreely } from '../../test/script/transcription/runs.ts';
 
 // npm run more -- written-runs free 1000
 // Writes that many random runs of free play as scripts.

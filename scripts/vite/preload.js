@@ -35,7 +35,7 @@ function listFiles(...parts) {
   return parts.flatMap((part) => PARTS[part].map((index) => FILES[index]));
 }
 
-/** Whether a packed link opens the script editor (src/run/scenario/link.ts). The app reports a damaged one. */
+/** Whether a packed link opens the script editor (src/scenario/links/link.ts). The app reports a damaged one. */
 async function opensEditor(hash) {
   const packed = /[?&]show=([\w-]{1,2000})[0-9a-f]{8}$/.exec(hash)?.[1];
   if (packed === undefined) return false;

@@ -1,10 +1,10 @@
-import { readDemonstrationFile } from '../run/scenario/demonstrations.ts';
-import { formatScenario } from '../run/scenario/format.ts';
-import { decodeFileText } from '../run/scenario/json-text.ts';
-import { loadLesson } from '../run/scenario/lessons.ts';
-import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '../run/scenario/parse.ts';
-import { loadSceneScenario } from '../run/scenario/scene.ts';
-import { isScript } from '../run/script/detect.ts';
+import { formatScenario } from '../scenario/format.ts';
+import { decodeFileText } from '../scenario/json/json-text.ts';
+import { readDemonstrationFile } from '../scenario/library/demonstrations.ts';
+import { loadSceneScenario } from '../scenario/library/scene.ts';
+import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '../scenario/parse.ts';
+import { loadLesson } from '../scenario/protocols.ts';
+import { isScript } from '../script/detect.ts';
 import { readScript } from '../texts/describe/script.ts';
 import { en } from '../texts/en/index.ts';
 import { loadLessonTexts } from '../texts/lessons.ts';

@@ -1,6 +1,6 @@
 import { usToMs } from '../base/time.ts';
-import { getFirstStep, type StoryRow } from '../run/story/rows.ts';
-import { listStepNumbers } from '../run/story/story.ts';
+import { getFirstStep, type StoryRow } from '../story/rows.ts';
+import { listStepNumbers } from '../story/story.ts';
 import type { StoryTextContext } from '../texts/describe/story/context.ts';
 import { describeStoryItem, toPlainText } from '../texts/describe/story/story.ts';
 import type { RunStoryRow } from './run.ts';

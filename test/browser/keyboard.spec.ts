@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { LECTURE_PLAYLIST } from '../../src/run/scenario/playlist.ts';
+import { LECTURE_PLAYLIST } from '../../src/scenario/library/playlist.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { pressUntil, waitUntilIdle } from './idle.ts';

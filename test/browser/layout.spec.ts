@@ -1,6 +1,6 @@
 import { SCENES } from 'virtual:scenes';
 import type { Page } from '@playwright/test';
-import { appendLinkScreen } from '../../src/run/scenario/link.ts';
+import { appendLinkScreen } from '../../src/scenario/links/link.ts';
 import { deflateCompression } from '../../src/scheduler/compression.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { sampleCases } from '../level.ts';

@@ -1,5 +1,5 @@
 import { SCENES } from 'virtual:scenes';
-import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
+import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { lessonTexts } from '../../src/texts/en/lesson-texts.ts';
 import { findAxeViolations } from './axe.ts';

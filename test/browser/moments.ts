@@ -1,10 +1,10 @@
 import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { defaultScenario } from '../../src/run/scenario/defaults.ts';
-import { encodeRunLink } from '../../src/run/scenario/link.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import type { Scenario, ScheduledActionJson } from '../../src/run/scenario/types.ts';
-import { Timeline } from '../../src/run/timeline/timeline.ts';
+import { defaultScenario } from '../../src/scenario/defaults.ts';
+import { encodeRunLink } from '../../src/scenario/links/link.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '../../src/scenario/types.ts';
 import { deflateCompression } from '../../src/scheduler/compression.ts';
+import { Timeline } from '../../src/timeline/timeline.ts';
 
 /** A test's starting position in a run, as a URL hash. Computed in Node with the same engine as the page's. */
 export interface MomentLink {

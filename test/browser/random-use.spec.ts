@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
-import { canonicalScenario } from '../../src/run/scenario/format.ts';
-import { compileScript } from '../../src/run/script/compile.ts';
+import { canonicalScenario } from '../../src/scenario/format.ts';
+import { compileScript } from '../../src/script/compile.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { INPUTS, type Input, SCRIPTS } from '../page/random-use/inputs.ts';
 import { expect, test } from './fixture.ts';

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { parseLink } from '../../src/run/scenario/link.ts';
+import { parseLink } from '../../src/scenario/links/link.ts';
 import { deflateCompression } from '../../src/scheduler/compression.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { fillTemplate } from '../../src/texts/text.ts';

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { encodeRunLink } from '../../src/run/scenario/link.ts';
+import { encodeRunLink } from '../../src/scenario/links/link.ts';
 import { deflateCompression } from '../../src/scheduler/compression.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { atLevel } from '../level.ts';
-import { demonstrate } from '../run/story/demonstration.ts';
+import { demonstrate } from '../story/demonstration.ts';
 import { expect, test } from './fixture.ts';
 import { pressUntil } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';

@@ -1,9 +1,9 @@
-import { triggerFromJson } from '../../src/run/scenario/action-json.ts';
-import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../src/run/scenario/types.ts';
-import { type SceneStop, StopFinder } from '../../src/run/timeline/stop-finder.ts';
-import { Timeline } from '../../src/run/timeline/timeline.ts';
+import { triggerFromJson } from '../../src/scenario/json/action-json.ts';
+import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import type { Scenario } from '../../src/scenario/types.ts';
+import { type SceneStop, StopFinder } from '../../src/timeline/stop-finder.ts';
+import { Timeline } from '../../src/timeline/timeline.ts';
 
 /** How far a scene is extended per iteration while searching for its stops. */
 const LIMIT = { atUs: 60_000_000, maxSteps: 64 };

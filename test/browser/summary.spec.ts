@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { formatSceneLink } from '../../src/run/scenario/scene-link.ts';
+import { formatSceneLink } from '../../src/scenario/links/scene-link.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { ANY, patternOf } from '../message-patterns.ts';
 import { findAxeViolations } from './axe.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { FactType } from '../../src/engine/cluster/types.ts';
-import type { Scenario } from '../../src/run/scenario/types.ts';
+import type { Scenario } from '../../src/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import type { InputMethod, InputMethodName } from './input-methods.ts';
 import { defaultScenarioWith, LEADER_ELECTED_MS } from './moments.ts';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { Scenario } from '../../src/run/scenario/types.ts';
+import type { Scenario } from '../../src/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { fillTemplate } from '../../src/texts/text.ts';
 import { getOutcomeLabel } from '../decision-outcome.ts';

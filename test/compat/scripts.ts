@@ -6,9 +6,9 @@ import { runnerImport } from 'vite';
 import { scenes } from '../../scripts/lib/scenes.mjs';
 import { RandomStream } from '../../src/engine/safety/swarm/random-stream.ts';
 import type * as Raftlight from '../../src/package/index.ts';
-import type * as Compiler from '../../src/run/script/compile.ts';
-import { writeScriptWithOddNames } from '../run/script/random-lines.ts';
-import { readCases } from '../run/script/transcripts.ts';
+import type * as Compiler from '../../src/script/compile.ts';
+import { writeScriptWithOddNames } from '../script/random-lines.ts';
+import { readCases } from '../script/transcripts.ts';
 import { CURRENT, isSince, manualBlocks, releaseFolder } from './releases.ts';
 
 /** The lines of a script that a version has played. A refused line is left out, because it may succeed later. */
@@ -77,7 +77,7 @@ export function observeMarks({ compileScript }: typeof Compiler, script: string)
 async function importCompiler(release: string): Promise<typeof Compiler | null> {
   if (!isSince(release, '781c9155')) return null;
 
-  const file = join(releaseFolder(release), 'src/run/script/compile.ts');
+  const file = join(releaseFolder(release), 'src/script/compile.ts');
   return (await runnerImport<typeof Compiler>(file, { plugins: [scenes()] })).module;
 }
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { canonicalScenario } from '../../src/run/scenario/format.ts';
-import { type PageLink, parseLink } from '../../src/run/scenario/link.ts';
-import { applyScenarioPatch } from '../../src/run/scenario/link-screen.ts';
-import {type SceneRef, restorePlaylist } from '../../src/run/scenario/playlist.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import { canonicalScenario } from '../../src/scenario/format.ts';
+import { type PageLink, parseLink } from '../../src/scenario/links/link.ts';
+import { applyScenarioPatch } from '../../src/scenario/links/link-screen.ts';
+import {type SceneRef, restorePlaylist } from '../../src/scenario/library/playlist.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
 import { deflateCompression } from '../../src/scheduler/compression.ts';
 import { GOLDEN_LINK_SOURCES } from './links.ts';
 import { simulateToStep } from './world-at.ts';

@@ -1,8 +1,8 @@
-import { defaultScenario } from '../../src/run/scenario/defaults.ts';
-import { loadLesson } from '../../src/run/scenario/lessons.ts';
-import type { Playlist } from '../../src/run/scenario/playlist.ts';
-import type { Scenario } from '../../src/run/scenario/types.ts';
-import { compileScript } from '../../src/run/script/compile.ts';
+import { defaultScenario } from '../../src/scenario/defaults.ts';
+import { loadLesson } from '../../src/scenario/protocols.ts';
+import type { Playlist } from '../../src/scenario/library/playlist.ts';
+import type { Scenario } from '../../src/scenario/types.ts';
+import { compileScript } from '../../src/script/compile.ts';
 
 // One scenario uses a lesson protocol, which must be loaded before it runs.
 await loadLesson({ lesson: { protocol: 'bully' } });

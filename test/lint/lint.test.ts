@@ -51,7 +51,7 @@ const allowedImports: typeof forbiddenImports = [
   ['src/picture/layout/scale.ts', 'd3'],
   ['src/page/store/store.ts', 'zustand/vanilla'],
   ['src/package/cli/file.ts', 'node:fs'],
-  ['src/run/scenario/schema.ts', 'valibot'],
+  ['src/scenario/schema/schema.ts', 'valibot'],
   ['src/run/timeline/checked.ts', '../../engine/safety/a.ts'],
 ];
 

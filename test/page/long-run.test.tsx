@@ -10,7 +10,7 @@ import { appStore } from '../../src/page/store/store.ts';
 import { PlaybackBar } from '../../src/page/timeline/timeline-bar.tsx';
 import { drawLanes } from '../../src/picture/figure/lanes.ts';
 import { createSpaceTimeFrame } from '../../src/picture/layout/space-time.ts';
-import type { Scenario } from '../../src/run/scenario/types.ts';
+import type { Scenario } from '../../src/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { getHostNamer } from '../../src/texts/host-namer.ts';
 import { getMessages } from '../../src/texts/index.ts';

@@ -10,9 +10,9 @@ import { openRoute } from '../../src/page/store/route.ts';
 import { appStore, currentTimeline } from '../../src/page/store/store.ts';
 import type { DialogRequest, RouteName, Selection } from '../../src/page/store/view-types.ts';
 import type { Server } from '../../src/raft/server.ts';
-import { defaultScenario } from '../../src/run/scenario/defaults.ts';
-import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
-import type { Scenario } from '../../src/run/scenario/types.ts';
+import { defaultScenario } from '../../src/scenario/defaults.ts';
+import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
+import type { Scenario } from '../../src/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
 
 /** Helpers that read and drive the page's run. React has rendered each change by the time a helper returns. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { deriveMomentView } from '../../src/run/moment/moment-view.ts';
-import { NOTHING_HIDDEN } from '../../src/run/questions/hidden-values.ts';
-import { locateStops } from '../../src/run/questions/locate-stops.ts';
-import { getStops } from '../../src/run/scenario/types.ts';
+import { NOTHING_HIDDEN } from '../../src/analysis/questions/hidden-values.ts';
+import { locateStops } from '../../src/analysis/questions/locate-stops.ts';
+import { getStops } from '../../src/scenario/types.ts';
+import { deriveMomentView } from '../../src/story/moment/moment-view.ts';
 import { describeDecision } from '../../src/texts/describe/decision-labels.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { getHostNamer } from '../../src/texts/host-namer.ts';

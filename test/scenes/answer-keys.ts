@@ -1,11 +1,11 @@
 import { SCENES } from 'virtual:scenes';
-import { type CorrectAnswer, evaluateQuestion } from '../../src/run/questions/answer.ts';
-import { triggerFromJson } from '../../src/run/scenario/action-json.ts';
-import { parseQuestionOfStop } from '../../src/run/scenario/question.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import { getChoiceText, type Scenario } from '../../src/run/scenario/types.ts';
-import { type SceneStop, StopFinder } from '../../src/run/timeline/stop-finder.ts';
-import { Timeline } from '../../src/run/timeline/timeline.ts';
+import { type CorrectAnswer, evaluateQuestion } from '../../src/analysis/questions/answer.ts';
+import { triggerFromJson } from '../../src/scenario/json/action-json.ts';
+import { parseQuestionOfStop } from '../../src/scenario/question.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import { getChoiceText, type Scenario } from '../../src/scenario/types.ts';
+import { type SceneStop, StopFinder } from '../../src/timeline/stop-finder.ts';
+import { Timeline } from '../../src/timeline/timeline.ts';
 
 /** A question of a scene: where it is asked, where it is decided, and the answer that the engine computes. */
 export interface AnswerKey {

@@ -15,15 +15,15 @@ import {
   SYMPTOMS,
   type Symptom,
   translateDemonstration,
-} from '../../src/run/scenario/demonstrations.ts';
-import { parseScenario } from '../../src/run/scenario/parse.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import { getStops, type Scenario } from '../../src/run/scenario/types.ts';
-import { compileScript } from '../../src/run/script/compile.ts';
-import { splitLines } from '../../src/run/script/source-lines.ts';
-import { findStops } from '../../src/run/timeline/stop-finder.ts';
-import { Timeline } from '../../src/run/timeline/timeline.ts';
+} from '../../src/scenario/library/demonstrations.ts';
+import { parseScenario } from '../../src/scenario/parse.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import { getStops, type Scenario } from '../../src/scenario/types.ts';
+import { compileScript } from '../../src/script/compile.ts';
+import { splitLines } from '../../src/script/source-lines.ts';
 import { en } from '../../src/texts/en/index.ts';
+import { findStops } from '../../src/timeline/stop-finder.ts';
+import { Timeline } from '../../src/timeline/timeline.ts';
 import RELEASED from './released-demonstrations.json';
 
 /** After its last line or stop, a run goes on for twenty election timeouts. */

@@ -3,11 +3,11 @@ import type { Fact, FactType, TraceEvent } from '../../src/engine/cluster/types.
 import { buildClientHistory } from '../../src/engine/safety/history.ts';
 import { checkLinearizable } from '../../src/engine/safety/linearizability.ts';
 import type { ServerId } from '../../src/raft/configuration.ts';
-import { formatScenarioProblem } from '../../src/run/scenario/problem.ts';
-import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import type { Scenario, TriggerJson } from '../../src/run/scenario/types.ts';
-import { Timeline } from '../../src/run/timeline/timeline.ts';
+import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
+import { formatScenarioProblem } from '../../src/scenario/problem.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import type { Scenario, TriggerJson } from '../../src/scenario/types.ts';
+import { Timeline } from '../../src/timeline/timeline.ts';
 
 type EventOf<T extends FactType> = TraceEvent & { readonly fact: Extract<Fact, { readonly type: T }> };
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { validateScene } from '../../src/run/questions/check.ts';
-import { parseScenario } from '../../src/run/scenario/parse.ts';
-import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import { Timeline } from '../../src/run/timeline/timeline.ts';
+import { validateScene } from '../../src/analysis/questions/check.ts';
+import { parseScenario } from '../../src/scenario/parse.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import { Timeline } from '../../src/timeline/timeline.ts';
 import { parseOrThrow } from '../run-timeline.ts';
 
 describe('the trap with three servers', () => {

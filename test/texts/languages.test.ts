@@ -5,7 +5,7 @@ import { readHtmlTexts } from '../../scripts/vite/html-texts.ts';
 import type { ServerEdit } from '../../src/engine/cluster/edit.ts';
 import { formatAddress } from '../../src/engine/cluster/names.ts';
 import type { ClusterAction } from '../../src/engine/cluster/types.ts';
-import { PRESETS } from '../../src/run/scenario/presets.ts';
+import { PRESETS } from '../../src/scenario/presets.ts';
 import { describeUserAction } from '../../src/texts/describe/actions.ts';
 import { describeEvent } from '../../src/texts/describe/events.ts';
 import { describeSceneProblem } from '../../src/texts/describe/problems.ts';

@@ -12,10 +12,10 @@ import {
   type Subcommand,
   UsageError,
 } from '../../../src/package/cli/subcommand.ts';
-import { encodeListLink } from '../../../src/run/scenario/link.ts';
-import { restorePlaylist } from '../../../src/run/scenario/playlist.ts';
-import { formatSceneLink, type LinkViewOptions } from '../../../src/run/scenario/scene-link.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { restorePlaylist } from '../../../src/scenario/library/playlist.ts';
+import { encodeListLink } from '../../../src/scenario/links/link.ts';
+import { formatSceneLink, type LinkViewOptions } from '../../../src/scenario/links/scene-link.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
 import { ClassRegistry } from './command/class-registry.ts';
 import { createLocalhostListener, createPublicListener } from './command/server.ts';

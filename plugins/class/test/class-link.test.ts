@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseLink } from '../../../src/run/scenario/link.ts';
+import { parseLink } from '../../../src/scenario/links/link.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
 import { buildClassHash } from '../src/command.ts';
 

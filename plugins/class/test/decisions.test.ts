@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
-import { encodeRunLink, parseLink } from '../../../src/run/scenario/link.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { scheduledActionToJson } from '../../../src/scenario/json/action-json.ts';
+import { encodeRunLink, parseLink } from '../../../src/scenario/links/link.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { sampleSize } from '../../../test/level.ts';
 import {
   applyGroupAnswers,

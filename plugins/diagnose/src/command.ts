@@ -2,7 +2,7 @@ import { fail, ok, type Result } from '../../../src/base/result.ts';
 import { type CliIo, ExitCode, printDiagnostics } from '../../../src/package/cli/io.ts';
 import { describeReadError, formatScenarioProblems } from '../../../src/package/cli/source.ts';
 import { parseArguments, type Subcommand, UsageError } from '../../../src/package/cli/subcommand.ts';
-import { parseLenientJsonFile } from '../../../src/run/scenario/json-text.ts';
+import { parseLenientJsonFile } from '../../../src/scenario/json/json-text.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { checkFilesIfTraces } from './command-traces.ts';
 import { parseLogFormatWithMessages } from './describe/custom-format.ts';

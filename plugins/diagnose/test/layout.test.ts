@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createSpaceTimeFrame, getLaneSegments } from '../../../src/picture/layout/space-time.ts';
-import type { LaneChange } from '../../../src/run/timeline/changes.ts';
+import type { LaneChange } from '../../../src/timeline/changes.ts';
 import {
   buildTimeRangeBarsPath,
   computeWallClockTicks,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';
+import { traceEventToJson } from '../../../src/scenario/json/trace-json.ts';
 import { withBrokenRules } from '../../../test/engine/safety/spec.ts';
 import { sampleSize } from '../../../test/level.ts';
 import { checkLogsForViolations } from '../src/model/safety/check-safety.ts';

@@ -4,7 +4,7 @@ import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } 
 import { formatUnusedMembers, listUnusedMembers } from '../../../src/package/cli/source.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from '../../../src/package/cli/subcommand.ts';
 import { figureToSvg } from '../../../src/picture/figure/svg.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { describeExperimentError, describePreVoteComparison, describeTimeoutAdvice } from './describe.ts';
 import {

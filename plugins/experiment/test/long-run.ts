@@ -3,8 +3,8 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { runActionStep } from '../../../src/engine/simulation/actions.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import type { ElectionTimeoutCost } from '../src/model/timeout-advice.ts';
 
 /** Statistics from a long simulation with periodic leader crashes. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { parseLink } from '../../../src/run/scenario/link.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
+import { parseLink } from '../../../src/scenario/links/link.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
 import { listSettingCombinations } from '../src/model/experiment.ts';
 import { EXPERIMENT_SETTING_NAMES, NETWORK_PRESETS } from '../src/model/settings.ts';

@@ -3,8 +3,8 @@ import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../engine/broken-rule
 import { advanceWorld, createEngine } from '../../engine/cluster/cluster.ts';
 import { encodeWorldLazily } from '../../engine/cluster/encode.ts';
 import type { World } from '../../engine/cluster/types.ts';
-import { traceEventToJson } from '../../run/scenario/trace-json.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import { traceEventToJson } from '../../scenario/json/trace-json.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { listRevealedBrokenRules } from './deviations.ts';
 
 /**

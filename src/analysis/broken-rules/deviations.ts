@@ -2,8 +2,8 @@ import { type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/br
 import { getServerRaftConfig } from '../../engine/cluster/cluster.ts';
 import { type ClusterSpec, isEditOrder, type TraceEvent, type World } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
-import { listOverruledSteps } from '../../run/timeline/edit.ts';
-import type { AppliedAction, Timeline } from '../../run/timeline/timeline.ts';
+import { listOverruledSteps } from '../../timeline/editing/edit.ts';
+import type { AppliedAction, Timeline } from '../../timeline/timeline.ts';
 
 /** Why Raft's usual conclusions from a decision may not hold in this run. */
 export interface RaftGuaranteeCaveats {

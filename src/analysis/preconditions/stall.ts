@@ -14,11 +14,11 @@ import {
 } from '../../raft/configuration.ts';
 import { isAtLeastAsUpToDate } from '../../raft/rules/votes.ts';
 import type { Server } from '../../raft/server.ts';
-import { decideMayStartElection, wouldVoteFor } from '../../run/logs/winners.ts';
-import type { WhyNotQuestion } from '../../run/preconditions/question.ts';
-import { ClusterView } from '../../run/timeline/cluster-view.ts';
-import { isWithinScript } from '../../run/timeline/source-map.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
+import { isWithinScript } from '../../timeline/source-map.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import { decideMayStartElection, wouldVoteFor } from '../logs/winners.ts';
+import type { WhyNotQuestion } from './question.ts';
 
 /** A cluster counts as stalled after this many election timeouts without a leader or without a response. */
 const STALL_TIMEOUTS = 5;

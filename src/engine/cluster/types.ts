@@ -398,7 +398,7 @@ export interface ClusterSpec extends BehaviourSpec {
   readonly script?: AttachedScript;
 }
 
-/** The script that a run was compiled from. It does not affect the run; `src/run/timeline/source-map.ts` reads it. */
+/** The script that a run was compiled from. It does not affect the run; `src/timeline/source-map.ts` reads it. */
 export interface AttachedScript {
   readonly text: string;
   /** The lines that were played. `checksum` covers the set-up and all actions up to `lastStep`. */

@@ -19,7 +19,7 @@ import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '..
 import { getScriptLine } from '../../page/store/script.ts';
 import { appStore, isPresentationMode } from '../../page/store/store.ts';
 import { useText } from '../../page/store/text.ts';
-import { normalizeLineBreaks } from '../../run/script/source-lines.ts';
+import { normalizeLineBreaks } from '../../script/source-lines.ts';
 import { searchRuleLines } from '../../texts/describe/rule-search.ts';
 import type { Messages } from '../../texts/index.ts';
 import { type Annotations, annotate, annotationField, hasAnnotations } from './decorations.ts';

@@ -1,7 +1,12 @@
+import { listCounted } from '../../analysis/tallies/tally.ts';
 import { openClickedMark } from '../../page/controls/pointing.ts';
-import { listCounted } from '../../run/timeline/tally.ts';
 import './log-answer.css';
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import { findEntryFateAt } from '../../analysis/driver/entry-fate.ts';
+import type { Ending, EntryEndings, LogTable } from '../../analysis/driver/fate-types.ts';
+import type { EntryId } from '../../analysis/logs/entry-copies.ts';
+import type { EntryVerdict } from '../../analysis/logs/entry-verdict.ts';
+import { observeMoment } from '../../analysis/logs/observed-moment.ts';
 import { findLatestConfiguration } from '../../analysis/preconditions/stall.ts';
 import { Button } from '../../page/controls/button.tsx';
 import { useElementSize } from '../../page/controls/use-size.ts';
@@ -18,14 +23,8 @@ import type { AppState } from '../../page/store/types.ts';
 import { buildVerdictTable } from '../../picture/figure/verdict-table.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { isQuorum } from '../../raft/configuration.ts';
-import { findEntryFateAt } from '../../run/driver/entry-fate.ts';
-import type { Ending, EntryEndings, LogTable } from '../../run/driver/fate-types.ts';
-import type { EntryId } from '../../run/logs/entry-copies.ts';
-import type { EntryVerdict } from '../../run/logs/entry-verdict.ts';
-import { observeMoment } from '../../run/logs/observed-moment.ts';
-import { buildAskedTable } from '../../run/moment/asked-table.ts';
-import type { PlayedLine } from '../../run/script/compile.ts';
-import { ClusterView } from '../../run/timeline/cluster-view.ts';
+import { buildAskedTable } from '../../script/asked-table.ts';
+import type { PlayedLine } from '../../script/compile.ts';
 import { describeEntryFate, formatEnding } from '../../texts/describe/entry-fate.ts';
 import { formatListWithAnd } from '../../texts/describe/event-context.ts';
 import {
@@ -36,6 +35,7 @@ import {
 } from '../../texts/describe/log-table.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
 import { EndingCards } from '../why-not/view/ending-cards.tsx';
 
 /** Work that takes longer than this is sliced, and the table appears when it is done. */

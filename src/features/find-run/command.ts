@@ -23,22 +23,22 @@ import {
   type Subcommand,
   UsageError,
 } from '../../package/cli/subcommand.ts';
-import { parseClaim } from '../../run/query/compile.ts';
-import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '../../run/query/goal.ts';
-import { formatScenario } from '../../run/scenario/format.ts';
-import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '../../run/scenario/types.ts';
-import { findUnusedInput } from '../../run/scenario/unused-input.ts';
-import { findScriptEnd } from '../../run/timeline/source-map.ts';
-import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
-import { Timeline } from '../../run/timeline/timeline.ts';
+import { findUnusedInput } from '../../scenario/checks/unused-input.ts';
+import { parseClaim } from '../../scenario/conditions/compile.ts';
+import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '../../scenario/conditions/goal.ts';
+import { formatScenario } from '../../scenario/format.ts';
+import type { LinkToolRequest } from '../../scenario/links/handwritten-link.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
+import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '../../scenario/types.ts';
 import { startJob } from '../../scheduler/background-job.ts';
 import { describeEvent } from '../../texts/describe/events.ts';
 import { describeQueryError, describeUnusedInput } from '../../texts/describe/problems.ts';
 import { describeBrokenRuleCost } from '../../texts/describe/violations.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { findScriptEnd } from '../../timeline/source-map.ts';
+import { listStopsReachedBy } from '../../timeline/stop-finder.ts';
+import { Timeline } from '../../timeline/timeline.ts';
 import { formatCounterexample } from './describe/counterexample-transcript.ts';
 import { buildNarrationStops, toCounterexample } from './describe/narration.ts';
 import { formatScriptedCounterexample } from './describe/scripted-counterexample.ts';

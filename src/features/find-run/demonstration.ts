@@ -1,11 +1,11 @@
 import { at } from '../../base/assert.ts';
 import type { Work } from '../../base/work.ts';
-import type { Demonstration } from '../../run/scenario/demonstrations.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import { getStops, type Scenario } from '../../run/scenario/types.ts';
-import { findStops } from '../../run/timeline/stop-finder.ts';
-import { Timeline } from '../../run/timeline/timeline.ts';
+import type { Demonstration } from '../../scenario/library/demonstrations.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
+import { getStops, type Scenario } from '../../scenario/types.ts';
 import type { TextTemplates } from '../../texts/texts.ts';
+import { findStops } from '../../timeline/stop-finder.ts';
+import { Timeline } from '../../timeline/timeline.ts';
 import { type ComparedRuns, compareScriptRuns, compareTimedRuns, type Narration } from './describe/compared-runs.ts';
 import { explainLines } from './describe/scripted-counterexample.ts';
 import { tellCounterexample } from './model/counterexample-stories.ts';

@@ -4,8 +4,8 @@ import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
 import { getLastActionUs } from '../../engine/simulation/plan.ts';
 import { type CliIo, showRunProgress } from '../../package/cli/io.ts';
 import { DEFAULT_UNTIL_US } from '../../package/cli/link-argument.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
+import type { Scenario } from '../../scenario/types.ts';
 
 export const OWN_RUN = 'This is the run of the scenario itself, which is not shortened.';
 /** Bounds the time spent on a scenario that plans actions for hours. */

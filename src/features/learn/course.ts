@@ -7,8 +7,8 @@ import {
   type CourseChapter,
   type CoursePart,
   type CourseStepKind,
-} from '../../run/scenario/course.ts';
-import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
+} from '../../scenario/library/course.ts';
+import { NAMED_PLAYLISTS } from '../../scenario/library/playlist.ts';
 import { getLearnLabels } from './texts/labels.ts';
 
 /** The subpage of the Learn page that recaps the rules. Each part of the course ends there. */

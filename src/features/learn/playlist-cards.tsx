@@ -13,17 +13,17 @@ import { buildPlaylistHash, downloadFile, getPageBaseUrl, OpenFileButton } from 
 import { appStore, openDialog, useAppState, useToolTexts } from '../../page/api/state.ts';
 import { Button, copyLinkToClipboard, LazySceneThumbnail, RouteLink, ToolSlot } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
-import { isCoursePlaylist } from '../../run/scenario/course.ts';
-import { isLinkTooLong } from '../../run/scenario/link.ts';
+import { isCoursePlaylist } from '../../scenario/library/course.ts';
 import {
   formatPlaylist,
   formatSceneRef,
   NAMED_PLAYLISTS,
   type Playlist,
   type SceneRef,
-} from '../../run/scenario/playlist.ts';
-import { formatPlaylistFile } from '../../run/scenario/playlist-file.ts';
-import { hasNotes } from '../../run/script/writing/student-copy.ts';
+} from '../../scenario/library/playlist.ts';
+import { formatPlaylistFile } from '../../scenario/library/playlist-file.ts';
+import { isLinkTooLong } from '../../scenario/links/link.ts';
+import { hasNotes } from '../../script/writing/student-copy.ts';
 import { getMessages } from '../../texts/index.ts';
 import { CardMenu } from './card-menu.tsx';
 import { LIBRARY_PART } from './library.tsx';

@@ -10,8 +10,8 @@ import {
 import { useAppState, useToolTexts } from '../../page/api/state.ts';
 import { Button, RouteLink } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
-import { COURSE_CHAPTERS } from '../../run/scenario/course.ts';
-import { MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
+import { COURSE_CHAPTERS } from '../../scenario/library/course.ts';
+import { MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../scenario/library/playlist.ts';
 import { getCurrentAndNextStep } from './course.ts';
 import { getLearnTexts } from './texts/index.ts';
 

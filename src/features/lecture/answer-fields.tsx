@@ -4,14 +4,14 @@ import { computeCorrectAnswer } from '../../page/api/scene.ts';
 import { appStore, useCurrentTimeline, useHostNamer, useText, useToolTexts } from '../../page/api/state.ts';
 import { Button, SelectField } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
-import { parseQuestionQuery } from '../../run/scenario/question.ts';
+import { parseQuestionQuery } from '../../scenario/question.ts';
 import {
   type AnswerChoiceJson,
   type ClaimChoiceJson,
   getChoiceText,
   isClaimChoice,
   type StopJson,
-} from '../../run/scenario/types.ts';
+} from '../../scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { describeQueryError } from '../../texts/describe/problems.ts';
 import { BLANK_TEXT } from './editing.ts';

@@ -1,3 +1,4 @@
+import { validateScene } from '../../analysis/questions/check.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { omit } from '../../base/omit.ts';
 import { usToMs } from '../../base/time.ts';
@@ -35,14 +36,13 @@ import {
   toScenarioWithActions,
   withStopsOrNone,
 } from '../../page/api/state.ts';
-import { validateScene } from '../../run/questions/check.ts';
-import { triggerFromJson } from '../../run/scenario/action-json.ts';
-import { defaultScenario } from '../../run/scenario/defaults.ts';
-import { canonicalScenario } from '../../run/scenario/format.ts';
-import { parseScenario, parseScenarioText } from '../../run/scenario/parse.ts';
-import { formatSceneRef, MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
-import { formatScenarioProblem } from '../../run/scenario/problem.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { defaultScenario } from '../../scenario/defaults.ts';
+import { canonicalScenario } from '../../scenario/format.ts';
+import { triggerFromJson } from '../../scenario/json/action-json.ts';
+import { formatSceneRef, MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../scenario/library/playlist.ts';
+import { parseScenario, parseScenarioText } from '../../scenario/parse.ts';
+import { formatScenarioProblem } from '../../scenario/problem.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
 import {
   getChoiceText,
   getStops,
@@ -50,10 +50,10 @@ import {
   type Scenario,
   type StopJson,
   type TriggerJson,
-} from '../../run/scenario/types.ts';
-import { StopFinder } from '../../run/timeline/stop-finder.ts';
-import { Timeline } from '../../run/timeline/timeline.ts';
+} from '../../scenario/types.ts';
 import { describeSceneProblem } from '../../texts/describe/problems.ts';
+import { StopFinder } from '../../timeline/stop-finder.ts';
+import { Timeline } from '../../timeline/timeline.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { getLectureTexts } from './texts/index.ts';
 import { findUnsavedEdit, getSavedScriptText, setUnsavedEdit } from './unsaved-edits.ts';

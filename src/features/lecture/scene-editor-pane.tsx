@@ -7,7 +7,7 @@ import { downloadScenario } from '../../page/api/sharing.ts';
 import { appStore, getScenarioTitle, useAppState, useSceneTextLocalizer, useToolTexts } from '../../page/api/state.ts';
 import { Button, CheckboxField, ValidationErrorList } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
-import { getStops, type Scenario, type StopJson } from '../../run/scenario/types.ts';
+import { getStops, type Scenario, type StopJson } from '../../scenario/types.ts';
 import { addStopAtCursor, changeScene, checkScene, findSaveTarget, saveToPlaylist, toRunStopIndex } from './editing.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { StopEditor, usePositionFormatter } from './stop-editor.tsx';

@@ -1,4 +1,4 @@
-import type { RunStop } from '../../run/questions/answer.ts';
+import type { RunStop } from '../../analysis/questions/answer.ts';
 import './speaker.css';
 import { type ChangeEvent, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
@@ -34,8 +34,8 @@ import {
   useWorldAtCursor,
 } from '../../page/api/state.ts';
 import { Button, PresentationPicture, ToolSlot } from '../../page/api/ui.ts';
-import { formatSceneRef } from '../../run/scenario/playlist.ts';
-import type { StopJson } from '../../run/scenario/types.ts';
+import { formatSceneRef } from '../../scenario/library/playlist.ts';
+import type { StopJson } from '../../scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { getLectureTexts } from './texts/index.ts';

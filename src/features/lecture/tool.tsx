@@ -23,7 +23,7 @@ import {
   useToolTexts,
 } from '../../page/api/state.ts';
 import { Button, lazyComponent } from '../../page/api/ui.ts';
-import { isSelfStudyPlaylist } from '../../run/scenario/playlist.ts';
+import { isSelfStudyPlaylist } from '../../scenario/library/playlist.ts';
 import type * as Editing from './editing.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { withEditor } from './with-editor.ts';

@@ -6,7 +6,7 @@ import {
   persistedValue,
   toScenarioWithActions,
 } from '../../page/api/state.ts';
-import { formatSceneRef, type SceneRef } from '../../run/scenario/playlist.ts';
+import { formatSceneRef, type SceneRef } from '../../scenario/library/playlist.ts';
 
 /** Keeps the changes to the scenes of the user's playlist until they are saved or discarded. */
 

@@ -18,11 +18,11 @@ import {
   getSpanStartUs,
 } from '../../picture/figure/picture.ts';
 import { createFigureInput } from '../../picture/figure/subject.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
-import { Timeline } from '../../run/timeline/timeline.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
+import type { Scenario } from '../../scenario/types.ts';
 import { getMessages, type Language, listLanguages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
+import { Timeline } from '../../timeline/timeline.ts';
 
 interface PictureArguments extends PictureOutputOptions {
   readonly moment: RunLimit;

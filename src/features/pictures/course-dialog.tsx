@@ -1,6 +1,7 @@
-import { withoutNotes } from '../../run/script/writing/student-copy.ts';
+import { withoutNotes } from '../../script/writing/student-copy.ts';
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { quizToCsv, quizToGift } from '../../analysis/questions/quiz-files.ts';
 import { at } from '../../base/assert.ts';
 import { escapeHtml } from '../../base/escape-html.ts';
 import type { AsyncWork } from '../../base/work.ts';
@@ -25,10 +26,9 @@ import {
   useToolTexts,
 } from '../../page/api/state.ts';
 import { Button, ModalDialog, SandboxWarning } from '../../page/api/ui.ts';
-import { quizToCsv, quizToGift } from '../../run/questions/quiz-files.ts';
-import { formatSceneRef, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
-import { loadPlaylistScene } from '../../run/scenario/scene.ts';
-import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import { formatSceneRef, type Playlist, type SceneRef } from '../../scenario/library/playlist.ts';
+import { loadPlaylistScene } from '../../scenario/library/scene.ts';
+import { formatSceneLink, type LinkViewOptions } from '../../scenario/links/scene-link.ts';
 import { runWork } from '../../scheduler/run-work.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 import { type PrintJob, PrintJobView } from './handout.tsx';

@@ -18,7 +18,7 @@ import {
 } from '../../page/api/state.ts';
 import { Button, openPrintDialog, PrintOnlyContent, SelectField } from '../../page/api/ui.ts';
 import type { FigureName } from '../../picture/figure/picture.ts';
-import { formatSceneLink } from '../../run/scenario/scene-link.ts';
+import { formatSceneLink } from '../../scenario/links/scene-link.ts';
 import { getFigureDisplayNames } from './picture-settings.tsx';
 import {
   buildPrintedStops,

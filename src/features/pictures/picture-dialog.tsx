@@ -5,7 +5,7 @@ import { appStore, useToolTexts } from '../../page/api/state.ts';
 import { Button, ModalDialog, SandboxWarning, SelectField, ValidationErrorList } from '../../page/api/ui.ts';
 import { type ExportFormatName, FIGURE_EXPORTERS } from '../../picture/figure/picture.ts';
 import { svgTextToPng } from '../../picture/marks/svg-file.ts';
-import { getStops } from '../../run/scenario/types.ts';
+import { getStops } from '../../scenario/types.ts';
 import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';
 import {
   buildExportedSvg,

@@ -1,3 +1,7 @@
+import type { RunStop } from '../../analysis/questions/answer.ts';
+import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
+import { findSceneEnd, simulateToLastStop } from '../../analysis/questions/locate-stops.ts';
+import type { QuizItem } from '../../analysis/questions/quiz-item.ts';
 import { formatFixedMs } from '../../base/time.ts';
 import { findAllSceneStops, getTimestampMode, withUnmodifiedScene } from '../../page/api/scene.ts';
 import { buildQuizItems } from '../../page/api/sharing.ts';
@@ -9,12 +13,8 @@ import { createFigureInput, type FigureInput } from '../../picture/figure/subjec
 import { figureToSvg } from '../../picture/figure/svg.ts';
 import { hasClocks } from '../../picture/lessons/clock-chart.ts';
 import { buildStoryPages } from '../../picture/story/export.ts';
-import type { RunStop } from '../../run/questions/answer.ts';
-import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
-import { findSceneEnd, simulateToLastStop } from '../../run/questions/locate-stops.ts';
-import type { QuizItem } from '../../run/questions/quiz-item.ts';
-import type { StopJson } from '../../run/scenario/types.ts';
-import { listMessageTransits } from '../../run/timeline/message-transits.ts';
+import type { StopJson } from '../../scenario/types.ts';
+import { listMessageTransits } from '../../timeline/history/message-transits.ts';
 
 /** A scene's stop, prepared for printing. */
 export interface PrintedStop {

@@ -8,8 +8,8 @@ import {
   getCurrentRun,
   toScenarioWithActions,
 } from '../../page/api/state.ts';
-import { canonicalScenario } from '../../run/scenario/format.ts';
-import type { SceneRef } from '../../run/scenario/playlist.ts';
+import { canonicalScenario } from '../../scenario/format.ts';
+import type { SceneRef } from '../../scenario/library/playlist.ts';
 import CourseExportDialog from './course-dialog.tsx';
 import { getPicturesTexts } from './texts/index.ts';
 

@@ -1,6 +1,6 @@
-import type { LogTable } from '../../run/driver/fate-types.ts';
-import type { EntryVerdict } from '../../run/logs/entry-verdict.ts';
-import { listCounted } from '../../run/timeline/tally.ts';
+import type { LogTable } from '../../analysis/driver/fate-types.ts';
+import type { EntryVerdict } from '../../analysis/logs/entry-verdict.ts';
+import { listCounted } from '../../analysis/tallies/tally.ts';
 import {
   describeOutlook,
   describeTableVerdicts,

@@ -1,4 +1,4 @@
-import { normalizeScriptText } from '../../run/script/source-lines.ts';
+import { normalizeScriptText } from '../../script/source-lines.ts';
 import { readScript } from '../../texts/describe/script.ts';
 import { texts } from '../../texts/en/texts.ts';
 

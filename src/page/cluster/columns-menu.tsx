@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ColumnChoices } from '../../picture/figure/logs.ts';
 import { COUNT_LINE_HEIGHT, type LogGrid } from '../../picture/layout/log-grid.ts';
-import type { TableColumn } from '../../run/scenario/types.ts';
+import type { TableColumn } from '../../scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { PopoverMenu } from '../controls/popover-menu.tsx';
 import { useLayout } from '../layout/use-layout.ts';

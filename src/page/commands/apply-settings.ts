@@ -1,6 +1,6 @@
 import { SWITCHES } from '../../raft/switches.ts';
-import type { ScenarioProblem } from '../../run/scenario/problem.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
+import type { ScenarioProblem } from '../../scenario/problem.ts';
+import type { Scenario } from '../../scenario/types.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';

@@ -10,7 +10,7 @@ import type { Address } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Operation } from '../../raft/command.ts';
 import type { Log } from '../../raft/log.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
+import type { Scenario } from '../../scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
 import { appStore, currentTimeline } from '../store/store.ts';

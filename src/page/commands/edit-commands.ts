@@ -4,16 +4,12 @@ import { usToMs } from '../../base/time.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { toMessageRef } from '../../engine/simulation/world.ts';
-import { findTimePastRow } from '../../run/story/navigation.ts';
-import { ClusterView } from '../../run/timeline/cluster-view.ts';
-import {
-  isRoutineDecision,
-  listDecisionsAt,
-  type StepDecision,
-  toFlippingAction,
-} from '../../run/timeline/decisions.ts';
-import { canReplayAfter, insertActions } from '../../run/timeline/edit.ts';
-import { getRunAhead } from '../../run/timeline/look-ahead.ts';
+import { findTimePastRow } from '../../story/navigation.ts';
+import { describeUserAction } from '../../texts/describe/actions.ts';
+import type { Messages } from '../../texts/index.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
+import { isRoutineDecision, listDecisionsAt, type StepDecision, toFlippingAction } from '../../timeline/decisions.ts';
+import { canReplayAfter, insertActions } from '../../timeline/editing/edit.ts';
 import {
   findMovable,
   findReceivedAt,
@@ -21,10 +17,9 @@ import {
   listActionsBehind,
   type Movable,
   planMove,
-} from '../../run/timeline/move.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
-import { describeUserAction } from '../../texts/describe/actions.ts';
-import type { Messages } from '../../texts/index.ts';
+} from '../../timeline/editing/move.ts';
+import { getRunAhead } from '../../timeline/playback/look-ahead.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { editActions } from '../store/action-edit.ts';
 import { listStopsKept } from '../store/branching.ts';

@@ -1,7 +1,7 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
-import { parseCondition } from '../../run/query/compile.ts';
-import { type QueryServers, renameServer } from '../../run/query/server-names.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import { parseCondition } from '../../scenario/conditions/compile.ts';
+import { type QueryServers, renameServer } from '../../scenario/conditions/server-names.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { showStoryAbout } from '../layout/panes.ts';
 import { createBreakpoint } from '../store/breakpoints.ts';
 import { type CommandContext, type UiCommand, withOptions } from '../store/command.ts';

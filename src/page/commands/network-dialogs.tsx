@@ -2,9 +2,9 @@ import { type SubmitEvent, useState } from 'react';
 import { US_PER_MS } from '../../base/time.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address, NetworkLink } from '../../engine/simulation/types.ts';
-import { percentToPpm, ppmToPercent, rangeToJson } from '../../run/scenario/units.ts';
-import { ClusterView } from '../../run/timeline/cluster-view.ts';
+import { percentToPpm, ppmToPercent, rangeToJson } from '../../scenario/json/units.ts';
 import { formatTally } from '../../texts/describe/tally.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
 import { FormFields } from '../controls/fields.tsx';
 import {
   type FormSchema,

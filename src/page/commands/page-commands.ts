@@ -1,5 +1,5 @@
 import { encodeWorld } from '../../engine/cluster/encode.ts';
-import { defaultScenario } from '../../run/scenario/defaults.ts';
+import { defaultScenario } from '../../scenario/defaults.ts';
 import { type Language, listLanguages } from '../../texts/index.ts';
 import { LANGUAGE_NAMES } from '../../texts/languages.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';

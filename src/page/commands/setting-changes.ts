@@ -1,5 +1,5 @@
 import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
+import type { Scenario } from '../../scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, listChangedSettings } from './settings-form.ts';
 

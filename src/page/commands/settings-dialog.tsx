@@ -6,9 +6,9 @@ import {
   getBrokenRule,
 } from '../../engine/broken-rules/broken-rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../raft/switches.ts';
-import { findMatchingPreset, PRESETS } from '../../run/scenario/presets.ts';
-import { formatScenarioProblem } from '../../run/scenario/problem.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
+import { findMatchingPreset, PRESETS } from '../../scenario/presets.ts';
+import { formatScenarioProblem } from '../../scenario/problem.ts';
+import type { Scenario } from '../../scenario/types.ts';
 import { describeBrokenRuleCost } from '../../texts/describe/violations.ts';
 import { CheckboxField, FormFields, SelectField } from '../controls/fields.tsx';
 import { parseFormInput, type RawFormInput, toRawFormInput } from '../controls/form.ts';

@@ -1,3 +1,5 @@
+import { type EntryId, hasEntry, isCommitted } from '../../analysis/logs/entry-copies.ts';
+import type { PanelQuestion } from '../../analysis/preconditions/question.ts';
 import { assertNever } from '../../base/assert.ts';
 import { formatOperation } from '../../engine/cluster/command-text.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
@@ -5,8 +7,6 @@ import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterHost, Fact, World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { peersOf, type Server } from '../../raft/server.ts';
-import { type EntryId, hasEntry, isCommitted } from '../../run/logs/entry-copies.ts';
-import type { PanelQuestion } from '../../run/preconditions/question.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { askWhyNot } from '../layout/panes.ts';
 import { getHiddenValues } from '../scene/focus.ts';

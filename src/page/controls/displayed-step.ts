@@ -1,6 +1,6 @@
 import { useDeferredValue, useMemo, useSyncExternalStore } from 'react';
 import type { World } from '../../engine/cluster/types.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { getDrawnCursor } from '../store/drawn-moment.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore, currentTimeline, isRunLong } from '../store/store.ts';

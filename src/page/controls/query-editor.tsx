@@ -1,8 +1,8 @@
 import './query-editor.css';
 import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { QueryCompletion } from '../../run/query/complete.ts';
-import type { QueryProblem } from '../../run/query/syntax.ts';
-import { expectsFraction } from '../../run/query/tokens.ts';
+import type { QueryCompletion } from '../../scenario/conditions/complete.ts';
+import type { QueryProblem } from '../../scenario/conditions/syntax.ts';
+import { expectsFraction } from '../../scenario/conditions/tokens.ts';
 import { describeQueryError } from '../../texts/describe/problems.ts';
 import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';

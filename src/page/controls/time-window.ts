@@ -9,13 +9,13 @@ import {
   type VisibleStepRange,
 } from '../../picture/layout/space-time.ts';
 import type { TimeScale } from '../../picture/layout/time-scale.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
+import type { Scenario } from '../../scenario/types.ts';
 import {
   listMessageTransits,
   listMessageTransitsIncrementally,
   type MessageTransit,
-} from '../../run/timeline/message-transits.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+} from '../../timeline/history/message-transits.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { DEFAULT_SPEED } from '../store/playback-speed.ts';
 import { appStore } from '../store/store.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { type FileSharingCosts, measureFileSharingCosts } from '../../engine/safety/file-costs.ts';
-import { loadSceneScenario } from '../../run/scenario/scene.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { loadSceneScenario } from '../../scenario/library/scene.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
 import { LoadingPlaceholder } from '../controls/error-boundary.tsx';
 import { useText } from '../store/text.ts';
 

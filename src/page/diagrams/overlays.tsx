@@ -12,10 +12,10 @@ import {
 } from '../../picture/layout/space-time.ts';
 import { getTruthIntervals } from '../../picture/layout/truth-strip.ts';
 import { meaningProps, SvgMarks } from '../../picture/marks/drawing.tsx';
-import type { CausalCones } from '../../run/timeline/cones.ts';
-import type { MessageTransit } from '../../run/timeline/message-transits.ts';
-import { getClaimScan } from '../../run/timeline/query-scan.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { CausalCones } from '../../timeline/causality/cones.ts';
+import type { MessageTransit } from '../../timeline/history/message-transits.ts';
+import { getClaimScan } from '../../timeline/query-scan.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { highlightsWhereClaimHolds } from '../controls/claim-state.tsx';
 import type { TimelineStep } from '../controls/displayed-step.ts';
 import { useScans } from '../controls/scan-progress.tsx';

@@ -1,7 +1,7 @@
 import './pictures.css';
 import { type ComponentType, type ReactNode, useEffect, useRef } from 'react';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
-import type { PictureName } from '../../run/scenario/types.ts';
+import type { PictureName } from '../../scenario/types.ts';
 import { lazyComponent } from '../controls/lazy-component.ts';
 import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../controls/pointing.ts';
 import { useLayout } from '../layout/use-layout.ts';

@@ -9,6 +9,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { type HiddenValues, NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
 import { clamp } from '../../base/clamp.ts';
 import { formatMs } from '../../base/time.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
@@ -37,13 +38,12 @@ import {
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { findMarkAt } from '../../picture/marks/drawn-marks.ts';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
-import { type HiddenValues, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
-import type { LogicalClockKind } from '../../run/scenario/types.ts';
-import { listOperationPeriods } from '../../run/timeline/operation-periods.ts';
-import { dependsOnDurations } from '../../run/timeline/periods.ts';
-import { findLastScriptedStep } from '../../run/timeline/source-map.ts';
+import type { LogicalClockKind } from '../../scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { listOperationPeriods } from '../../timeline/history/operation-periods.ts';
+import { dependsOnDurations } from '../../timeline/history/periods.ts';
+import { findLastScriptedStep } from '../../timeline/source-map.ts';
 import { Button } from '../controls/button.tsx';
 import { getCausalCones, useSelectedCausalCones } from '../controls/cones.ts';
 import { type TimelineStep, useDeferredIfRunIsLong, useDisplayedStep } from '../controls/displayed-step.ts';

@@ -10,9 +10,9 @@ import {
 } from '../../engine/cluster/vote-code.ts';
 import type { VoteValues } from '../../raft/rules/basic.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
-import { findLastVoteDecision, type VoteDecisionStep } from '../../run/timeline/vote-step.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { findLastVoteDecision, type VoteDecisionStep } from '../../timeline/history/vote-step.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { useHostNamer, useText } from '../store/text.ts';

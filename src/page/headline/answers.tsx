@@ -1,8 +1,8 @@
 import { type MouseEvent, useEffect, useState } from 'react';
+import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '../../analysis/questions/answer.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import { getTermCssVariables } from '../../picture/figure/term-pattern.ts';
-import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
-import { getChoiceText, isClaimChoice } from '../../run/scenario/types.ts';
+import { getChoiceText, isClaimChoice } from '../../scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { Button } from '../controls/button.tsx';
 import { interceptSelectionClicks } from '../controls/pointing.ts';

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../run/scenario/types.ts';
+import type { Scenario } from '../../scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { compareWith } from '../store/comparison.ts';
 import { appStore } from '../store/store.ts';

@@ -3,7 +3,7 @@ import { useDeferredValue, useEffect, useState } from 'react';
 import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { ViolationIcon } from '../../picture/marks/icons.tsx';
-import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
+import { type FocusJson, getChoiceText } from '../../scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { lazyComponent } from '../controls/lazy-component.ts';

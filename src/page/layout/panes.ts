@@ -1,6 +1,6 @@
+import type { PanelQuestion } from '../../analysis/preconditions/question.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
-import type { PanelQuestion } from '../../run/preconditions/question.ts';
-import type { PictureName } from '../../run/scenario/types.ts';
+import type { PictureName } from '../../scenario/types.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { restoreFocusTo } from '../store/open-menu.ts';
 import type { PaneChoice, PaneId } from '../store/pane-choice.ts';

@@ -1,10 +1,10 @@
 import { shallow } from 'zustand/vanilla/shallow';
+import { NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { createWeakCache } from '../../base/memoize.ts';
-import { areLogsPremise, findPremises } from '../../run/moment/premises.ts';
-import { NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
-import type { Scenario, TableColumn } from '../../run/scenario/types.ts';
-import { ClusterView } from '../../run/timeline/cluster-view.ts';
+import type { Scenario, TableColumn } from '../../scenario/types.ts';
+import { areLogsPremise, findPremises } from '../../story/moment/premises.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { getRequestedView, getTablePlacement } from '../scene/focus.ts';
 import { narrator } from '../scene/narration.ts';

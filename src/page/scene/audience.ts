@@ -1,4 +1,4 @@
-import { compareCursors } from '../../run/timeline/stop-finder.ts';
+import { compareCursors } from '../../timeline/stop-finder.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { followOtherWindow } from '../store/scene-actions.ts';

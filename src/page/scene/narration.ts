@@ -1,4 +1,4 @@
-import type { Topic } from '../../run/moment/subject.ts';
+import type { Topic } from '../../story/moment/subject.ts';
 import { loadMessages } from '../../texts/index.ts';
 import { lazyModule } from '../controls/lazy-module.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';

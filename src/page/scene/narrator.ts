@@ -1,15 +1,15 @@
 import { getGuaranteeCaveatsAt } from '../../analysis/broken-rules/deviations.ts';
 import { createWeakCache, weakMemoize } from '../../base/memoize.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
-import type { StoryFact } from '../../run/story/facts/types.ts';
-import { findNarratedFact } from '../../run/story/narrated-fact.ts';
-import { Pacer } from '../../run/story/pace.ts';
-import type { Pace } from '../../run/timeline/speed-limits.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { StoryFact } from '../../story/facts/types.ts';
+import { findNarratedFact } from '../../story/narrated-fact.ts';
+import { Pacer } from '../../story/pace.ts';
 import { describeEvent } from '../../texts/describe/events.ts';
 import { describeHeadline, type HeadlineText } from '../../texts/describe/story/headline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import type { Pace } from '../../timeline/playback/speed-limits.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import type { TimelineStep } from '../controls/displayed-step.ts';
 import type { RunCursor } from '../store/types.ts';
 

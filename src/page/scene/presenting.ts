@@ -1,7 +1,7 @@
-import type { SceneRef } from '../../run/scenario/playlist.ts';
-import type { SceneStop } from '../../run/timeline/stop-finder.ts';
-import { compareCursors } from '../../run/timeline/stop-finder.ts';
+import type { SceneRef } from '../../scenario/library/playlist.ts';
 import { getMessages } from '../../texts/index.ts';
+import type { SceneStop } from '../../timeline/stop-finder.ts';
+import { compareCursors } from '../../timeline/stop-finder.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { enterViewMode, leaveViewMode } from '../store/page-actions.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';

@@ -1,10 +1,10 @@
+import { type CorrectAnswer, evaluateQuestion, isGuessCorrect, type RunStop } from '../../analysis/questions/answer.ts';
 import { runToCompletion } from '../../base/work.ts';
-import { type CorrectAnswer, evaluateQuestion, isGuessCorrect, type RunStop } from '../../run/questions/answer.ts';
-import { type ParsedQuestion, parseQuestionOfStop } from '../../run/scenario/question.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import { type Scenario, type StopJson, withStops } from '../../run/scenario/types.ts';
-import { compareCursors, type SceneStop } from '../../run/timeline/stop-finder.ts';
-import { Timeline } from '../../run/timeline/timeline.ts';
+import { type ParsedQuestion, parseQuestionOfStop } from '../../scenario/question.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
+import { type Scenario, type StopJson, withStops } from '../../scenario/types.ts';
+import { compareCursors, type SceneStop } from '../../timeline/stop-finder.ts';
+import { Timeline } from '../../timeline/timeline.ts';
 import { getBranchScenario } from '../store/branching.ts';
 import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';

@@ -1,11 +1,11 @@
+import type { RunStop } from '../../analysis/questions/answer.ts';
+import { locateStops, type StopPositions } from '../../analysis/questions/locate-stops.ts';
 import { at } from '../../base/assert.ts';
 import { createWeakCache } from '../../base/memoize.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import type { RunStop } from '../../run/questions/answer.ts';
-import { locateStops, type StopPositions } from '../../run/questions/locate-stops.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { getBranchScenario } from '../store/branching.ts';
 import { getCurrentRun, hasStops } from '../store/current-run.ts';
 import { getRunStops } from '../store/scene-stops.ts';

@@ -1,12 +1,12 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
-import { splitLines } from '../../run/script/source-lines.ts';
-import type { LineEdit } from '../../run/script/writing/edit-lines.ts';
-import { EXAMPLE_SCRIPTS, type ExampleName } from '../../run/script/writing/examples.ts';
-import { writeStartingLogs } from '../../run/script/writing/from-run.ts';
-import { listScriptLines } from '../../run/timeline/source-map.ts';
+import type { Scenario } from '../../scenario/types.ts';
+import { splitLines } from '../../script/source-lines.ts';
+import type { LineEdit } from '../../script/writing/edit-lines.ts';
+import { EXAMPLE_SCRIPTS, type ExampleName } from '../../script/writing/examples.ts';
+import { writeStartingLogs } from '../../script/writing/from-run.ts';
 import { getMessages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
+import { listScriptLines } from '../../timeline/source-map.ts';
 import { getSourceSceneRef } from '../scene/playlist.ts';
 import { withCurrentBranch } from '../store/branching.ts';
 import { getCurrentRun, listLineage } from '../store/current-run.ts';

@@ -1,5 +1,5 @@
-import type { Scenario } from '../../run/scenario/types.ts';
-import type { ExampleName } from '../../run/script/writing/examples.ts';
+import type { Scenario } from '../../scenario/types.ts';
+import type { ExampleName } from '../../script/writing/examples.ts';
 import { loadMessages } from '../../texts/index.ts';
 import { lazyModule } from '../controls/lazy-module.ts';
 import { beginNavigation } from '../store/navigation.ts';

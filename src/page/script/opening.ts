@@ -1,8 +1,8 @@
 import { fail, ok, type Result } from '../../base/result.ts';
-import { normalizeLineBreaks } from '../../run/script/source-lines.ts';
-import type { ExampleName } from '../../run/script/writing/examples.ts';
-import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../../run/transcription/write-run.ts';
 import { runWork } from '../../scheduler/run-work.ts';
+import { normalizeLineBreaks } from '../../script/source-lines.ts';
+import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../../script/transcription/write-run.ts';
+import type { ExampleName } from '../../script/writing/examples.ts';
 import { describeRunDifferences } from '../../texts/describe/written-run.ts';
 import { getMessages } from '../../texts/index.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';

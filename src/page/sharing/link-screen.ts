@@ -1,16 +1,16 @@
 import type { AsyncWork, Work } from '../../base/work.ts';
 import { stateHashIncrementally } from '../../engine/cluster/encode.ts';
-import { loadLesson } from '../../run/scenario/lessons.ts';
 import {
   applyScenarioPatch,
   createScenarioPatch,
   isAboutExistingHosts,
   type LinkScreen,
-} from '../../run/scenario/link-screen.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import { findMatchingStep } from '../../run/timeline/comparison.ts';
-import { shareActions } from '../../run/timeline/lapsed-actions.ts';
-import { Timeline } from '../../run/timeline/timeline.ts';
+} from '../../scenario/links/link-screen.ts';
+import { loadLesson } from '../../scenario/protocols.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
+import { findMatchingStep } from '../../timeline/editing/comparison.ts';
+import { shareActions } from '../../timeline/editing/lapsed-actions.ts';
+import { Timeline } from '../../timeline/timeline.ts';
 import { getPaneChoice } from '../layout/layout.ts';
 import { getBranchScenario } from '../store/branching.ts';
 import { switchSides } from '../store/comparison.ts';

@@ -1,5 +1,5 @@
-import { formatScenarioProblem } from '../../run/scenario/problem.ts';
-import { normalizeScriptText } from '../../run/script/source-lines.ts';
+import { formatScenarioProblem } from '../../scenario/problem.ts';
+import { normalizeScriptText } from '../../script/source-lines.ts';
 import { getMessages, loadMessages } from '../../texts/index.ts';
 import type { Navigation } from '../store/navigation.ts';
 import { chooseScriptLine, showScriptDraft } from '../store/script.ts';

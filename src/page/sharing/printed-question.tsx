@@ -1,6 +1,6 @@
 import './printed-question.css';
 import { Children, type ReactNode } from 'react';
-import type { Premise, QuizItem } from '../../run/questions/quiz-item.ts';
+import type { Premise, QuizItem } from '../../analysis/questions/quiz-item.ts';
 import { isLocalUrl } from '../controls/page-url.ts';
 import { useText } from '../store/text.ts';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';

@@ -1,12 +1,12 @@
+import type { CorrectAnswer, RunStop } from '../../analysis/questions/answer.ts';
+import type { QuizAnswerKey, QuizItem } from '../../analysis/questions/quiz-item.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
 import { isServerHost } from '../../engine/cluster/hosts.ts';
-import type { CorrectAnswer, RunStop } from '../../run/questions/answer.ts';
-import type { QuizAnswerKey, QuizItem } from '../../run/questions/quiz-item.ts';
-import { appendLinkScreen, encodeRunLink } from '../../run/scenario/link.ts';
-import { formatSceneLink } from '../../run/scenario/scene-link.ts';
-import { getChoiceText } from '../../run/scenario/types.ts';
-import { withoutNotes } from '../../run/script/writing/student-copy.ts';
+import { appendLinkScreen, encodeRunLink } from '../../scenario/links/link.ts';
+import { formatSceneLink } from '../../scenario/links/scene-link.ts';
+import { getChoiceText } from '../../scenario/types.ts';
 import { deflateCompression } from '../../scheduler/compression.ts';
+import { withoutNotes } from '../../script/writing/student-copy.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { getPageBaseUrl } from '../controls/page-url.ts';
 import { computeCorrectAnswer, findAllSceneStops, withUnmodifiedScene } from '../scene/quiz.ts';

@@ -1,4 +1,4 @@
-import { parseClaim, parseCondition, parseQuery, type Query } from '../../run/query/compile.ts';
+import { parseClaim, parseCondition, parseQuery, type Query } from '../../scenario/conditions/compile.ts';
 import { createBreakpoint } from '../store/breakpoints.ts';
 import { type SerializedDebugQueries, setClaims, setWatches } from '../store/debug-queries.ts';
 import { getQueryServers } from '../store/query-servers.ts';

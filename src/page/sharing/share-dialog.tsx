@@ -1,11 +1,11 @@
-import { hasNotes } from '../../run/script/writing/student-copy.ts';
+import { hasNotes } from '../../script/writing/student-copy.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useRoute } from '../store/route.ts';
 import { getDraft } from '../store/script-drafts.ts';
 import './share-dialog.css';
 import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
-import { withoutLinkOriginal } from '../../run/scenario/link.ts';
-import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import { withoutLinkOriginal } from '../../scenario/links/link.ts';
+import type { LinkViewOptions } from '../../scenario/links/scene-link.ts';
 import { formatScriptAsMarkdown } from '../../texts/describe/script-draft.ts';
 import { Button } from '../controls/button.tsx';
 import { CheckboxField, SelectField } from '../controls/fields.tsx';

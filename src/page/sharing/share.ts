@@ -1,16 +1,19 @@
 import { US_PER_MS } from '../../base/time.ts';
 import type { AsyncWork } from '../../base/work.ts';
 import { stateHashIncrementally } from '../../engine/cluster/encode.ts';
-import { formatScenario } from '../../run/scenario/format.ts';
+import { findUnusedInput, withoutSecrets } from '../../scenario/checks/unused-input.ts';
+import { formatScenario } from '../../scenario/format.ts';
+import { decodeFileText } from '../../scenario/json/json-text.ts';
+import { formatPlaylist, hasOwnScenes, type Playlist } from '../../scenario/library/playlist.ts';
+import { isPlaylistFile, parsePlaylistFile } from '../../scenario/library/playlist-file.ts';
+import { loadSceneScenario } from '../../scenario/library/scene.ts';
 import type {
   HandwrittenLink,
   LinkMoment,
   LinkParamWarning,
   LinkToolRequest,
-} from '../../run/scenario/handwritten-link.ts';
-import { formatScriptLink } from '../../run/scenario/handwritten-link.ts';
-import { decodeFileText } from '../../run/scenario/json-text.ts';
-import { loadLesson } from '../../run/scenario/lessons.ts';
+} from '../../scenario/links/handwritten-link.ts';
+import { formatScriptLink } from '../../scenario/links/handwritten-link.ts';
 import {
   appendLinkOriginal,
   appendLinkScreen,
@@ -20,26 +23,23 @@ import {
   type PageLink,
   parseLinkIncrementally,
   type RunLink,
-} from '../../run/scenario/link.ts';
-import type { LinkProblem } from '../../run/scenario/mangled-link.ts';
-import { failWithLinkProblem } from '../../run/scenario/mangled-link.ts';
-import { parseScenarioFile } from '../../run/scenario/parse.ts';
-import { formatPlaylist, hasOwnScenes, type Playlist } from '../../run/scenario/playlist.ts';
-import { isPlaylistFile, parsePlaylistFile } from '../../run/scenario/playlist-file.ts';
-import { formatScenarioProblem } from '../../run/scenario/problem.ts';
-import { listQuestionParseErrors } from '../../run/scenario/question.ts';
-import { loadSceneScenario } from '../../run/scenario/scene.ts';
-import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../run/scenario/scene-link.ts';
-import { finalServerCount, getStops, type Scenario, withStops } from '../../run/scenario/types.ts';
-import { findUnusedInput, withoutSecrets } from '../../run/scenario/unused-input.ts';
-import { isScript } from '../../run/script/detect.ts';
-import { resolveLinkVariant } from '../../run/timeline/former-run.ts';
+} from '../../scenario/links/link.ts';
+import type { LinkProblem } from '../../scenario/links/mangled-link.ts';
+import { failWithLinkProblem } from '../../scenario/links/mangled-link.ts';
+import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../scenario/links/scene-link.ts';
+import { parseScenarioFile } from '../../scenario/parse.ts';
+import { formatScenarioProblem } from '../../scenario/problem.ts';
+import { loadLesson } from '../../scenario/protocols.ts';
+import { listQuestionParseErrors } from '../../scenario/question.ts';
+import { finalServerCount, getStops, type Scenario, withStops } from '../../scenario/types.ts';
 import { deflateCompression } from '../../scheduler/compression.ts';
 import { runWork } from '../../scheduler/run-work.ts';
+import { isScript } from '../../script/detect.ts';
 import { describeQueryError, summarizeUnusedInput } from '../../texts/describe/problems.ts';
 import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
 import { listLanguages } from '../../texts/languages.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
+import { resolveLinkVariant } from '../../timeline/older-links/former-run.ts';
 import { getPageBaseUrl } from '../controls/page-url.ts';
 import { getPlaylistLinkView, getPlaylistPosition, openPlaylist } from '../scene/playlist.ts';
 import { seekToStop } from '../scene/presenting.ts';

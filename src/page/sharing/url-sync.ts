@@ -1,11 +1,11 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import type { LinkScreen } from '../../run/scenario/link-screen.ts';
-import { findUnusedLinkInput, withoutSecrets } from '../../run/scenario/unused-input.ts';
-import { hasRecountedRound } from '../../run/timeline/corrected-run.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import { findUnusedLinkInput, withoutSecrets } from '../../scenario/checks/unused-input.ts';
+import type { LinkScreen } from '../../scenario/links/link-screen.ts';
 import { runWork } from '../../scheduler/run-work.ts';
 import { describeLinkMistakes, summarizeUnusedInput } from '../../texts/describe/problems.ts';
 import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
+import { hasRecountedRound } from '../../timeline/older-links/corrected-run.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { FIRST_MOMENT_US, isFirstRunUnchanged } from '../scene/first-run.ts';
 import { getPlaylistLinkView } from '../scene/playlist.ts';
 import { isShownToOthers } from '../store/current-run.ts';

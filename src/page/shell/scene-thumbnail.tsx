@@ -3,7 +3,7 @@ import type { FigureMark } from '../../picture/figure/mark.ts';
 import { drawThumbnail } from '../../picture/figure/thumbnail.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
-import { loadSceneScenario } from '../../run/scenario/scene.ts';
+import { loadSceneScenario } from '../../scenario/library/scene.ts';
 import { markBusy } from '../../scheduler/busy.ts';
 import type { Messages } from '../../texts/index.ts';
 import { useText } from '../store/text.ts';

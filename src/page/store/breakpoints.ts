@@ -1,10 +1,10 @@
 import type { Work } from '../../base/work.ts';
-import type { Query } from '../../run/query/compile.ts';
-import { listChangingFields, listOperands } from '../../run/query/operands.ts';
-import { listServerNames } from '../../run/query/server-names.ts';
-import { findHitsBetween, getHitScan, getQueryScopeAt, type QueryHit } from '../../run/timeline/query-scan.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { Query } from '../../scenario/conditions/compile.ts';
+import { listChangingFields, listOperands } from '../../scenario/conditions/operands.ts';
+import { listServerNames } from '../../scenario/conditions/server-names.ts';
 import { getMessages } from '../../texts/index.ts';
+import { findHitsBetween, getHitScan, getQueryScopeAt, type QueryHit } from '../../timeline/query-scan.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { getQueryServers } from './query-servers.ts';
 import { appStore, currentTimeline } from './store.ts';
 import { getCurrentNamer } from './text.ts';

@@ -1,4 +1,4 @@
-import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import type { LinkViewOptions } from '../../scenario/links/scene-link.ts';
 import type { Language } from '../../texts/index.ts';
 import { appStore } from './store.ts';
 import { readStoredView, type ViewState } from './view.ts';

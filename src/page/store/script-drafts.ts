@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Work } from '../../base/work.ts';
-import { readDraft } from '../../run/script/draft.ts';
 import { delay, runSlice, runWork } from '../../scheduler/run-work.ts';
+import { readDraft } from '../../script/draft.ts';
 import { type DescribedDraft, describeDraft } from '../../texts/describe/script-draft.ts';
 import { getMessages, type Language } from '../../texts/index.ts';
 import { withProgressBar } from './resource-loading.ts';

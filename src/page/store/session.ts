@@ -1,11 +1,11 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import { loadLesson } from '../../run/scenario/lessons.ts';
-import { parseScenario } from '../../run/scenario/parse.ts';
-import { fromStoredMode, type LinkViewOptions, toStoredView } from '../../run/scenario/scene-link.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import type { Scenario, ScheduledActionJson, StopJson } from '../../run/scenario/types.ts';
-import { shareActions } from '../../run/timeline/lapsed-actions.ts';
-import { Timeline } from '../../run/timeline/timeline.ts';
+import { fromStoredMode, type LinkViewOptions, toStoredView } from '../../scenario/links/scene-link.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { loadLesson } from '../../scenario/protocols.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
+import type { Scenario, ScheduledActionJson, StopJson } from '../../scenario/types.ts';
+import { shareActions } from '../../timeline/editing/lapsed-actions.ts';
+import { Timeline } from '../../timeline/timeline.ts';
 import { serializeActions } from './scenario-actions.ts';
 import type { AppState, Branch, GuessesByStop, RestoredSession, RunCursor, ScenarioOrigin } from './types.ts';
 

@@ -1,6 +1,6 @@
-import { getLogicalClocks } from '../../run/timeline/causality.ts';
-import { getHostEventTimes } from '../../run/timeline/lane-times.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import { getLogicalClocks } from '../../timeline/causality/causality.ts';
+import { getHostEventTimes } from '../../timeline/history/lane-times.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 
 /**
  * Computes the per-step data that the views need. Call periodically during a long seek, because computing everything at

@@ -3,16 +3,16 @@ import { clamp } from '../../base/clamp.ts';
 import { US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
 import type { ClusterAction, TraceEvent } from '../../engine/cluster/types.ts';
-import { defaultScenario } from '../../run/scenario/defaults.ts';
-import { setLessonTextsLoader } from '../../run/scenario/lessons.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
-import { isStepAmong } from '../../run/timeline/following.ts';
-import { findLastScriptedStep, skipScaffolding } from '../../run/timeline/source-map.ts';
-import { type SceneStop, toCursor } from '../../run/timeline/stop-finder.ts';
-import { Timeline } from '../../run/timeline/timeline.ts';
+import { defaultScenario } from '../../scenario/defaults.ts';
+import { setLessonTextsLoader } from '../../scenario/protocols.ts';
+import { scenarioToSpec } from '../../scenario/spec.ts';
+import type { Scenario } from '../../scenario/types.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
+import { isStepAmong } from '../../timeline/playback/following.ts';
+import { findLastScriptedStep, skipScaffolding } from '../../timeline/source-map.ts';
+import { type SceneStop, toCursor } from '../../timeline/stop-finder.ts';
+import { Timeline } from '../../timeline/timeline.ts';
 import {
   applyActionsAtCursor,
   listStopsKept,

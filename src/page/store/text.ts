@@ -1,11 +1,11 @@
 import { weakMemoize } from '../../base/memoize.ts';
 import { formatMs } from '../../base/time.ts';
-import { defaultScenario } from '../../run/scenario/defaults.ts';
-import type { TranslatedTextJson } from '../../run/scenario/types.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import { defaultScenario } from '../../scenario/defaults.ts';
+import type { TranslatedTextJson } from '../../scenario/types.ts';
 import { getHostNamer, getNamerAt } from '../../texts/host-namer.ts';
 import { getMessages, type Language, type Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { useAppState } from './hooks.ts';
 import { currentTimeline, showsEveryEvent } from './store.ts';
 import type { AppState } from './types.ts';

@@ -1,7 +1,7 @@
-import type { ScenarioProblem } from '../../run/scenario/problem.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
-import { createVariant } from '../../run/timeline/variant.ts';
+import type { ScenarioProblem } from '../../scenario/problem.ts';
+import type { Scenario } from '../../scenario/types.ts';
 import { getMessages } from '../../texts/index.ts';
+import { createVariant } from '../../timeline/editing/variant.ts';
 import { describeLapses } from './action-edit.ts';
 import { compareWith } from './comparison.ts';
 import { findOriginalSceneBranch } from './current-run.ts';

@@ -1,10 +1,10 @@
+import type { PanelQuestion } from '../../analysis/preconditions/question.ts';
 import type { ColumnChoices } from '../../picture/figure/logs.ts';
 import type { RunPosition } from '../../picture/figure/subject.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
-import type { PanelQuestion } from '../../run/preconditions/question.ts';
-import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
-import type { LogicalClockKind, PictureName } from '../../run/scenario/types.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { LinkViewOptions } from '../../scenario/links/scene-link.ts';
+import type { LogicalClockKind, PictureName } from '../../scenario/types.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import type { DebuggerArea, PaneChoice } from './pane-choice.ts';
 import { persistedPanes } from './pane-choice.ts';
 import type { Persisted } from './persisted.ts';

@@ -1,4 +1,4 @@
-import type { Period } from '../../run/timeline/periods.ts';
+import type { Period } from '../../timeline/history/periods.ts';
 import type { ShapeStyle } from './mark.ts';
 import { inGeneral } from './meaning.ts';
 

@@ -5,8 +5,8 @@ import { formsRing, isEmptyChordPosition } from '../../engine/protocols/process-
 import type { Address } from '../../engine/simulation/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
-import { isWithinScript } from '../../run/timeline/source-map.ts';
 import { getLessonFormatters } from '../../texts/describe/lesson-formatters.ts';
+import { isWithinScript } from '../../timeline/source-map.ts';
 import {
   getAreasOccupiedByHosts,
   getHostPosition,

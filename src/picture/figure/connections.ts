@@ -3,8 +3,8 @@ import type { ClientMember, ClusterEnvelope, ClusterHost, TraceEvent, World } fr
 import type { ChordNode } from '../../engine/protocols/chord-ring.ts';
 import type { ProcessValues } from '../../engine/protocols/process.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { isScaffoldingMessage } from '../../run/timeline/source-map.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import { isScaffoldingMessage } from '../../timeline/source-map.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import {
   type ClusterLayout,
   getAreasOccupiedByHosts,

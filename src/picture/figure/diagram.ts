@@ -2,10 +2,10 @@ import { weakMemoize } from '../../base/memoize.ts';
 import { formatFixedMs, formatMs } from '../../base/time.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { WireMessage } from '../../engine/cluster/types.ts';
-import { getHostEventTimes } from '../../run/timeline/lane-times.ts';
-import { listMessageTransits, type MessageTransit } from '../../run/timeline/message-transits.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { getHostEventTimes } from '../../timeline/history/lane-times.ts';
+import { listMessageTransits, type MessageTransit } from '../../timeline/history/message-transits.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { type Box, boxAround, boxesOverlap, interpolatePoint, ORIGIN } from '../layout/point.ts';
 import {

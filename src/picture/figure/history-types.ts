@@ -1,5 +1,5 @@
 import type { Entry } from '../../raft/log.ts';
-import type { ErasedEntries } from '../../run/story/trail.ts';
+import type { ErasedEntries } from '../../story/trail.ts';
 import type { LogGrid } from '../layout/log-grid.ts';
 import type { LogRowData } from './log-facts.ts';
 import type { FigureMark } from './mark.ts';

@@ -1,3 +1,4 @@
+import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { isServerHost } from '../../engine/cluster/hosts.ts';
 import {
@@ -10,10 +11,9 @@ import {
 } from '../../engine/cluster/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
-import type { HiddenValues } from '../../run/questions/hidden-values.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import type { ClusterLayout } from '../layout/cluster-layout.ts';
 import { getStandaloneDetail } from '../layout/detail-level.ts';
 import { FontSize } from '../layout/font-size.ts';

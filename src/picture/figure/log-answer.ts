@@ -1,12 +1,12 @@
 import { runToCompletion } from '../../base/work.ts';
-import { buildAskedTable } from '../../run/moment/asked-table.ts';
-import { findPremises } from '../../run/moment/premises.ts';
-import { compileScript } from '../../run/script/compile.ts';
-import { isAnsweredByVerdicts } from '../../run/script/verdict-questions.ts';
-import { ClusterView } from '../../run/timeline/cluster-view.ts';
-import { findScriptEnd } from '../../run/timeline/source-map.ts';
+import { buildAskedTable } from '../../script/asked-table.ts';
+import { compileScript } from '../../script/compile.ts';
+import { isAnsweredByVerdicts } from '../../script/verdict-questions.ts';
+import { findPremises } from '../../story/moment/premises.ts';
 import { describeTableVerdicts, describeTableWinners } from '../../texts/describe/log-table.ts';
 import { describePremises } from '../../texts/describe/premises.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
+import { findScriptEnd } from '../../timeline/source-map.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { wrapText } from '../layout/text-metrics.ts';
 import { type Figure, groupAt } from './mark.ts';

@@ -1,6 +1,6 @@
+import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
 import type { Leader } from '../../raft/server.ts';
 import { followersOf } from '../../raft/server.ts';
-import type { HiddenValues } from '../../run/questions/hidden-values.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { FontSize } from '../layout/font-size.ts';

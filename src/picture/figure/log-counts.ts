@@ -1,10 +1,10 @@
+import { findCommitTally, listDiskHolders } from '../../analysis/tallies/commit-tally.ts';
+import { isMajority, type Tally, tallyCopies } from '../../analysis/tallies/tally.ts';
 import type { World } from '../../engine/cluster/types.ts';
-import { ClusterView } from '../../run/timeline/cluster-view.ts';
-import { findCommitTally, listDiskHolders } from '../../run/timeline/commit-tally.ts';
-import { isMajority, type Tally, tallyCopies } from '../../run/timeline/tally.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
 import { formatTallyHalf } from '../../texts/describe/tally.ts';
 import type { Messages } from '../../texts/index.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getLogCellBox, type LogGrid } from '../layout/log-grid.ts';
 import type { Box } from '../layout/point.ts';

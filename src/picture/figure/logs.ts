@@ -3,8 +3,8 @@ import type { World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Entry, Log } from '../../raft/log.ts';
 import type { Leader, Server } from '../../raft/server.ts';
-import type { FocusJson, TableColumn } from '../../run/scenario/types.ts';
-import type { ErasedEntries } from '../../run/story/trail.ts';
+import type { FocusJson, TableColumn } from '../../scenario/types.ts';
+import type { ErasedEntries } from '../../story/trail.ts';
 import { FontSize } from '../layout/font-size.ts';
 import {
   CAPTION_LINE_HEIGHT,

@@ -1,3 +1,4 @@
+import { type HiddenValues, NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
 import { assertNever } from '../../base/assert.ts';
 import { weakMemoize } from '../../base/memoize.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
@@ -5,7 +6,6 @@ import type { ClientResponse, ClusterEnvelope, ClusterSpec, WireMessage } from '
 import type { DirectRead } from '../../raft/command.ts';
 import { entriesOf } from '../../raft/log.ts';
 import type { AppendEntriesRequest } from '../../raft/messages.ts';
-import { type HiddenValues, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
 import { getLessonFormatters } from '../../texts/describe/lesson-formatters.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';

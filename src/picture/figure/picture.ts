@@ -1,7 +1,7 @@
 import { parseMessageRef } from '../../engine/cluster/names.ts';
-import { deriveMomentView, type MomentView } from '../../run/moment/moment-view.ts';
-import { findRecentSteps } from '../../run/story/recent-steps.ts';
-import { dependsOnDurations } from '../../run/timeline/periods.ts';
+import { deriveMomentView, type MomentView } from '../../story/moment/moment-view.ts';
+import { findRecentSteps } from '../../story/recent-steps.ts';
+import { dependsOnDurations } from '../../timeline/history/periods.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 import { buildClockChart, hasClocks } from '../lessons/clock-chart.ts';

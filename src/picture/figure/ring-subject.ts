@@ -2,7 +2,7 @@ import { findRaftState } from '../../engine/cluster/hosts.ts';
 import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
 import { isSameMessage } from '../../engine/simulation/choice.ts';
 import { isClient } from '../../engine/simulation/types.ts';
-import type { MomentView } from '../../run/moment/moment-view.ts';
+import type { MomentView } from '../../story/moment/moment-view.ts';
 import { describeDecision } from '../../texts/describe/decision-labels.ts';
 import { getHostPosition } from '../layout/cluster-layout.ts';
 import { buildPartitionLines } from '../layout/partition-shapes.ts';

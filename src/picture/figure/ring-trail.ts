@@ -1,6 +1,6 @@
 import { formatMs } from '../../base/time.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import type { Deposal, TimerReset, Trail } from '../../run/story/trail.ts';
+import type { Deposal, TimerReset, Trail } from '../../story/trail.ts';
 import { getHostPosition } from '../layout/cluster-layout.ts';
 import { type Point, polarToPoint } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants, buildTextLines } from './annotations.ts';

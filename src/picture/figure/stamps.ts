@@ -1,6 +1,6 @@
 import { type Address, isClient } from '../../engine/simulation/types.ts';
-import { formatVectorClock, getLogicalClocks } from '../../run/timeline/causality.ts';
 import { getLessonFormatters } from '../../texts/describe/lesson-formatters.ts';
+import { formatVectorClock, getLogicalClocks } from '../../timeline/causality/causality.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { getLaneY, type SpaceTimeFrame, timeToX, type VisibleStepRange } from '../layout/space-time.ts';
 import type { FigureMark } from './mark.ts';

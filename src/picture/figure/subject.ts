@@ -1,18 +1,12 @@
+import { type HiddenValues, NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
 import { isClient, type MessageRef } from '../../engine/simulation/types.ts';
-import type { Topic } from '../../run/moment/subject.ts';
-import { type HiddenValues, NOTHING_HIDDEN } from '../../run/questions/hidden-values.ts';
-import {
-  type FocusJson,
-  getStops,
-  type LogicalClockKind,
-  type Scenario,
-  type StopJson,
-} from '../../run/scenario/types.ts';
-import type { Pace } from '../../run/timeline/speed-limits.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import { type FocusJson, getStops, type LogicalClockKind, type Scenario, type StopJson } from '../../scenario/types.ts';
+import type { Topic } from '../../story/moment/subject.ts';
 import { getNamerAt } from '../../texts/host-namer.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import type { Pace } from '../../timeline/playback/speed-limits.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { FigureMark, ShapeStyle, TextMark } from './mark.ts';
 import { listNotRaftReasons } from './not-raft.ts';

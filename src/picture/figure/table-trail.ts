@@ -1,5 +1,5 @@
 import { at } from '../../base/assert.ts';
-import type { MatchSearch, SnapshotCatchUp } from '../../run/story/trail.ts';
+import type { MatchSearch, SnapshotCatchUp } from '../../story/trail.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { getColumnEndX, getLogCellBox, type LogGrid } from '../layout/log-grid.ts';
 import type { Box, Point } from '../layout/point.ts';

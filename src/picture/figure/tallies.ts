@@ -1,8 +1,8 @@
+import type { Majorities, Pair, ShownTally } from '../../analysis/majorities/types.ts';
+import type { TallyHalf } from '../../analysis/tallies/tally.ts';
 import { at } from '../../base/assert.ts';
 import { clamp } from '../../base/clamp.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import type { Majorities, Pair, ShownTally } from '../../run/majorities/types.ts';
-import type { TallyHalf } from '../../run/timeline/tally.ts';
 import {
   describeAssumedRestarts,
   describePair,

@@ -7,15 +7,15 @@ import {
   NOMINAL_CLOCK_RATE_PPM,
   readClockAt,
 } from '../../engine/simulation/clock.ts';
-import { listOperationPeriods, type OperationPeriod } from '../../run/timeline/operation-periods.ts';
+import { formatCommandResult } from '../../texts/describe/message.ts';
+import { listOperationPeriods, type OperationPeriod } from '../../timeline/history/operation-periods.ts';
 import {
   type ClockSetting,
   dependsOnDurations,
   listLeaseOverlaps,
   listServerPeriods,
   type Period,
-} from '../../run/timeline/periods.ts';
-import { formatCommandResult } from '../../texts/describe/message.ts';
+} from '../../timeline/history/periods.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { type Box, boxesOverlap } from '../layout/point.ts';
 import {

@@ -3,7 +3,7 @@ import { isServerHost } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { getHostPosition, getLinkBetween } from '../layout/cluster-layout.ts';
 import { ORIGIN, polarToPoint } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';

@@ -1,8 +1,8 @@
+import type { LogTable, LogTableRow } from '../../analysis/driver/fate-types.ts';
+import type { EntryId } from '../../analysis/logs/entry-copies.ts';
+import { listCounted } from '../../analysis/tallies/tally.ts';
 import { clamp } from '../../base/clamp.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import type { LogTable, LogTableRow } from '../../run/driver/fate-types.ts';
-import type { EntryId } from '../../run/logs/entry-copies.ts';
-import { listCounted } from '../../run/timeline/tally.ts';
 import { describeOutlook, getOutlookHeading } from '../../texts/describe/log-table.ts';
 import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';

@@ -1,8 +1,8 @@
+import { getPoll, tallyVotes } from '../../analysis/tallies/tally.ts';
 import { at } from '../../base/assert.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Server } from '../../raft/server.ts';
-import { ClusterView } from '../../run/timeline/cluster-view.ts';
-import { getPoll, tallyVotes } from '../../run/timeline/tally.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
 import { listLanesOfHost } from '../layout/message-lane.ts';
 import { SERVER_RADIUS } from '../layout/ring.ts';
 import { type AnnotationLayout, buildTextLines, STRONG_TEXT } from './annotations.ts';

@@ -1,5 +1,5 @@
 import { clamp } from '../../base/clamp.ts';
-import type { TableColumn } from '../../run/scenario/types.ts';
+import type { TableColumn } from '../../scenario/types.ts';
 import { FontSize } from './font-size.ts';
 import type { Box, Size } from './point.ts';
 

@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3';
 import { clamp } from '../../base/clamp.ts';
-import type { CutChange, LaneChange } from '../../run/timeline/changes.ts';
-import type { MessageTransit } from '../../run/timeline/message-transits.ts';
+import type { CutChange, LaneChange } from '../../timeline/changes.ts';
+import type { MessageTransit } from '../../timeline/history/message-transits.ts';
 import { distanceToSegment, getNearestFractionOnSegment, interpolatePoint, type Point, type Size } from './point.ts';
 import { LINEAR_SCALE, type TimeScale } from './time-scale.ts';
 

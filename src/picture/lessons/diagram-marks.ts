@@ -1,7 +1,7 @@
 import { clamp } from '../../base/clamp.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
-import { getLogicalClocks } from '../../run/timeline/causality.ts';
 import { fillTemplate } from '../../texts/text.ts';
+import { getLogicalClocks } from '../../timeline/causality/causality.ts';
 import type { DiagramAccents, SpaceTimeDrawing } from '../figure/diagram.ts';
 import { type FigureMark, groupAt, labelAt, strokedPathMark, withMeaning } from '../figure/mark.ts';
 import type { DiagramEventDot } from '../figure/stamps.ts';

@@ -1,18 +1,12 @@
 import { groupBy } from '../../base/arrays.ts';
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
-import { getRequestOutcome, isReply, type RequestOutcome } from '../../run/story/exchanges.ts';
-import { listUnexplainedLosses } from '../../run/story/network.ts';
-import { isRefusal } from '../../run/story/reasons.ts';
-import type { StoryRow } from '../../run/story/rows.ts';
-import { isSignificant } from '../../run/story/significance.ts';
-import {
-  getReceived,
-  getSenderChange,
-  type StoryStep,
-  startsElection,
-  startsPreVote,
-} from '../../run/story/story-step.ts';
+import { getRequestOutcome, isReply, type RequestOutcome } from '../../story/exchanges.ts';
+import { listUnexplainedLosses } from '../../story/network.ts';
+import { isRefusal } from '../../story/reasons.ts';
+import type { StoryRow } from '../../story/rows.ts';
+import { isSignificant } from '../../story/significance.ts';
+import { getReceived, getSenderChange, type StoryStep, startsElection, startsPreVote } from '../../story/story-step.ts';
 import {
   type ColourToken,
   circleMark,

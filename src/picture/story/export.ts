@@ -1,6 +1,6 @@
 import { getRaftState } from '../../engine/cluster/hosts.ts';
-import { getFirstStep } from '../../run/story/rows.ts';
-import { buildStory, listRowsOf, type Story, sliceStory } from '../../run/story/story.ts';
+import { getFirstStep } from '../../story/rows.ts';
+import { buildStory, listRowsOf, type Story, sliceStory } from '../../story/story.ts';
 import { formatRoughDuration } from '../../texts/describe/story/story.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import type { Figure } from '../figure/mark.ts';

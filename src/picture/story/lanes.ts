@@ -1,7 +1,7 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { findPartition } from '../../run/story/network.ts';
-import { getLaneState, type LaneChange } from '../../run/timeline/changes.ts';
+import { findPartition } from '../../story/network.ts';
+import { getLaneState, type LaneChange } from '../../timeline/changes.ts';
 import { getLaneMeaning } from '../figure/lane-meaning.ts';
 import { type ColourToken, type FigureMark, withMeaning } from '../figure/mark.ts';
 import { verticalLine } from '../figure/subject.ts';

@@ -2,7 +2,7 @@ import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Log } from '../../raft/log.ts';
-import { listRowsOf, type Story } from '../../run/story/story.ts';
+import { listRowsOf, type Story } from '../../story/story.ts';
 import type { FigureMark } from '../figure/mark.ts';
 import { MONO_LETTER_WIDTH } from '../layout/log-grid.ts';
 import type { Box } from '../layout/point.ts';

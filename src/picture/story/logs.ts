@@ -3,7 +3,7 @@ import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { getRaftState } from '../../engine/cluster/hosts.ts';
 import { entriesOf } from '../../raft/log.ts';
 import type { Server } from '../../raft/server.ts';
-import { findCommittedPart } from '../../run/story/reasons.ts';
+import { findCommittedPart } from '../../story/reasons.ts';
 import {
   changesLog,
   compareLogs,
@@ -11,8 +11,8 @@ import {
   getLeaderCommit,
   isWrongStep,
   type StoryStep,
-} from '../../run/story/story-step.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+} from '../../story/story-step.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import { drawEntryCell } from '../figure/entry-cell.ts';
 import { drawLock } from '../figure/log-counts.ts';
 import { type FigureMark, type GroupMark, groupAt, withMeaning } from '../figure/mark.ts';

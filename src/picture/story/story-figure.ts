@@ -1,4 +1,4 @@
-import type { Story } from '../../run/story/story.ts';
+import type { Story } from '../../story/story.ts';
 import { type Figure, groupAt } from '../figure/mark.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { computeStoryLayout, MARGIN } from './layout.ts';

@@ -5,10 +5,10 @@ import { type ClusterEnvelope, ELECTION_TIMER, type Fact } from '../../engine/cl
 import type { AppendEntriesRequest } from '../../raft/messages.ts';
 import { findVoteObjection } from '../../raft/rules/votes.ts';
 import type { Server } from '../../raft/server.ts';
-import type { MomentView } from '../../run/moment/moment-view.ts';
-import { isRefusedForLeader } from '../../run/moment/subject.ts';
-import { ClusterView } from '../../run/timeline/cluster-view.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { MomentView } from '../../story/moment/moment-view.ts';
+import { isRefusedForLeader } from '../../story/moment/subject.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import type { Messages } from '../index.ts';
 import type { HostNamer } from '../types.ts';
 

@@ -1,9 +1,9 @@
 import { getGuaranteeCaveatsAt } from '../../analysis/broken-rules/deviations.ts';
+import { tallyCommit } from '../../analysis/tallies/commit-tally.ts';
+import { listCounted } from '../../analysis/tallies/tally.ts';
 import type { FactType, TraceEvent } from '../../engine/cluster/types.ts';
-import { tallyCommit } from '../../run/timeline/commit-tally.ts';
-import { listCounted } from '../../run/timeline/tally.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
-import type { EntryMilestone, HistoryField } from '../../run/timeline/value-history.ts';
+import type { EntryMilestone, HistoryField } from '../../timeline/history/value-history.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import type { Messages } from '../index.ts';
 import { pickPrincipalEvent } from '../principal.ts';
 import type { HostNamer } from '../types.ts';

@@ -11,7 +11,7 @@ import { messages as pictureTexts } from '../../../src/features/pictures/texts/e
 import { messages as practiseTexts } from '../../../src/features/practise/texts/en/index.ts';
 import { messages as ruleTexts } from '../../../src/features/rules/texts/en/index.ts';
 import { labels as ruleLabels } from '../../../src/features/rules/texts/en/labels.ts';
-import { COURSE_PARTS, COURSE_STEP_KINDS } from '../../../src/run/scenario/course.ts';
+import { COURSE_PARTS, COURSE_STEP_KINDS } from '../../../src/scenario/library/course.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { expect } from '../fixture.ts';
 import { pressUntil } from '../idle.ts';

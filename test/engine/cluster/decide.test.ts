@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
-import { listOverruledSteps } from '../../../src/run/timeline/edit.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '../../../src/scenario/types.ts';
 import { describeEvent } from '../../../src/texts/describe/events.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { listOverruledSteps } from '../../../src/timeline/editing/edit.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { anyOf } from '../../message-patterns.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { runTimeline } from '../../run-timeline.ts';

@@ -9,12 +9,12 @@ import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { NO_OP } from '../../../src/raft/command.ts';
 import type { Server } from '../../../src/raft/server.ts';
-import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
-import { formatScenario } from '../../../src/run/scenario/format.ts';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { formatScenario } from '../../../src/scenario/format.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/scenario/json/action-json.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
+import { formatScenarioProblem } from '../../../src/scenario/problem.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

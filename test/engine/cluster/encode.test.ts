@@ -3,7 +3,7 @@ import { canonicalJson } from '../../../src/base/canonical.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 import { parseOrThrow } from '../../run-timeline.ts';
 import { hashInternalState, haveSameInternalState } from './internal-hash.ts';
 

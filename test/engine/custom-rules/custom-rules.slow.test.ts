@@ -5,7 +5,7 @@ import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../../src/engine/custom-rules/definitions.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { compileRules } from '../../../src/run/query/rule.ts';
+import { compileRules } from '../../../src/scenario/conditions/rule.ts';
 import { sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { sampleRun } from './random-run.ts';

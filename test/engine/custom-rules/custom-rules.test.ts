@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parseRule } from '../../../src/run/query/rule.ts';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
+import { parseRule } from '../../../src/scenario/conditions/rule.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
+import { formatScenarioProblem } from '../../../src/scenario/problem.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';

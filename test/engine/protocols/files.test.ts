@@ -8,7 +8,7 @@ import { measureFileSharingCosts } from '../../../src/engine/safety/file-costs.t
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import type { Address } from '../../../src/engine/simulation/types.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { createTestSpec } from '../safety/spec.ts';
 

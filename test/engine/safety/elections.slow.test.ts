@@ -8,7 +8,7 @@ import {
   type ElectionTrialResult,
   electionTimeLimitUs,
 } from '../../../src/engine/safety/elections.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 import { loadScene } from '../../scenes/support.ts';
 
 let spec: ClusterSpec;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { TraceEvent } from '../../../src/engine/cluster/types.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 
 describe('causes of a majority', () => {
   const run = openClusterRun(

@@ -4,7 +4,7 @@ import { findDrag, getCaption } from '../../../src/features/article/model/figure
 import { drawPanels } from '../../../src/features/article/pictures/draw.ts';
 import { tellStory } from '../../../src/features/article/pictures/story.ts';
 import { figureToSvg } from '../../../src/picture/figure/svg.ts';
-import { listRowFacts } from '../../../src/run/story/facts/row-facts.ts';
+import { listRowFacts } from '../../../src/story/facts/row-facts.ts';
 import { FIGURE_NAMES, listRuns } from './figures.ts';
 
 /** The words by which each mark gives itself away in a picture. */

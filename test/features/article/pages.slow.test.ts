@@ -4,7 +4,7 @@ import { createRasterizer } from '../../../scripts/vite/rasterize.ts';
 import { renderDocument, renderSitemap } from '../../../scripts/vite/static-pages.ts';
 import { renderArticlePages } from '../../../src/features/article/build/article-page.tsx';
 import { renderScenePage } from '../../../src/features/article/build/scene-page.tsx';
-import { parseLink } from '../../../src/run/scenario/link.ts';
+import { parseLink } from '../../../src/scenario/links/link.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
 import { sampleCases } from '../../level.ts';
 import { ARTICLE, ARTICLE_PARTS } from './figures.ts';

@@ -3,8 +3,8 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { formatComparedValues, formatComparison } from '../../../src/features/debugger/event/compared-values.ts';
 import { listHandlerLines } from '../../../src/features/debugger/event/handler-steps.ts';
 import { explainComparisons } from '../../../src/raft/rules/explain.ts';
-import { listDecisionsAt } from '../../../src/run/timeline/decisions.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { listDecisionsAt } from '../../../src/timeline/decisions.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 
 const SCENES = ['repairing-logs', 'snapshot', 'joint-consensus', 'one-at-a-time', 'split-vote', 'lease', 'transfer'];

@@ -13,7 +13,7 @@ import { compareWith, getComparedBranches } from '../../../src/page/store/compar
 import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
 import { appStore, currentBranch } from '../../../src/page/store/store.ts';
 import { openBesideVariant, openVariant, withRaftRules } from '../../../src/page/store/variants.ts';
-import { appendLinkScreen } from '../../../src/run/scenario/link.ts';
+import { appendLinkScreen } from '../../../src/scenario/links/link.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';

@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
 import { toggleCurrentEventSelection } from '../../../src/page/commands/page-commands.ts';
-import { computeCausalCones } from '../../../src/run/timeline/cones.ts';
+import { computeCausalCones } from '../../../src/timeline/causality/cones.ts';
 import { app, openDefaultRun, seekStep, select, timeline } from '../../page/page.tsx';
 import { stubElementSize } from '../../page/stub-element-size.ts';
 

@@ -9,10 +9,10 @@ import { getQueryServers } from '../../../src/page/store/query-servers.ts';
 import { getCurrentNamer } from '../../../src/page/store/text.ts';
 import { showEveryEvent } from '../../../src/page/store/view-actions.ts';
 import { getScriptScale } from '../../../src/picture/layout/time-scale.ts';
-import { parseCondition } from '../../../src/run/query/compile.ts';
-import { compileScript } from '../../../src/run/script/compile.ts';
-import { findScriptLine, isScaffoldingStep } from '../../../src/run/timeline/source-map.ts';
+import { parseCondition } from '../../../src/scenario/conditions/compile.ts';
+import { compileScript } from '../../../src/script/compile.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { findScriptLine, isScaffoldingStep } from '../../../src/timeline/source-map.ts';
 import { app, seekStep, timeline } from '../../page/page.tsx';
 
 const STALE =

@@ -5,7 +5,7 @@ import StoryPane from '../../../src/features/debugger/story/story-pane.tsx';
 import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
 import { showStoryAbout } from '../../../src/page/layout/panes.ts';
 import { appStore, currentBranch } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { getOutcomeLabel } from '../../decision-outcome.ts';

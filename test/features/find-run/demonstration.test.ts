@@ -8,7 +8,7 @@ import { drawComparison, layOutComparison } from '../../../src/features/find-run
 import { buildHarmFigure } from '../../../src/features/find-run/picture/harm.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { createFigureInput } from '../../../src/picture/figure/subject.ts';
-import { DEMONSTRATIONS } from '../../../src/run/scenario/demonstrations.ts';
+import { DEMONSTRATIONS } from '../../../src/scenario/library/demonstrations.ts';
 import { describeStoryItem } from '../../../src/texts/describe/story/story.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getHostNamer } from '../../../src/texts/host-namer.ts';

@@ -7,12 +7,12 @@ import { describeNonDefaultSettings, openFoundRun } from '../../../src/features/
 import { buildScenarioFile } from '../../../src/page/sharing/share.ts';
 import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
 import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
-import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { emptyClusterScenario } from '../../../src/scenario/defaults.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { startJob } from '../../../src/scheduler/background-job.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { consecutive, exactly, patternOf } from '../../message-patterns.ts';
 import { resetAppStore } from '../../page/reset-store.ts';
 import { en } from './texts.ts';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { searchJob } from '../../../src/features/find-run/state/search-job.ts';
-import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
+import { emptyClusterScenario } from '../../../src/scenario/defaults.ts';
 import { startJob } from '../../../src/scheduler/background-job.ts';
 
 it('ends when a progress listener stops it', async () => {

@@ -9,8 +9,8 @@ import { messages as practiseTexts } from '../../../src/features/practise/texts/
 import { getPlaylistLinkView, openPlaylist } from '../../../src/page/scene/playlist.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { leavePlaylist } from '../../../src/page/store/page-actions.ts';
-import { COURSE_CHAPTERS, COURSE_PARTS } from '../../../src/run/scenario/course.ts';
-import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
+import { COURSE_CHAPTERS, COURSE_PARTS } from '../../../src/scenario/library/course.ts';
+import { NAMED_PLAYLISTS } from '../../../src/scenario/library/playlist.ts';
 import { app, renderRoute } from '../../page/page.tsx';
 import { en } from './texts.ts';
 

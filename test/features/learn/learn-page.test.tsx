@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { labels } from '../../../src/features/learn/texts/en/labels.ts';
 import { persistedAnswers, saveAnswerResult } from '../../../src/page/scene/answers.ts';
 import { buildPlaylistSchedule } from '../../../src/page/scene/playlist-schedule.ts';
-import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
+import { NAMED_PLAYLISTS } from '../../../src/scenario/library/playlist.ts';
 import { whenIdle } from '../../../src/scheduler/busy.ts';
 import { app, getFirstPaletteResult, renderDialog, renderRoute } from '../../page/page.tsx';
 import { en } from './texts.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { computeAnimationLayout, renderAnimationFrame } from '../../../src/features/pictures/recorder.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments.ts';
 
 const ungrouped = (mark: FigureMark): FigureMark[] => (mark.kind === 'group' ? mark.marks.flatMap(ungrouped) : [mark]);

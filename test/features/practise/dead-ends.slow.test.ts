@@ -10,8 +10,8 @@ import {
   PRACTISE_TASKS,
   type PractiseTask,
 } from '../../../src/features/practise/model/tasks.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { sampleSize } from '../../level.ts';
 
 function play(task: PractiseTask, moves: string) {

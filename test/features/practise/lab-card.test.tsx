@@ -8,9 +8,9 @@ import {
 } from '../../../src/features/practise/model/lab.ts';
 import LabCard, { labRulesFoundByUser, openNextLabExercise } from '../../../src/features/practise/view/lab-card.tsx';
 import { NotRaftWarning } from '../../../src/page/shell/not-raft.tsx';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { getVisibleBrokenRules, type Scenario } from '../../../src/run/scenario/types.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { getVisibleBrokenRules, type Scenario } from '../../../src/scenario/types.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { app, openDefaultRun, playUntilPaused, timeline } from '../../page/page.tsx';
 import { en } from './texts.ts';
 

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { checkStateReachability } from '../../../src/analysis/reachability/reachability.ts';
+import type { LogEntryTerms } from '../../../src/analysis/reachability/tree.ts';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { buildRandomQuestionTexts } from '../../../src/features/practise/describe.ts';
@@ -9,14 +11,12 @@ import {
   RANDOM_QUESTION_KINDS,
   type RandomQuestion,
 } from '../../../src/features/practise/model/random/question.ts';
-import { checkStateReachability } from '../../../src/run/reachability/reachability.ts';
-import type { LogEntryTerms } from '../../../src/run/reachability/tree.ts';
-import { encodeRunLink, isLinkTooLong } from '../../../src/run/scenario/link.ts';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { encodeRunLink, isLinkTooLong } from '../../../src/scenario/links/link.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { computeAnswer } from '../../scenes/answer-keys.ts';
 import { questionsOf } from './generated-questions.ts';
 import { en, zhHans } from './texts.ts';

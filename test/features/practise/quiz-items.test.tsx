@@ -1,6 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { QuizItem } from '../../../src/analysis/questions/quiz-item.ts';
 import { QuestionSheet } from '../../../src/features/practise/view/question-sheet.tsx';
 import { SceneQuestionList } from '../../../src/features/practise/view/questions.tsx';
 import { getActiveQuestion } from '../../../src/page/scene/quiz.ts';
@@ -8,8 +9,7 @@ import { buildQuizItems } from '../../../src/page/sharing/quiz-items.ts';
 import { downloadFile } from '../../../src/page/sharing/save-file.ts';
 import { openUrlHash } from '../../../src/page/sharing/share.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import type { QuizItem } from '../../../src/run/questions/quiz-item.ts';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getHostNamer } from '../../../src/texts/host-namer.ts';
 import { getMessages } from '../../../src/texts/index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { sampleCases } from '../../level.ts';
 import { inOrder } from '../../message-patterns.ts';

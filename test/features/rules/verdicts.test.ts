@@ -3,7 +3,7 @@ import { tellCounterexample } from '../../../src/features/find-run/model/counter
 import { countFoundSteps } from '../../../src/features/find-run/model/played-counterexample.ts';
 import { judgeRules } from '../../../src/features/find-run/model/rule-verdict.ts';
 import { EXERCISES, listDecidingInputs, NAIVE_RULES } from '../../../src/features/rules/model/exercises.ts';
-import { findCustomDeviation } from '../../../src/run/story/custom-rules.ts';
+import { findCustomDeviation } from '../../../src/story/custom-rules.ts';
 import { atLevel } from '../../level.ts';
 import { findCounterexample, replayCounterexample } from '../find-run/model/find-counterexample.ts';
 

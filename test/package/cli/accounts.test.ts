@@ -5,13 +5,13 @@ import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts'
 import { describeWhyNotDetails } from '../../../src/features/why-not/describe/outlook.ts';
 import { describeWhyNotAnswer } from '../../../src/features/why-not/describe/why-answer.ts';
 import { diagnoseWhyNotAt } from '../../../src/features/why-not/model/finding.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { compileScript } from '../../../src/run/script/compile.ts';
-import { findScriptLine } from '../../../src/run/timeline/source-map.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { compileScript } from '../../../src/script/compile.ts';
 import { describeLineViolations } from '../../../src/texts/describe/script-draft.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getNamerAt } from '../../../src/texts/host-namer.ts';
+import { findScriptLine } from '../../../src/timeline/source-map.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
 import { patternOf } from '../../message-patterns.ts';
 import { runCliInMemory } from './memory-io.ts';

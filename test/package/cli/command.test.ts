@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { consecutive, patternOf } from '../../message-patterns.ts';

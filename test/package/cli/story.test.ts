@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SAMPLE_RUNS } from '../../run/story/samples.ts';
+import { SAMPLE_RUNS } from '../../story/samples.ts';
 import { runCliInMemory } from './memory-io.ts';
 
 const files = {

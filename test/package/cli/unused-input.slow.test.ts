@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { buildScenarioHash } from '../../../src/package/cli/page.ts';
-import { appendLinkScreen, encodeListLink, encodeRunLink } from '../../../src/run/scenario/link.ts';
-import { createScenarioPatch, type LinkScreen } from '../../../src/run/scenario/link-screen.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { appendLinkScreen, encodeListLink, encodeRunLink } from '../../../src/scenario/links/link.ts';
+import { createScenarioPatch, type LinkScreen } from '../../../src/scenario/links/link-screen.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';

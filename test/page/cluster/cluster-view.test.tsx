@@ -5,7 +5,7 @@ import { messagesInFlight, toMessageRef } from '../../../src/engine/simulation/w
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import Roles from '../../../src/page/diagrams/roles.tsx';
 import { appStore } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { ANY, anyOf, startingWith } from '../../message-patterns.ts';

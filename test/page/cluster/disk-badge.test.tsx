@@ -1,7 +1,7 @@
 import { render, screen, waitFor } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { drawFrame, openDefaultRun, seekToMs, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

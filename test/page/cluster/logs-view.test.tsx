@@ -4,7 +4,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
 import { runToFirstLogDivergence } from '../../../src/page/commands/stepping.ts';
 import { appStore } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { ANY, startingWith } from '../../message-patterns.ts';
 import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent } from '../page.tsx';

@@ -1,6 +1,7 @@
 import { SCENES } from 'virtual:scenes';
 import { act, render } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { simulateToLastStop } from '../../../src/analysis/questions/locate-stops.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import StoryPane from '../../../src/features/debugger/story/story-pane.tsx';
 import { findHistorySubject } from '../../../src/page/commands/mark-subject.ts';
@@ -14,7 +15,6 @@ import { seekToCursor } from '../../../src/page/store/store.ts';
 import { describeMark } from '../../../src/picture/figure/describe-mark.ts';
 import type { MarkKind } from '../../../src/picture/figure/meaning.ts';
 import { listMarks } from '../../../src/picture/marks/drawn-marks.ts';
-import { simulateToLastStop } from '../../../src/run/questions/locate-stops.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { messages as zh } from '../../../src/texts/zh-Hans/index.ts';
 import { sampleCases } from '../../level.ts';

@@ -4,7 +4,7 @@ import type { ClusterEnvelope } from '../../../src/engine/cluster/types.ts';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { appStore } from '../../../src/page/store/store.ts';
 import { getMessageName } from '../../../src/picture/figure/message-appearance.ts';
-import { type Headline, listHeadlines } from '../../../src/run/story/headlines.ts';
+import { type Headline, listHeadlines } from '../../../src/story/headlines.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { app, openDefaultRun, timeline } from '../page.tsx';

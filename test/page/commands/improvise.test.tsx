@@ -8,8 +8,8 @@ import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-sh
 import { listServerAddresses } from '../../../src/page/commands/topology.ts';
 import { serializeActions } from '../../../src/page/store/scenario-actions.ts';
 import { appStore } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { listHeadlines } from '../../../src/run/story/headlines.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
+import { listHeadlines } from '../../../src/story/headlines.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { startingWith } from '../../message-patterns.ts';
 import { runTimeline } from '../../run-timeline.ts';

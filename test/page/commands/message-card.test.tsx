@@ -1,6 +1,7 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { practiseTool } from '../../../src/features/practise/tool.tsx';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
@@ -10,7 +11,6 @@ import { openMenu } from '../../../src/page/store/open-menu.ts';
 import { changeOrigin } from '../../../src/page/store/scene-actions.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { Log } from '../../../src/raft/log.ts';
-import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { app, factTypesAtCursor, openDefaultRun, seekToMs, timeline, world } from '../page.tsx';

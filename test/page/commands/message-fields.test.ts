@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { listMessageFields } from '../../../src/page/commands/message-fields.ts';
-import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { en } from '../../../src/texts/en/index.ts';
 
 it('gives a reply the term of its entry, and none if the read has bypassed the log', () => {

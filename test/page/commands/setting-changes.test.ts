@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { describeSettingChanges } from '../../../src/page/commands/setting-changes.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 
 it('gives each changed setting with its unit', () => {

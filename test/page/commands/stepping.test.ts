@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { stepOut, stepOver } from '../../../src/page/commands/stepping.ts';
 import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 

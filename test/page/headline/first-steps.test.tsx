@@ -6,7 +6,7 @@ import { Headline } from '../../../src/page/headline/headline.tsx';
 import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
 import { persistedPanes } from '../../../src/page/store/pane-choice.ts';
 import { appStore } from '../../../src/page/store/store.ts';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { consecutive, exactly, inOrder, patternOf, startingWith } from '../../message-patterns.ts';

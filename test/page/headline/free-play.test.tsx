@@ -6,7 +6,7 @@ import { Headline } from '../../../src/page/headline/headline.tsx';
 import { getFixedSpeed } from '../../../src/page/store/playback-speed.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { patternOf, startingWith } from '../../message-patterns.ts';

@@ -5,7 +5,7 @@ import { InvariantStatus } from '../../../src/page/headline/safety-rules.tsx';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { AppShell } from '../../../src/page/shell/shell.tsx';
 import { appStore } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { ANY, consecutive, exactly, patternOf, startingWith } from '../../message-patterns.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';

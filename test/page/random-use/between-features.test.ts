@@ -6,7 +6,7 @@ import { scriptRuntime } from '../../../src/page/script/open.ts';
 import { getCurrentRun } from '../../../src/page/store/current-run.ts';
 import { getStepAfterLine } from '../../../src/page/store/script.ts';
 import { appStore } from '../../../src/page/store/store.ts';
-import { getStops } from '../../../src/run/scenario/types.ts';
+import { getStops } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, timeline } from '../page.tsx';
 import type { Input } from './inputs.ts';

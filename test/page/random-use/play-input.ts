@@ -19,9 +19,9 @@ import {
 import { closeRoute, openRoute, parseRouteHash } from '../../../src/page/store/route.ts';
 import { findMovableLine, isEditorShown } from '../../../src/page/store/script.ts';
 import { appStore, isPresentationMode } from '../../../src/page/store/store.ts';
-import { serverCount } from '../../../src/run/scenario/types.ts';
-import { listDecisionsAt } from '../../../src/run/timeline/decisions.ts';
-import { findMovable, planMove } from '../../../src/run/timeline/move.ts';
+import { serverCount } from '../../../src/scenario/types.ts';
+import { listDecisionsAt } from '../../../src/timeline/decisions.ts';
+import { findMovable, planMove } from '../../../src/timeline/editing/move.ts';
 import { app, timeline, world } from '../page.tsx';
 import { choose, type Input } from './inputs.ts';
 import type { Tab } from './tab.ts';

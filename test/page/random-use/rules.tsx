@@ -14,7 +14,7 @@ import { toScenarioWithActions } from '../../../src/page/store/scenario-actions.
 import { getScriptLine } from '../../../src/page/store/script.ts';
 import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { appStore, isPresentationMode } from '../../../src/page/store/store.ts';
-import { canonicalScenario } from '../../../src/run/scenario/format.ts';
+import { canonicalScenario } from '../../../src/scenario/format.ts';
 import { app, timeline, world } from '../page.tsx';
 import { pressKey } from './play-input.ts';
 import type { Tab } from './tab.ts';

@@ -16,8 +16,8 @@ import { enterViewMode } from '../../../src/page/store/page-actions.ts';
 import { storeGuess } from '../../../src/page/store/scene-actions.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import type { AnimationFrameState } from '../../../src/page/store/types.ts';
-import { getDrawnProgress } from '../../../src/run/timeline/message-progress.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { getDrawnProgress } from '../../../src/timeline/playback/message-progress.ts';
 import { app, openDefaultRun, seekToMs } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

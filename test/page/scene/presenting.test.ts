@@ -7,7 +7,7 @@ import { leavePlaylist } from '../../../src/page/store/page-actions.ts';
 import { getLastReachedStop, getStopFinder } from '../../../src/page/store/scene-stops.ts';
 import { loadSessionDependencies, restoreSession, serializeSession } from '../../../src/page/store/session.ts';
 import { appStore } from '../../../src/page/store/store.ts';
-import { LECTURE_PLAYLIST } from '../../../src/run/scenario/playlist.ts';
+import { LECTURE_PLAYLIST } from '../../../src/scenario/library/playlist.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { resetAppStore } from '../reset-store.ts';
 

@@ -13,7 +13,7 @@ import { closeScriptEditor, getScriptLine, getStepAfterLine } from '../../../src
 import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
 import { appStore, currentBranch, currentTimeline } from '../../../src/page/store/store.ts';
-import { findReceivedAt } from '../../../src/run/timeline/move.ts';
+import { findReceivedAt } from '../../../src/timeline/editing/move.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const { getState } = appStore;

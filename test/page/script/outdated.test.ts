@@ -5,7 +5,7 @@ import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import { getRunStops } from '../../../src/page/store/scene-stops.ts';
 import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { appStore } from '../../../src/page/store/store.ts';
-import { formatScriptLink } from '../../../src/run/scenario/handwritten-link.ts';
+import { formatScriptLink } from '../../../src/scenario/links/handwritten-link.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { resetAppStore } from '../reset-store.ts';

@@ -19,8 +19,8 @@ import { countScriptLines, isEditorShown } from '../../../src/page/store/script.
 import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
 import { createSceneTextLocalizer } from '../../../src/page/store/text.ts';
-import { DEMONSTRATIONS } from '../../../src/run/scenario/demonstrations.ts';
-import { withoutNotes } from '../../../src/run/script/writing/student-copy.ts';
+import { DEMONSTRATIONS } from '../../../src/scenario/library/demonstrations.ts';
+import { withoutNotes } from '../../../src/script/writing/student-copy.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 

@@ -1,5 +1,7 @@
 import { render, screen, within } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
+import { quizToCsv, quizToGift } from '../../../src/analysis/questions/quiz-files.ts';
+import type { QuizItem } from '../../../src/analysis/questions/quiz-item.ts';
 import { at } from '../../../src/base/assert.ts';
 import { getActiveQuestion } from '../../../src/page/scene/quiz.ts';
 import { openText } from '../../../src/page/script/editing.ts';
@@ -9,12 +11,10 @@ import { buildQuizItems } from '../../../src/page/sharing/quiz-items.ts';
 import { openUrlHash } from '../../../src/page/sharing/share.ts';
 import { getDraft } from '../../../src/page/store/script-drafts.ts';
 import { createSceneTextLocalizer } from '../../../src/page/store/text.ts';
-import { quizToCsv, quizToGift } from '../../../src/run/questions/quiz-files.ts';
-import type { QuizItem } from '../../../src/run/questions/quiz-item.ts';
-import { withoutNotes } from '../../../src/run/script/writing/student-copy.ts';
+import { withoutNotes } from '../../../src/script/writing/student-copy.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getHostNamer } from '../../../src/texts/host-namer.ts';
-import { importGift } from '../../run/questions/moodle.ts';
+import { importGift } from '../../analysis/questions/moodle.ts';
 import { app, openSceneAt } from '../page.tsx';
 
 beforeAll(async () => {

@@ -3,7 +3,7 @@ import { deflateRawSync } from 'node:zlib';
 import { SCENES } from 'virtual:scenes';
 import { hash64 } from '../../../src/base/hash.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { toBase64url } from '../../../src/run/scenario/link.ts';
+import { toBase64url } from '../../../src/scenario/links/link.ts';
 import { GOLDEN_LINK_SOURCES } from '../../golden/links.ts';
 
 /** An input to open: a URL hash or the bytes of a file. */

@@ -7,7 +7,7 @@ import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import { getBranchScenario } from '../../../src/page/store/branching.ts';
 import { compareWith } from '../../../src/page/store/comparison.ts';
 import { openVariant } from '../../../src/page/store/variants.ts';
-import { getVisibleBrokenRules } from '../../../src/run/scenario/types.ts';
+import { getVisibleBrokenRules } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun } from '../page.tsx';
 

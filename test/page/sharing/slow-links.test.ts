@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { hash64 } from '../../../src/base/hash.ts';
 import { buildLinkHash, type OpenLinkResult, openUrlHash } from '../../../src/page/sharing/share.ts';
 import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
-import { toBase64url } from '../../../src/run/scenario/link.ts';
+import { toBase64url } from '../../../src/scenario/links/link.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 beforeEach(() => {

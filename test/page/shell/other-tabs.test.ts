@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { syncStoredViewAcrossTabs } from '../../../src/page/shell/deferred.ts';
 import { appStore } from '../../../src/page/store/store.ts';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 

@@ -9,12 +9,12 @@ import { DEFAULT_SPEED } from '../../../src/page/store/playback-speed.ts';
 import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
 import { appStore, currentBranch, currentTimeline } from '../../../src/page/store/store.ts';
 import type { Breakpoint } from '../../../src/page/store/types.ts';
-import { parseCondition } from '../../../src/run/query/compile.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { replaceActionsInRun } from '../../../src/run/timeline/edit.ts';
+import { parseCondition } from '../../../src/scenario/conditions/compile.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
+import { replaceActionsInRun } from '../../../src/timeline/editing/edit.ts';
 import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
 import { resetAppStore } from '../reset-store.ts';
 

@@ -6,12 +6,12 @@ import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
 import { toggleDebugger } from '../../../src/page/layout/panes.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { ScheduledActionJson } from '../../../src/run/scenario/types.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { ScheduledActionJson } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { patternOf } from '../../message-patterns.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, serverUpStates, world } from '../page.tsx';
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
 import { isClient } from '../../../src/engine/simulation/types.ts';
 import { buildClusterFigure } from '../../../src/picture/figure/cluster.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
@@ -7,9 +8,8 @@ import { listClientTagPositions } from '../../../src/picture/figure/tags.ts';
 import { getHostPosition, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import { boxAround, boxesOverlap, distance, expandBox, type Size } from '../../../src/picture/layout/point.ts';
 import { clientBox, OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
-import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
+import type { Scenario, ScheduledActionJson } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { createFigureInputAt, loadTestScene } from './moments.ts';
 

@@ -1,4 +1,6 @@
 import { assert, describe, expect, it } from 'vitest';
+import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
+import { getPoll } from '../../../src/analysis/tallies/tally.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { buildClusterAnnotations } from '../../../src/picture/figure/cluster.ts';
 import { buildNetworkFigure } from '../../../src/picture/figure/connections.ts';
@@ -9,9 +11,7 @@ import type { FigureInput } from '../../../src/picture/figure/subject.ts';
 import { isAreaFree, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import { boxAround, distance, distanceToBox, expandBox, type Size } from '../../../src/picture/layout/point.ts';
 import { SERVER_RADIUS } from '../../../src/picture/layout/ring.ts';
-import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { getPoll } from '../../../src/run/timeline/tally.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
 import { sampleSize } from '../../level.ts';
 import { createFigureInputAt } from './moments.ts';
 

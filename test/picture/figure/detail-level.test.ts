@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
 import { buildClusterAnnotations } from '../../../src/picture/figure/cluster.ts';
 import { buildNetworkFigure } from '../../../src/picture/figure/connections.ts';
 import { buildHostFigure } from '../../../src/picture/figure/hosts.ts';
@@ -7,9 +8,8 @@ import { layOutMessages, type MessageMoment } from '../../../src/picture/figure/
 import { layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import type { Size } from '../../../src/picture/layout/point.ts';
 import { layOutRing } from '../../../src/picture/layout/ring.ts';
-import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { anyOf } from '../../message-patterns.ts';
 import { createFigureInputAt } from './moments.ts';

@@ -1,14 +1,14 @@
 import { assert } from 'vitest';
+import { findSceneEnd, simulateToLastStop } from '../../../src/analysis/questions/locate-stops.ts';
 import { at } from '../../../src/base/assert.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { createFigureInput, type FigureInput } from '../../../src/picture/figure/subject.ts';
-import { findSceneEnd, simulateToLastStop } from '../../../src/run/questions/locate-stops.ts';
-import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { getStops, type Scenario } from '../../../src/run/scenario/types.ts';
-import { compileScript } from '../../../src/run/script/compile.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { loadSceneScenario } from '../../../src/scenario/library/scene.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { getStops, type Scenario } from '../../../src/scenario/types.ts';
+import { compileScript } from '../../../src/script/compile.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 
 export function flatten(marks: readonly FigureMark[]): FigureMark[] {
   return marks.flatMap((mark) => (mark.kind === 'group' ? [mark, ...flatten(mark.marks)] : mark));

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
 import { resolveColour, TERM_COLOURS } from '../../../src/picture/figure/svg.ts';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { patternOf } from '../../message-patterns.ts';
 import { createFigureInputAt, loadTestScene } from './moments.ts';

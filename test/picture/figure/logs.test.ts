@@ -1,12 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
 import { findLogComparison } from '../../../src/picture/figure/log-facts.ts';
 import { drawLogs, flattenLogsDrawing, type LogViewOptions, requestColumns } from '../../../src/picture/figure/logs.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { createFigureInput } from '../../../src/picture/figure/subject.ts';
 import { type Box, boxesOverlap, isBoxInside, type Size } from '../../../src/picture/layout/point.ts';
 import { estimateMaxTextWidth } from '../../../src/picture/layout/text-metrics.ts';
-import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 import { sampleCases } from '../../level.ts';

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { layOutMessages } from '../../../src/picture/figure/message-layout.ts';
 import { drawPlacedMessage } from '../../../src/picture/figure/message-marks.ts';
@@ -6,9 +7,8 @@ import { nameMovingMessages, nameRestingMessages } from '../../../src/picture/fi
 import type { FigureInput } from '../../../src/picture/figure/subject.ts';
 import { getAreasOccupiedByHosts, getHostPosition, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import { distance } from '../../../src/picture/layout/point.ts';
-import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { type Frame, listBackwardMoves, listJumps } from '../../browser/motion/jumps.ts';
 import { allTimeOutAt, createFigureInputAt } from './moments.ts';
 

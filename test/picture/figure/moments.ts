@@ -1,13 +1,13 @@
+import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
 import { getSpanStartUs } from '../../../src/picture/figure/picture.ts';
 import { createFigureInput, type FigureInput } from '../../../src/picture/figure/subject.ts';
-import { NOTHING_HIDDEN } from '../../../src/run/questions/hidden-values.ts';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
+import { loadSceneScenario } from '../../../src/scenario/library/scene.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadLessonTexts } from '../../../src/texts/lessons.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 
 /** Thirty moments of library scenes that cover different things to draw, each as a scene id and a time in ms. */
 export const SAMPLE_SCENE_MOMENTS = [

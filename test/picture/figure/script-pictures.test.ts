@@ -7,7 +7,7 @@ import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { getPayloadAppearance } from '../../../src/picture/figure/message-appearance.ts';
 import { listDrawnMessages } from '../../../src/picture/figure/message-layout.ts';
 import { layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
-import { compileScript } from '../../../src/run/script/compile.ts';
+import { compileScript } from '../../../src/script/compile.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { createFigureInputAt } from './moments.ts';
 

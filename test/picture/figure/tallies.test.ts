@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { FIGURE_BUILDERS } from '../../../src/picture/figure/picture.ts';
 import type { FigureInput } from '../../../src/picture/figure/subject.ts';
-import { DEMONSTRATIONS } from '../../../src/run/scenario/demonstrations.ts';
+import { DEMONSTRATIONS } from '../../../src/scenario/library/demonstrations.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { afterScript, atStop, flatten, getMoment, readTexts } from './figure-inputs.ts';
 import { HIDDEN_BY_QUESTION } from './moments.ts';

@@ -1,7 +1,7 @@
 import { assert, expect, it } from 'vitest';
 import { drawThumbnail } from '../../../src/picture/figure/thumbnail.ts';
-import { COURSE_CHAPTERS } from '../../../src/run/scenario/course.ts';
-import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
+import { COURSE_CHAPTERS } from '../../../src/scenario/library/course.ts';
+import { loadSceneScenario } from '../../../src/scenario/library/scene.ts';
 import { en } from '../../../src/texts/en/index.ts';
 
 async function draw(id: string): Promise<string> {

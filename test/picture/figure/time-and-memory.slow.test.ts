@@ -3,15 +3,15 @@ import { findRaftState } from '../../../src/engine/cluster/hosts.ts';
 import type { TraceEvent } from '../../../src/engine/cluster/types.ts';
 import { drawLogs } from '../../../src/picture/figure/logs.ts';
 import { createFigureInput } from '../../../src/picture/figure/subject.ts';
-import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { findTrail } from '../../../src/run/story/trail.ts';
-import { listOperationPeriods } from '../../../src/run/timeline/operation-periods.ts';
-import { listServerPeriods, type Period } from '../../../src/run/timeline/periods.ts';
-import { findSessionHistory } from '../../../src/run/timeline/session-history.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { parseScenario } from '../../../src/scenario/parse.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
+import { findTrail } from '../../../src/story/trail.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { listOperationPeriods } from '../../../src/timeline/history/operation-periods.ts';
+import { listServerPeriods, type Period } from '../../../src/timeline/history/periods.ts';
+import { findSessionHistory } from '../../../src/timeline/history/session-history.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 
 /** Holds the bars, the sessions and the trail of random runs against their traces. */

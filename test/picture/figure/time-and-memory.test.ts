@@ -6,8 +6,8 @@ import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '../../../src
 import type { FigureInput } from '../../../src/picture/figure/subject.ts';
 import { drawTimeBars } from '../../../src/picture/figure/time-bars.ts';
 import { createSpaceTimeFrame, getLaneY } from '../../../src/picture/layout/space-time.ts';
-import { listMessageTransits } from '../../../src/run/timeline/message-transits.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { listMessageTransits } from '../../../src/timeline/history/message-transits.ts';
 import { afterScript, atStop, flatten, readTexts } from './figure-inputs.ts';
 import { HIDDEN_BY_QUESTION } from './moments.ts';
 

@@ -8,8 +8,8 @@ import {
 } from '../../../src/picture/layout/partition-shapes.ts';
 import { distance } from '../../../src/picture/layout/point.ts';
 import { OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
-import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
 const apart = (groups: readonly (readonly number[])[]) => (from: number, to: number) =>

@@ -4,7 +4,7 @@ import { getHostPosition, layOutCluster } from '../../../src/picture/layout/clus
 import { listLanesOfHost } from '../../../src/picture/layout/message-lane.ts';
 import { distance, type Size } from '../../../src/picture/layout/point.ts';
 import { SERVER_RADIUS } from '../../../src/picture/layout/ring.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 
 const SIZES = [
   { width: 300, height: 270 },

@@ -16,8 +16,8 @@ import {
   toMessageLine,
   xToTime,
 } from '../../../src/picture/layout/space-time.ts';
-import type { LaneChange } from '../../../src/run/timeline/changes.ts';
-import type { MessageTransit } from '../../../src/run/timeline/message-transits.ts';
+import type { LaneChange } from '../../../src/timeline/changes.ts';
+import type { MessageTransit } from '../../../src/timeline/history/message-transits.ts';
 
 const frame = createSpaceTimeFrame({ width: 1046, height: 400 }, [101, 1, 2, 3], { fromUs: 100_000, spanUs: 500_000 });
 

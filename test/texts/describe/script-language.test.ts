@@ -1,4 +1,5 @@
 import { assert, expect, test } from 'vitest';
+import type { WhyNotQuestion } from '../../../src/analysis/preconditions/question.ts';
 import { runToCompletion } from '../../../src/base/work.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { describeWhyNotDetails } from '../../../src/features/why-not/describe/outlook.ts';
@@ -8,21 +9,20 @@ import { diagnoseWhyNotAt } from '../../../src/features/why-not/model/finding.ts
 import { WhyNotForecast } from '../../../src/features/why-not/model/forecast.ts';
 import { buildSpaceTimeFigure } from '../../../src/picture/figure/diagram.ts';
 import { createFigureInput } from '../../../src/picture/figure/subject.ts';
-import type { WhyNotQuestion } from '../../../src/run/preconditions/question.ts';
-import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { compileScript } from '../../../src/run/script/compile.ts';
-import { buildStory } from '../../../src/run/story/story.ts';
-import { isScaffoldingStep } from '../../../src/run/timeline/source-map.ts';
-import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { compileScript } from '../../../src/script/compile.ts';
+import { buildStory } from '../../../src/story/story.ts';
 import { describeEvent } from '../../../src/texts/describe/events.ts';
 import { describeScript } from '../../../src/texts/describe/script.ts';
 import { formatTranscript } from '../../../src/texts/describe/story/transcript.ts';
 import { describeCondition } from '../../../src/texts/describe/why-not.ts';
 import { getNamerAt } from '../../../src/texts/host-namer.ts';
 import { getMessages, loadMessages } from '../../../src/texts/index.ts';
+import { isScaffoldingStep } from '../../../src/timeline/source-map.ts';
+import { Timeline } from '../../../src/timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
-import { writeRandomClause } from '../../run/script/random-lines.ts';
+import { writeRandomClause } from '../../script/random-lines.ts';
 
 const NAMES = ['A', 'B', 'C'];
 const SETUPS = [

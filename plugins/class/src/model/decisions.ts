@@ -11,8 +11,8 @@ import { commitValues, storedBy } from '../../../../src/raft/basic/leader.ts';
 import type { AppendEntriesRequest, RequestVoteRequest } from '../../../../src/raft/messages.ts';
 import { evaluate, rules } from '../../../../src/raft/rules.ts';
 import type { Server } from '../../../../src/raft/server.ts';
-import { listOverruledSteps } from '../../../../src/run/timeline/edit.ts';
-import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { listOverruledSteps } from '../../../../src/timeline/editing/edit.ts';
+import type { Timeline } from '../../../../src/timeline/timeline.ts';
 
 /**
  * Logic for the mode in which groups of students play the servers: which decisions they get, how their answers change

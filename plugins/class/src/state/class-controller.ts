@@ -9,7 +9,7 @@ import {
   notifyToolsChanged,
   schedulePause,
 } from '../../../../src/page/api/state.ts';
-import { compareCursors } from '../../../../src/run/timeline/stop-finder.ts';
+import { compareCursors } from '../../../../src/timeline/stop-finder.ts';
 import { getRoundPosition } from '../model/decisions.ts';
 import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, classroomStore, classToolHooks, updateClassroomState } from './class-store.ts';

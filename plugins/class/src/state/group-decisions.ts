@@ -17,10 +17,10 @@ import {
   type ToolPlugin,
 } from '../../../../src/page/api/state.ts';
 import { entriesOf } from '../../../../src/raft/log.ts';
-import { compareCursors } from '../../../../src/run/timeline/stop-finder.ts';
-import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
 import { formatListWithAnd } from '../../../../src/texts/describe/event-context.ts';
 import { describeViolationDetails } from '../../../../src/texts/describe/violations.ts';
+import { compareCursors } from '../../../../src/timeline/stop-finder.ts';
+import type { Timeline } from '../../../../src/timeline/timeline.ts';
 import {
   applyGroupAnswers,
   findDecisionsCausingViolation,

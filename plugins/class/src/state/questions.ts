@@ -13,7 +13,7 @@ import {
   type ToolQuestion,
 } from '../../../../src/page/api/state.ts';
 import type { Server } from '../../../../src/raft/server.ts';
-import { getChoiceText, type StopJson } from '../../../../src/run/scenario/types.ts';
+import { getChoiceText, type StopJson } from '../../../../src/scenario/types.ts';
 import { toCorrectGuess } from '../../../../src/texts/describe/guess.ts';
 import {
   computePercentCorrect,

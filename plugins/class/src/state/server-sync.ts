@@ -7,12 +7,12 @@ import {
   getStopFinder,
   toScenarioWithActions,
 } from '../../../../src/page/api/state.ts';
-import { encodeRunLink } from '../../../../src/run/scenario/link.ts';
-import type { Scenario, TranslatedTextJson } from '../../../../src/run/scenario/types.ts';
-import { withoutNotes } from '../../../../src/run/script/writing/student-copy.ts';
-import { compareCursors } from '../../../../src/run/timeline/stop-finder.ts';
+import { encodeRunLink } from '../../../../src/scenario/links/link.ts';
+import type { Scenario, TranslatedTextJson } from '../../../../src/scenario/types.ts';
 import { deflateCompression } from '../../../../src/scheduler/compression.ts';
+import { withoutNotes } from '../../../../src/script/writing/student-copy.ts';
 import type { Language } from '../../../../src/texts/index.ts';
+import { compareCursors } from '../../../../src/timeline/stop-finder.ts';
 import { sumCounts } from '../model/poll.ts';
 import type { AnswerCounts, ClassScreen, LecturerRequest, LecturerResponse } from '../model/protocol.ts';
 import { getClassTexts } from '../texts/index.ts';

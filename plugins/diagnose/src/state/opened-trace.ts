@@ -7,10 +7,10 @@ import {
   openPane,
   showStoryAbout,
 } from '../../../../src/page/api/state.ts';
-import { Timeline } from '../../../../src/run/timeline/timeline.ts';
 import { delay } from '../../../../src/scheduler/run-work.ts';
 import { loadMessages } from '../../../../src/texts/index.ts';
 import { fillTemplate } from '../../../../src/texts/text.ts';
+import { Timeline } from '../../../../src/timeline/timeline.ts';
 import { formatTracedServerName } from '../describe/own-raft.ts';
 import { type ClusterTraceResult, compareResultsBySeverity } from '../model/own-raft/findings.ts';
 import { checkTraces, TraceFileReader } from '../model/own-raft/read-trace.ts';

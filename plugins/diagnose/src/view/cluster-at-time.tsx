@@ -3,7 +3,7 @@ import { ariaRoleProps, useElementSize } from '../../../../src/page/api/ui.ts';
 import { drawServerDisc } from '../../../../src/picture/figure/hosts.ts';
 import { SERVER_RADIUS } from '../../../../src/picture/layout/ring.ts';
 import { SvgCanvas, SvgMarks } from '../../../../src/picture/marks/drawing.tsx';
-import type { LaneChange } from '../../../../src/run/timeline/changes.ts';
+import type { LaneChange } from '../../../../src/timeline/changes.ts';
 import { type ClusterLogReport, listLeaderlessPeriods } from '../model/conclusions/report.ts';
 import { isFaultActiveAt } from '../model/conclusions/server-faults.ts';
 import { type ClusterDiagramData, getClusterMembersAt, getCutLinksAt, getLaneStatesAt } from '../state/lanes.ts';

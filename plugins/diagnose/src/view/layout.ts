@@ -2,7 +2,7 @@ import { utcTicks } from 'd3';
 import { clamp } from '../../../../src/base/clamp.ts';
 import type { Point, Size } from '../../../../src/picture/layout/point.ts';
 import { type SpaceTimeFrame, type TimeWindow, timeToX } from '../../../../src/picture/layout/space-time.ts';
-import { getServerPairKey } from '../../../../src/run/timeline/changes.ts';
+import { getServerPairKey } from '../../../../src/timeline/changes.ts';
 import type { LogTimeRange } from '../state/lanes.ts';
 
 /** Layout of the log diagram. Logs span hours or days, while the interesting events take about a second. */

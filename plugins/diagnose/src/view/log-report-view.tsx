@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { appStore, closeRoute, useToolTexts } from '../../../../src/page/api/state.ts';
 import { Button, CheckboxField } from '../../../../src/page/api/ui.ts';
-import { parseScenario } from '../../../../src/run/scenario/parse.ts';
+import { parseScenario } from '../../../../src/scenario/parse.ts';
 import { fillTemplate } from '../../../../src/texts/text.ts';
 import {
   describeLogFinding,

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletionAsync } from '../../../../src/base/work.ts';
 import { formatAddress } from '../../../../src/engine/cluster/names.ts';
-import { listStoryRows } from '../../../../src/run/story/rows.ts';
-import { listStepNumbers } from '../../../../src/run/story/story.ts';
-import { Timeline } from '../../../../src/run/timeline/timeline.ts';
-import { searchEntryHistory } from '../../../../src/run/timeline/value-history.ts';
+import { listStoryRows } from '../../../../src/story/rows.ts';
+import { listStepNumbers } from '../../../../src/story/story.ts';
 import { describeStoryItem } from '../../../../src/texts/describe/story/story.ts';
 import { describeMilestone } from '../../../../src/texts/describe/value-history.ts';
+import { searchEntryHistory } from '../../../../src/timeline/history/value-history.ts';
+import { Timeline } from '../../../../src/timeline/timeline.ts';
 import { anyOf, inOrder, patternOf } from '../../../../test/message-patterns.ts';
-import { findRowProblems, traceSteps } from '../../../../test/run/story/check-rows.ts';
+import { findRowProblems, traceSteps } from '../../../../test/story/check-rows.ts';
 import {
   buildRunFromTrace,
   findStepOfTraceLine,

@@ -4,10 +4,10 @@ import { fail, ok, type Result } from '../../../../src/base/result.ts';
 import { usToMs } from '../../../../src/base/time.ts';
 import { formatAddress } from '../../../../src/engine/cluster/names.ts';
 import type { ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import { parseScenario } from '../../../../src/run/scenario/parse.ts';
-import { formatScenarioProblem } from '../../../../src/run/scenario/problem.ts';
-import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../../src/run/scenario/types.ts';
+import { parseScenario } from '../../../../src/scenario/parse.ts';
+import { formatScenarioProblem } from '../../../../src/scenario/problem.ts';
+import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../../src/scenario/types.ts';
 import { crashLeaderAtRandomTime, deriveExperimentRunSeed, openExperimentRun } from './elections.ts';
 import { EXPERIMENT_MEASURES, type ExperimentMeasureName, type PreparedExperimentCluster } from './measures.ts';
 import {

@@ -2,7 +2,7 @@ import { findClosestName } from '../../../../src/base/closest-name.ts';
 import { fail, ok, type Result } from '../../../../src/base/result.ts';
 import { formatAddress } from '../../../../src/engine/cluster/names.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../../src/raft/switches.ts';
-import { SCENARIO_DEFAULTS } from '../../../../src/run/scenario/published.ts';
+import { SCENARIO_DEFAULTS } from '../../../../src/scenario/schema/published.ts';
 import {
   hasSlowWrites,
   type LinkJson,
@@ -11,7 +11,7 @@ import {
   type ServerJson,
   serverCount,
   type WriteLatencyJson,
-} from '../../../../src/run/scenario/types.ts';
+} from '../../../../src/scenario/types.ts';
 
 /** A setting's value as in a scenario file: a number, a range, a flag or a name. */
 export type SettingValue = number | readonly [low: number, high: number] | boolean | string;

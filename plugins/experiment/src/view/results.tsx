@@ -6,7 +6,7 @@ import { Button, copyLinkToClipboard, SelectField, useElementSize } from '../../
 import { figureToSvg } from '../../../../src/picture/figure/svg.ts';
 import { SvgCanvas, SvgMarks } from '../../../../src/picture/marks/drawing.tsx';
 import { svgTextToPng } from '../../../../src/picture/marks/svg-file.ts';
-import type { Scenario } from '../../../../src/run/scenario/types.ts';
+import type { Scenario } from '../../../../src/scenario/types.ts';
 import { fillTemplate } from '../../../../src/texts/text.ts';
 import { describePreVoteComparison, describeTimeoutAdvice, describeTimeoutCost, getSettingLabel } from '../describe.ts';
 import {

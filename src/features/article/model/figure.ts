@@ -1,14 +1,14 @@
+import { createSceneScope } from '../../../analysis/questions/answer.ts';
 import { assert } from '../../../base/assert.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import type { CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
 import type { Address } from '../../../engine/simulation/types.ts';
-import { parseSceneQuery } from '../../../run/query/compile.ts';
-import type { QueryScalar } from '../../../run/query/values.ts';
-import { createSceneScope } from '../../../run/questions/answer.ts';
-import { parseScenario } from '../../../run/scenario/parse.ts';
-import { scenarioToSpec } from '../../../run/scenario/spec.ts';
-import type { Scenario } from '../../../run/scenario/types.ts';
-import { Timeline } from '../../../run/timeline/timeline.ts';
+import { parseSceneQuery } from '../../../scenario/conditions/compile.ts';
+import type { QueryScalar } from '../../../scenario/conditions/values.ts';
+import { parseScenario } from '../../../scenario/parse.ts';
+import { scenarioToSpec } from '../../../scenario/spec.ts';
+import type { Scenario } from '../../../scenario/types.ts';
+import { Timeline } from '../../../timeline/timeline.ts';
 import { findRuleDifference } from '../../find-run/model/rule-difference.ts';
 import type { Assignments, Caption, DragControl, FigureControl, FigureFile } from './figure-file.ts';
 

@@ -11,10 +11,10 @@ import { type ClusterLayout, getHostPosition, layOutCluster } from '../../../pic
 import { interpolatePoint, type Point, polarToPoint, type Size } from '../../../picture/layout/point.ts';
 import { SERVER_RADIUS } from '../../../picture/layout/ring.ts';
 import { createSpaceTimeFrame } from '../../../picture/layout/space-time.ts';
-import { deriveMomentView } from '../../../run/moment/moment-view.ts';
-import { listMessageTransits } from '../../../run/timeline/message-transits.ts';
-import type { Pace } from '../../../run/timeline/speed-limits.ts';
+import { deriveMomentView } from '../../../story/moment/moment-view.ts';
 import { en } from '../../../texts/en/index.ts';
+import { listMessageTransits } from '../../../timeline/history/message-transits.ts';
+import type { Pace } from '../../../timeline/playback/speed-limits.ts';
 import { getMoment } from '../figure-run.ts';
 import { evaluate, type FigureRun, findDrag, runFigure } from '../model/figure.ts';
 import type { DragControl, MomentsPicture } from '../model/figure-file.ts';

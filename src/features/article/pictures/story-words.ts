@@ -1,7 +1,7 @@
 import type { Fact } from '../../../engine/cluster/types.ts';
-import { listRowFacts } from '../../../run/story/facts/row-facts.ts';
-import type { StoryFact } from '../../../run/story/facts/types.ts';
-import type { StoryRow } from '../../../run/story/rows.ts';
+import { listRowFacts } from '../../../story/facts/row-facts.ts';
+import type { StoryFact } from '../../../story/facts/types.ts';
+import type { StoryRow } from '../../../story/rows.ts';
 import { nameEntries, nameHosts, type StoryTextContext } from '../../../texts/describe/story/context.ts';
 import { describeFacts } from '../../../texts/describe/story/story.ts';
 import { en } from '../../../texts/en/index.ts';

@@ -9,9 +9,9 @@ import { useHostNamer, useText } from '../../../page/store/text.ts';
 import { clearFocusRequest } from '../../../page/store/view-actions.ts';
 import type { QueryKind } from '../../../page/store/view-types.ts';
 import { Icon } from '../../../picture/marks/icons.tsx';
-import type { parseQuery, Query } from '../../../run/query/compile.ts';
-import { getQueryCompletions } from '../../../run/query/complete.ts';
-import { listServerNames } from '../../../run/query/server-names.ts';
+import type { parseQuery, Query } from '../../../scenario/conditions/compile.ts';
+import { getQueryCompletions } from '../../../scenario/conditions/complete.ts';
+import { listServerNames } from '../../../scenario/conditions/server-names.ts';
 
 interface Props extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse'> {
   readonly labels: Record<'about' | 'condition' | 'example', string>;

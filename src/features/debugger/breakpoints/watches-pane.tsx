@@ -7,9 +7,9 @@ import { setClaims, setWatches } from '../../../page/store/debug-queries.ts';
 import { useAppState } from '../../../page/store/hooks.ts';
 import { appStore } from '../../../page/store/store.ts';
 import { useText } from '../../../page/store/text.ts';
-import { parseClaim, parseQuery, type Query } from '../../../run/query/compile.ts';
-import { claimToSearchGoal } from '../../../run/query/goal.ts';
-import { getWatchScan, type WatchReading } from '../../../run/timeline/query-scan.ts';
+import { parseClaim, parseQuery, type Query } from '../../../scenario/conditions/compile.ts';
+import { claimToSearchGoal } from '../../../scenario/conditions/goal.ts';
+import { getWatchScan, type WatchReading } from '../../../timeline/query-scan.ts';
 import { buildStepPlotPath, timeToPlotX } from './plot.ts';
 import { QueryList } from './query-list.tsx';
 

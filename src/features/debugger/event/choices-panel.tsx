@@ -18,8 +18,8 @@ import type { Selection } from '../../../page/store/view-types.ts';
 import { getMessageAppearance, getMessageName, withoutLabel } from '../../../picture/figure/message-appearance.ts';
 import { drawMessageGlyph } from '../../../picture/figure/message-glyph.ts';
 import { SvgMarks } from '../../../picture/marks/drawing.tsx';
-import { previewActionEvents } from '../../../run/timeline/edit.ts';
 import type { Messages } from '../../../texts/index.ts';
+import { previewActionEvents } from '../../../timeline/editing/edit.ts';
 import { describeStepPreview } from './describe-choices.ts';
 import { chooseNextEvent, undoLastChoice } from './scheduling.ts';
 

@@ -13,9 +13,9 @@ import { useAppState } from '../../../page/store/hooks.ts';
 import { openMenu } from '../../../page/store/open-menu.ts';
 import { type TextContext, useTextContext } from '../../../page/store/text.ts';
 import { getMessageName } from '../../../picture/figure/message-appearance.ts';
-import { findReceivedAt } from '../../../run/timeline/move.ts';
 import { describeEvent } from '../../../texts/describe/events.ts';
 import { pickPrincipalEvent } from '../../../texts/principal.ts';
+import { findReceivedAt } from '../../../timeline/editing/move.ts';
 import { ConsistencyViolationNote } from '../inspector/client-panel.tsx';
 import { HandlerView } from './handler-view.tsx';
 

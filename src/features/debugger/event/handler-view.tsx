@@ -1,4 +1,4 @@
-import { ClusterView } from '../../../run/timeline/cluster-view.ts';
+import { ClusterView } from '../../../timeline/cluster-view.ts';
 import './handler.css';
 import { type ReactNode, useMemo, useState } from 'react';
 import {
@@ -19,10 +19,10 @@ import { isAwaitingAnswer } from '../../../page/scene/quiz.ts';
 import { useAppState } from '../../../page/store/hooks.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
 import { getMessageName } from '../../../picture/figure/message-appearance.ts';
-import { isAgainstRaft, isRoutineDecision, type StepDecision } from '../../../run/timeline/decisions.ts';
-import { findReceivedAt } from '../../../run/timeline/move.ts';
 import type { Messages } from '../../../texts/index.ts';
 import type { HostNamer } from '../../../texts/types.ts';
+import { isAgainstRaft, isRoutineDecision, type StepDecision } from '../../../timeline/decisions.ts';
+import { findReceivedAt } from '../../../timeline/editing/move.ts';
 import { formatComparedValues } from './compared-values.ts';
 import { describeUnusualArrival, type HandlerLine, listFaults, listHandlerLines } from './handler-steps.ts';
 

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
+import { judgeCommitment, surveyStartingLogs } from '../../../analysis/logs/entry-verdict.ts';
 import { assertNever } from '../../../base/assert.ts';
 import { runToCompletion } from '../../../base/work.ts';
 import { formatCommand } from '../../../engine/cluster/command-text.ts';
@@ -15,7 +16,6 @@ import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../../../page
 import { appStore, findVisibleStep } from '../../../page/store/store.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
 import type { Selection } from '../../../page/store/view-types.ts';
-import { judgeCommitment, surveyStartingLogs } from '../../../run/logs/entry-verdict.ts';
 import type { Messages } from '../../../texts/index.ts';
 import { EventPanel } from '../event/event-panel.tsx';
 import { FollowBar } from '../story/follow-bar.tsx';

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
+import { getPoll, listKnownHolders, tallyCopies } from '../../../analysis/tallies/tally.ts';
 import { formatMs, usToMs } from '../../../base/time.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import { listSortedKeyValues, machineFromSnapshotData } from '../../../engine/cluster/machine.ts';
@@ -31,13 +32,12 @@ import type { WaitingRead } from '../../../raft/extensions/state.ts';
 import { mayBeReplacedByOrder } from '../../../raft/extensions/transfer.ts';
 import type { Leader } from '../../../raft/server.ts';
 import { type Durable, followersOf, peersOf, type Server } from '../../../raft/server.ts';
-import { ClusterView } from '../../../run/timeline/cluster-view.ts';
-import { getPoll, listKnownHolders, tallyCopies } from '../../../run/timeline/tally.ts';
 import { getLessonFormatters } from '../../../texts/describe/lesson-formatters.ts';
 import { formatCommandResult } from '../../../texts/describe/message.ts';
 import { describeClockRate, getMessageNoun } from '../../../texts/describe/phrases.ts';
 import type { Messages } from '../../../texts/index.ts';
 import type { HostNamer } from '../../../texts/types.ts';
+import { ClusterView } from '../../../timeline/cluster-view.ts';
 import { formatPersistentState, formatSnapshotState, formatVolatileState } from './changes.ts';
 import { SINGLE_VALUE_SERVER_FIELDS, useServerStateEditor } from './edit-form.tsx';
 

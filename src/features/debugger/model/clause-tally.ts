@@ -2,7 +2,7 @@ import { lowerBound } from '../../../base/arrays.ts';
 import type { Work } from '../../../base/work.ts';
 import { CLAUSE_IDS, type ClauseId, listActiveClauses } from '../../../engine/cluster/clauses.ts';
 import type { TraceEvent } from '../../../engine/cluster/types.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 
 /** An event in which a clause of the Raft summary applied. */
 export interface ClauseOccurrence {

@@ -6,7 +6,7 @@ import type { Point } from '../../../picture/layout/point.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { findMarkAt } from '../../../picture/marks/drawn-marks.ts';
 import type { DrawnItem } from '../../../picture/story/painter.ts';
-import { listStepNumbers, type StoryItem } from '../../../run/story/story.ts';
+import { listStepNumbers, type StoryItem } from '../../../story/story.ts';
 import type { StorySheet } from './story-sheet.ts';
 
 /** A vertical range of a sheet, in px. */

@@ -11,7 +11,7 @@ import { useHostNamer, useText } from '../../../page/store/text.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { computeStoryLayout, MARGIN } from '../../../picture/story/layout.ts';
 import { drawStickyHeader } from '../../../picture/story/painter.ts';
-import { listStepNumbers, type Story, type StoryItem, sliceStory } from '../../../run/story/story.ts';
+import { listStepNumbers, type Story, type StoryItem, sliceStory } from '../../../story/story.ts';
 import { StoryCanvas, type VisibleRange } from './story-canvas.tsx';
 import { EventLines, goToStep, Handles, Lanes } from './story-controls.tsx';
 import { findCurrentPosition, LINE_HEIGHT, type ListedEvent, type StorySheet, useStorySheet } from './story-sheet.ts';

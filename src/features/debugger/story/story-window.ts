@@ -5,11 +5,11 @@ import { getActiveQuestion, isQuestionAhead } from '../../../page/scene/quiz.ts'
 import { useAppState } from '../../../page/store/hooks.ts';
 import { getScriptLine } from '../../../page/store/script.ts';
 import type { AppState } from '../../../page/store/types.ts';
-import { findEventfulStep } from '../../../run/story/navigation.ts';
-import { BLOCK_STEPS, listStoryRows } from '../../../run/story/rows.ts';
-import { getRunAhead } from '../../../run/timeline/look-ahead.ts';
-import { findLastScriptedStep } from '../../../run/timeline/source-map.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import { findEventfulStep } from '../../../story/navigation.ts';
+import { BLOCK_STEPS, listStoryRows } from '../../../story/rows.ts';
+import { getRunAhead } from '../../../timeline/playback/look-ahead.ts';
+import { findLastScriptedStep } from '../../../timeline/source-map.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 
 /** The part of a run that the page tells. */
 export interface StoryWindow {

@@ -5,8 +5,8 @@ import { ActionEdit } from '../../../page/store/action-edit.ts';
 import { findMovableLine } from '../../../page/store/script.ts';
 import { appStore, MAX_SYNC_SEEK_STEPS } from '../../../page/store/store.ts';
 import { useTextContext } from '../../../page/store/text.ts';
-import { findMovable, type Movable, planMove } from '../../../run/timeline/move.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import { findMovable, type Movable, planMove } from '../../../timeline/editing/move.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 import { toSheetPoint } from './story-canvas.tsx';
 import { createTimeScale, type StorySheet } from './story-sheet.ts';
 

@@ -22,10 +22,10 @@ import { useAppState, useCurrentTimeline } from '../../../page/store/hooks.ts';
 import { appStore } from '../../../page/store/store.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
 import type { RuleName } from '../../../raft/rules/catalog.ts';
-import { getVisibleBrokenRules } from '../../../run/scenario/types.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import { getVisibleBrokenRules } from '../../../scenario/types.ts';
 import { describeEvent } from '../../../texts/describe/events.ts';
 import { pickPrincipalEvent } from '../../../texts/principal.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 import { ClauseTally } from '../model/clause-tally.ts';
 
 /**

@@ -15,16 +15,16 @@ import { formatNotRaftWarning, listNotRaftReasons } from '../../../picture/figur
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { computeStoryLayout, type StoryLayout } from '../../../picture/story/layout.ts';
 import { drawLaneNames } from '../../../picture/story/painter.ts';
-import { findEventfulStep } from '../../../run/story/navigation.ts';
+import { findEventfulStep } from '../../../story/navigation.ts';
 import {
   buildStory,
   listStepNumbers,
   type Story,
   type StoryItem,
   splitAtFirstDifference,
-} from '../../../run/story/story.ts';
-import type { FirstDifference } from '../../../run/timeline/comparison.ts';
-import { findScriptLine } from '../../../run/timeline/source-map.ts';
+} from '../../../story/story.ts';
+import type { FirstDifference } from '../../../timeline/editing/comparison.ts';
+import { findScriptLine } from '../../../timeline/source-map.ts';
 import { StoryCanvas } from '../story/story-canvas.tsx';
 import { findCurrentPosition, useStorySheet } from '../story/story-sheet.ts';
 import { canTellFuture, getRangeAround } from '../story/story-window.ts';

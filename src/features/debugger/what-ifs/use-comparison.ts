@@ -5,10 +5,10 @@ import { refreshViews } from '../../../page/store/page-actions.ts';
 import { appStore, currentTimeline } from '../../../page/store/store.ts';
 import type { Branch } from '../../../page/store/types.ts';
 import { markFirstDifference } from '../../../page/store/view-actions.ts';
-import { DifferenceFinder, type FirstDifference, findMatchingStep } from '../../../run/timeline/comparison.ts';
-import { getSettledUs } from '../../../run/timeline/look-ahead.ts';
-import { findScriptEnd } from '../../../run/timeline/source-map.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import { DifferenceFinder, type FirstDifference, findMatchingStep } from '../../../timeline/editing/comparison.ts';
+import { getSettledUs } from '../../../timeline/playback/look-ahead.ts';
+import { findScriptEnd } from '../../../timeline/source-map.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 
 /** Work per task, in steps. Comparing encodes both worlds, so it is much slower than simulating. */
 const SIMULATED_STEPS_PER_TASK = 500;

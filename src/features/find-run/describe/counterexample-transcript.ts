@@ -1,4 +1,4 @@
-import { type Story, splitAtFirstDifference } from '../../../run/story/story.ts';
+import { type Story, splitAtFirstDifference } from '../../../story/story.ts';
 import type { StoryTextContext } from '../../../texts/describe/story/context.ts';
 import { formatTranscript } from '../../../texts/describe/story/transcript.ts';
 import type { CounterexampleStories } from '../model/counterexample-stories.ts';

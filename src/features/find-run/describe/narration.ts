@@ -1,11 +1,11 @@
-import type { SearchGoal } from '../../../run/query/goal.ts';
-import { getFirstStep, getLastStep, listStoryRows, type StoryRow } from '../../../run/story/rows.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import type { SearchGoal } from '../../../scenario/conditions/goal.ts';
+import { getFirstStep, getLastStep, listStoryRows, type StoryRow } from '../../../story/rows.ts';
 import { describeEvent } from '../../../texts/describe/events.ts';
 import { describeStoryItem } from '../../../texts/describe/story/story.ts';
 import { pickPrincipalEvent } from '../../../texts/principal.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { HostNamer } from '../../../texts/types.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 import type { Counterexample } from '../model/counterexample-stories.ts';
 import type { FoundScenario } from '../state/task.ts';
 import type { SearchTexts } from '../texts/index.ts';

@@ -1,6 +1,6 @@
 import { assert } from '../../../base/assert.ts';
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
-import type { SearchGoal } from '../../../run/query/goal.ts';
+import type { SearchGoal } from '../../../scenario/conditions/goal.ts';
 import { formatListWithAnd } from '../../../texts/describe/event-context.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { HostNamer } from '../../../texts/types.ts';

@@ -7,8 +7,8 @@ import type { Address } from '../../../engine/simulation/types.ts';
 import type { Operation } from '../../../raft/command.ts';
 import type { Configuration } from '../../../raft/configuration.ts';
 import type { Server } from '../../../raft/server.ts';
-import { getRequestOutcome } from '../../../run/story/exchanges.ts';
-import { getReceived, getServerStates, type StoryStep } from '../../../run/story/story-step.ts';
+import { getRequestOutcome } from '../../../story/exchanges.ts';
+import { getReceived, getServerStates, type StoryStep } from '../../../story/story-step.ts';
 import type { StoryTextContext } from '../../../texts/describe/story/context.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 

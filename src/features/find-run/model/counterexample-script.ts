@@ -1,16 +1,13 @@
 import type { Work } from '../../../base/work.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import type { InvariantName, Violation } from '../../../engine/safety/invariants.ts';
-import { scenarioToSpec } from '../../../run/scenario/spec.ts';
-import type { Scenario } from '../../../run/scenario/types.ts';
-import { compileDraft } from '../../../run/script/compile.ts';
-import { isGuaranteeViolation } from '../../../run/timeline/guarantees.ts';
-import { findLastScriptedStep, findScriptLine } from '../../../run/timeline/source-map.ts';
-import { Timeline } from '../../../run/timeline/timeline.ts';
-import type { CommandMapper } from '../../../run/transcription/entry-namer.ts';
-import { Detail } from '../../../run/transcription/moves.ts';
-import { formatOpening, formatOutline, type Outline } from '../../../run/transcription/outline.ts';
-import { mergeInstructions } from '../../../run/transcription/tidy.ts';
+import { scenarioToSpec } from '../../../scenario/spec.ts';
+import type { Scenario } from '../../../scenario/types.ts';
+import { compileDraft } from '../../../script/compile.ts';
+import type { CommandMapper } from '../../../script/transcription/entry-namer.ts';
+import { Detail } from '../../../script/transcription/moves.ts';
+import { formatOpening, formatOutline, type Outline } from '../../../script/transcription/outline.ts';
+import { mergeInstructions } from '../../../script/transcription/tidy.ts';
 import {
   compileIfValid,
   type Opening,
@@ -20,8 +17,11 @@ import {
   readExcerpt,
   replayScript,
   transcribe,
-} from '../../../run/transcription/transcribe.ts';
-import { isWritableKind } from '../../../run/transcription/write-run.ts';
+} from '../../../script/transcription/transcribe.ts';
+import { isWritableKind } from '../../../script/transcription/write-run.ts';
+import { isGuaranteeViolation } from '../../../timeline/guarantees.ts';
+import { findLastScriptedStep, findScriptLine } from '../../../timeline/source-map.ts';
+import { Timeline } from '../../../timeline/timeline.ts';
 import {
   createWriteSource,
   listShorterOutlines,

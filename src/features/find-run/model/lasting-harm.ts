@@ -1,3 +1,4 @@
+import { SCRIPTED_CLIENT_ADDRESS } from '../../../analysis/driver/run-driver.ts';
 import { at } from '../../../base/assert.ts';
 import { openClusterRun } from '../../../engine/cluster/cluster.ts';
 import { listRaftStates } from '../../../engine/cluster/hosts.ts';
@@ -14,7 +15,6 @@ import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
 import { runActionStep } from '../../../engine/simulation/actions.ts';
 import { membersOf, type ServerId } from '../../../raft/configuration.ts';
 import type { Server } from '../../../raft/server.ts';
-import { SCRIPTED_CLIENT_ADDRESS } from '../../../run/driver/run-driver.ts';
 import type { ClientVisibleHarm } from './moves.ts';
 
 type LastingHarm = Extract<ClientVisibleHarm, { readonly kind: 'standstill' | 'leftOut' }>;

@@ -1,3 +1,4 @@
+import { MAX_EXCHANGE_EVENTS, RunDriver, SCRIPTED_CLIENT_ADDRESS } from '../../../analysis/driver/run-driver.ts';
 import { findCurrentLeader, highestTerm } from '../../../engine/cluster/leader.ts';
 import {
   type ClusterAction,
@@ -10,7 +11,6 @@ import { sampleConfigurationChange } from '../../../engine/safety/swarm/faults.t
 import type { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
 import { isClient } from '../../../engine/simulation/types.ts';
 import { toMessageRef } from '../../../engine/simulation/world.ts';
-import { MAX_EXCHANGE_EVENTS, RunDriver, SCRIPTED_CLIENT_ADDRESS } from '../../../run/driver/run-driver.ts';
 import {
   countEntries,
   listDeliverableMessages,

@@ -5,7 +5,7 @@ import { estimateTextWidth } from '../../../picture/layout/text-metrics.ts';
 import { computeStoryLayout, getLaneX, type StoryLayout } from '../../../picture/story/layout.ts';
 import type { Block } from '../../../picture/story/logs.ts';
 import { PILL_HEIGHT, PILL_PADDING, StoryPainter } from '../../../picture/story/painter.ts';
-import { listStepNumbers, type StoryItem, sliceStory } from '../../../run/story/story.ts';
+import { listStepNumbers, type StoryItem, sliceStory } from '../../../story/story.ts';
 import { getHostNamer } from '../../../texts/host-namer.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { TextTemplates } from '../../../texts/texts.ts';

@@ -1,3 +1,5 @@
+import { NO_MAJORITIES } from '../../../analysis/majorities/majorities.ts';
+import type { Majorities } from '../../../analysis/majorities/types.ts';
 import { listRaftStates } from '../../../engine/cluster/hosts.ts';
 import { buildSpaceTimeFigure } from '../../../picture/figure/diagram.ts';
 import { compareLastEntries, type LogComparison } from '../../../picture/figure/log-facts.ts';
@@ -7,10 +9,8 @@ import { createTableLayers } from '../../../picture/figure/moment-layers.ts';
 import type { FigureInput } from '../../../picture/figure/subject.ts';
 import { isAtLeastAsUpToDate } from '../../../raft/rules/votes.ts';
 import type { Server } from '../../../raft/server.ts';
-import { NO_MAJORITIES } from '../../../run/majorities/majorities.ts';
-import type { Majorities } from '../../../run/majorities/types.ts';
-import { deriveMomentView } from '../../../run/moment/moment-view.ts';
-import { NO_TRAIL } from '../../../run/story/trail.ts';
+import { deriveMomentView } from '../../../story/moment/moment-view.ts';
+import { NO_TRAIL } from '../../../story/trail.ts';
 
 const MAX_TABLE_WIDTH = 680;
 const BOTTOM_MARGIN = 8;

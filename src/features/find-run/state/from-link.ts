@@ -1,5 +1,5 @@
 import { appStore } from '../../../page/api/state.ts';
-import { serverCount } from '../../../run/scenario/types.ts';
+import { serverCount } from '../../../scenario/types.ts';
 import { describeLinkMistakes } from '../../../texts/describe/problems.ts';
 import { getMessages } from '../../../texts/index.ts';
 import { getLoneBrokenRule, parseLinkGoal } from './link-goal.ts';

@@ -1,6 +1,6 @@
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { createGoalChecker } from '../../../run/query/goal.ts';
-import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
+import { createGoalChecker } from '../../../scenario/conditions/goal.ts';
+import { emptyClusterScenario } from '../../../scenario/defaults.ts';
 import type { BackgroundJobHandle } from '../../../scheduler/background-job.ts';
 import { affectsLivenessOnly } from '../model/methods.ts';
 import { pickBetterResult } from '../model/moves.ts';

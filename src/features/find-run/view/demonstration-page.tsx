@@ -9,7 +9,7 @@ import {
   getDemonstrationTitle,
   toSymptomPart,
   translateDemonstration,
-} from '../../../run/scenario/demonstrations.ts';
+} from '../../../scenario/library/demonstrations.ts';
 import { runWork } from '../../../scheduler/run-work.ts';
 import { playDemonstration } from '../demonstration.ts';
 import type { ComparedRuns } from '../describe/compared-runs.ts';

@@ -15,11 +15,11 @@ import {
   type RawFieldInput,
   toRawFormInput,
 } from '../../../page/api/ui.ts';
-import type { SearchGoal } from '../../../run/query/goal.ts';
-import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
-import { formatScriptLink } from '../../../run/scenario/handwritten-link.ts';
-import { encodeRunLink } from '../../../run/scenario/link.ts';
-import { scenarioToSpec } from '../../../run/scenario/spec.ts';
+import type { SearchGoal } from '../../../scenario/conditions/goal.ts';
+import { emptyClusterScenario } from '../../../scenario/defaults.ts';
+import { formatScriptLink } from '../../../scenario/links/handwritten-link.ts';
+import { encodeRunLink } from '../../../scenario/links/link.ts';
+import { scenarioToSpec } from '../../../scenario/spec.ts';
 import {
   getHostLabel,
   getStops,
@@ -27,10 +27,10 @@ import {
   type StopJson,
   serverCount,
   withStops,
-} from '../../../run/scenario/types.ts';
-import { listStopsReachedBy } from '../../../run/timeline/stop-finder.ts';
-import { Timeline } from '../../../run/timeline/timeline.ts';
+} from '../../../scenario/types.ts';
 import { deflateCompression } from '../../../scheduler/compression.ts';
+import { listStopsReachedBy } from '../../../timeline/stop-finder.ts';
+import { Timeline } from '../../../timeline/timeline.ts';
 import { compareScriptRuns, compareTimedRuns } from '../describe/compared-runs.ts';
 import { buildNarrationStops, toCounterexample } from '../describe/narration.ts';
 import { explainCounterexample } from '../describe/scripted-counterexample.ts';

@@ -12,8 +12,8 @@ import {
   useToolTexts,
 } from '../../../page/api/state.ts';
 import { Button, RoutePageHeader, SelectField, ToolSlot } from '../../../page/api/ui.ts';
-import { createGoalChecker } from '../../../run/query/goal.ts';
-import { getHostLabel } from '../../../run/scenario/types.ts';
+import { createGoalChecker } from '../../../scenario/conditions/goal.ts';
+import { getHostLabel } from '../../../scenario/types.ts';
 import { describeBrokenRuleCost } from '../../../texts/describe/violations.ts';
 import {
   describeDecisiveEvent,

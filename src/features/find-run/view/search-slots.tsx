@@ -8,8 +8,8 @@ import {
   useToolTexts,
 } from '../../../page/api/state.ts';
 import { Button } from '../../../page/api/ui.ts';
-import type { SearchGoal } from '../../../run/query/goal.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import type { SearchGoal } from '../../../scenario/conditions/goal.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 import type { ClientVisibleHarm } from '../model/moves.ts';
 import { openDemonstration, openSearchPage } from '../state/search-store.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';

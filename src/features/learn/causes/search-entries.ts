@@ -1,6 +1,6 @@
 import { createWeakCache } from '../../../base/memoize.ts';
 import { openRoute, type QueryRating, type SearchEntry, toDemonstrationRoute } from '../../../page/api/state.ts';
-import { getDemonstrationTitle } from '../../../run/scenario/demonstrations.ts';
+import { getDemonstrationTitle } from '../../../scenario/library/demonstrations.ts';
 import type { Language } from '../../../texts/index.ts';
 import { getLearnTexts } from '../texts/index.ts';
 import { CAUSES, type Cause } from './catalog.ts';

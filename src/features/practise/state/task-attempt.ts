@@ -10,14 +10,14 @@ import {
   openRoute,
   type ToolPlugin,
 } from '../../../page/api/state.ts';
-import { scheduledActionToJson } from '../../../run/scenario/action-json.ts';
-import { formatActionsShorthand } from '../../../run/scenario/action-shorthand.ts';
-import type { LinkParamWarning, LinkToolRequest } from '../../../run/scenario/handwritten-link.ts';
-import { type LinkViewOptions, toStoredView } from '../../../run/scenario/scene-link.ts';
-import { scenarioToSpec } from '../../../run/scenario/spec.ts';
-import type { Scenario } from '../../../run/scenario/types.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import { scheduledActionToJson } from '../../../scenario/json/action-json.ts';
+import { formatActionsShorthand } from '../../../scenario/links/action-shorthand.ts';
+import type { LinkParamWarning, LinkToolRequest } from '../../../scenario/links/handwritten-link.ts';
+import { type LinkViewOptions, toStoredView } from '../../../scenario/links/scene-link.ts';
+import { scenarioToSpec } from '../../../scenario/spec.ts';
+import type { Scenario } from '../../../scenario/types.ts';
 import { describeLinkMistakes } from '../../../texts/describe/problems.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 import {
   createTaskScenarioWithActionsOf,
   createTaskScenarioWithMoves,

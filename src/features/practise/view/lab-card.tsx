@@ -17,8 +17,8 @@ import {
   useToolTexts,
 } from '../../../page/api/state.ts';
 import { Button, SelectField } from '../../../page/api/ui.ts';
-import type { Scenario } from '../../../run/scenario/types.ts';
-import { findFirstManualEditStep } from '../../../run/timeline/edit.ts';
+import type { Scenario } from '../../../scenario/types.ts';
+import { findFirstManualEditStep } from '../../../timeline/editing/edit.ts';
 import {
   createFailingLabScenario,
   createLabScenario,

@@ -16,8 +16,8 @@ import { Button, RouteLink, RoutePageHeader, ToolSlot } from '../../../page/api/
 import { buildClusterFigure } from '../../../picture/figure/cluster.ts';
 import { createFigureInput } from '../../../picture/figure/subject.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
-import { scenarioToSpec } from '../../../run/scenario/spec.ts';
-import { Timeline } from '../../../run/timeline/timeline.ts';
+import { scenarioToSpec } from '../../../scenario/spec.ts';
+import { Timeline } from '../../../timeline/timeline.ts';
 import { LAB_BROKEN_RULES } from '../model/lab.ts';
 import { createTaskStartScenario, PRACTISE_TASKS, type PractiseTask, TASK_DIFFICULTIES } from '../model/tasks.ts';
 import { openNextQuizQuestion, openSceneAtQuestion, QUIZ_CHAPTERS } from '../state/quiz-session.ts';

@@ -1,3 +1,5 @@
+import { quizToCsv, quizToGift } from '../../../analysis/questions/quiz-files.ts';
+import type { QuizItem } from '../../../analysis/questions/quiz-item.ts';
 import {
   downloadFile,
   getCsvSeparator,
@@ -7,8 +9,6 @@ import {
 } from '../../../page/api/sharing.ts';
 import { useText } from '../../../page/api/state.ts';
 import { Button, openPrintDialog, PrintOnlyContent, SandboxWarning } from '../../../page/api/ui.ts';
-import { quizToCsv, quizToGift } from '../../../run/questions/quiz-files.ts';
-import type { QuizItem } from '../../../run/questions/quiz-item.ts';
 export interface SheetItem extends QuizItem {
   readonly stopIndex: number;
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import type { QuizItem } from '../../../analysis/questions/quiz-item.ts';
 import { getSceneAnswerKey, persistedAnswers, seekToStop } from '../../../page/api/scene.ts';
 import { buildQuizItems } from '../../../page/api/sharing.ts';
 import {
@@ -10,7 +11,6 @@ import {
   useText,
 } from '../../../page/api/state.ts';
 import { Button } from '../../../page/api/ui.ts';
-import type { QuizItem } from '../../../run/questions/quiz-item.ts';
 
 interface QuizItemWithResult extends QuizItem {
   readonly stopIndex: number;

@@ -17,7 +17,7 @@ import {
   updateOverlay,
   withRaftRules,
 } from '../../../page/api/state.ts';
-import type { Scenario } from '../../../run/scenario/types.ts';
+import type { Scenario } from '../../../scenario/types.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../scheduler/background-job.ts';
 import { runWork } from '../../../scheduler/run-work.ts';
 import { tryStoredScripts } from '../../find-run/model/stored-scripts.ts';

@@ -1,7 +1,7 @@
 import { runToCompletion } from '../../../base/work.ts';
 import type { ToolQuestion } from '../../../page/api/state.ts';
-import { getFirstStep } from '../../../run/story/rows.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import { getFirstStep } from '../../../story/rows.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 import type { ScriptedCounterexample } from '../../find-run/model/counterexample-script.ts';
 import {
   type Counterexample,

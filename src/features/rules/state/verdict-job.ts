@@ -1,5 +1,5 @@
-import type { RuleSources } from '../../../run/story/custom-rules.ts';
 import type { BackgroundJob } from '../../../scheduler/background-job.ts';
+import type { RuleSources } from '../../../story/custom-rules.ts';
 import { judgeRules, type RuleSearchOptions, type RuleSearchProgress } from '../../find-run/model/rule-verdict.ts';
 
 export interface VerdictUpdate extends RuleSearchProgress {

@@ -11,9 +11,9 @@ import {
   useToolTexts,
 } from '../../../page/api/state.ts';
 import { Button, QueryEditor, useDisplayedStep } from '../../../page/api/ui.ts';
-import { getRuleCompletions, type ParsedRule, parseRule } from '../../../run/query/rule.ts';
-import { findCustomDeviation } from '../../../run/story/custom-rules.ts';
-import { listDecisionsAt } from '../../../run/timeline/decisions.ts';
+import { getRuleCompletions, type ParsedRule, parseRule } from '../../../scenario/conditions/rule.ts';
+import { findCustomDeviation } from '../../../story/custom-rules.ts';
+import { listDecisionsAt } from '../../../timeline/decisions.ts';
 import { formatInput, formatInputs } from '../describe.ts';
 import { EXERCISES, isClauseMissing, listDecidingInputs, NAIVE_RULES } from '../model/exercises.ts';
 import { applyRuleToRun, closeEditor, openExercise, setSource, showFullEditor, tryRule } from '../state/editor.ts';

@@ -1,6 +1,6 @@
 import type { ClusterAction } from '../../../engine/cluster/types.ts';
 import { isClient } from '../../../engine/simulation/types.ts';
-import { ppmToPercent } from '../../../run/scenario/units.ts';
+import { ppmToPercent } from '../../../scenario/json/units.ts';
 import { describeUserAction } from '../../../texts/describe/actions.ts';
 import { type EventTextContext, formatHostList, formatListWithAnd } from '../../../texts/describe/event-context.ts';
 import { describeStallCause } from '../../../texts/describe/leadership.ts';

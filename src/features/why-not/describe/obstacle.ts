@@ -1,4 +1,4 @@
-import type { WhyNotCondition } from '../../../run/preconditions/condition.ts';
+import type { WhyNotCondition } from '../../../analysis/preconditions/condition.ts';
 import { type EventTextContext, formatHostList } from '../../../texts/describe/event-context.ts';
 import { getTallyValues } from '../../../texts/describe/tally.ts';
 import { formatDurationMs, toTemplateValues } from '../../../texts/describe/template-values.ts';

@@ -7,7 +7,7 @@ import { type ClusterAction, isClientOrder } from '../../../engine/cluster/types
 import { NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
 import { getActionPlan, listTakenActionsUnexpanded } from '../../../engine/simulation/plan.ts';
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
-import { ClusterView } from '../../../run/timeline/cluster-view.ts';
+import { ClusterView } from '../../../timeline/cluster-view.ts';
 import type { Experiment } from './experiment.ts';
 import type { Factor } from './factors.ts';
 import type { ServerPair } from './run-observation.ts';

@@ -1,9 +1,9 @@
-import type { ServerId } from '../../../raft/configuration.ts';
 import {
   type ConditionClaimKey,
   filterUnmetConditions,
   type WhyNotCondition,
-} from '../../../run/preconditions/condition.ts';
+} from '../../../analysis/preconditions/condition.ts';
+import type { ServerId } from '../../../raft/configuration.ts';
 
 /** Decides what to display of a "why not" answer. The page and the CLI share this. */
 

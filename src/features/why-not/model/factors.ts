@@ -29,9 +29,9 @@ import { toMessageRef } from '../../../engine/simulation/world.ts';
 import { type ServerId, votersOf } from '../../../raft/configuration.ts';
 import type { RuleId } from '../../../raft/rules.ts';
 import { DEFAULT_SWITCHES, FLAG_NAMES, type FlagName, SWITCH_NAMES, type SwitchName } from '../../../raft/switches.ts';
-import { SCENARIO_DEFAULTS } from '../../../run/scenario/published.ts';
-import { rangeFromJson } from '../../../run/scenario/units.ts';
-import { ClusterView } from '../../../run/timeline/cluster-view.ts';
+import { rangeFromJson } from '../../../scenario/json/units.ts';
+import { SCENARIO_DEFAULTS } from '../../../scenario/schema/published.ts';
+import { ClusterView } from '../../../timeline/cluster-view.ts';
 import type { ServerPair } from './run-observation.ts';
 import { PROBE_INTERVAL_UNITS, repeatAsProbe, withProbes } from './service.ts';
 import {

@@ -1,3 +1,4 @@
+import { isCommitSafe } from '../../../analysis/logs/entry-verdict.ts';
 import {
   findLatestConfiguration,
   getLeadershipStatus,
@@ -8,8 +9,7 @@ import {
 import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import type { ClusterSpec, FinishedOperation, World } from '../../../engine/cluster/types.ts';
 import { type ServerId, votersOf } from '../../../raft/configuration.ts';
-import { isCommitSafe } from '../../../run/logs/entry-verdict.ts';
-import { ClusterView } from '../../../run/timeline/cluster-view.ts';
+import { ClusterView } from '../../../timeline/cluster-view.ts';
 import { LONG_WAIT_US, listEndingsSince, WATCHED_UNITS } from './service.ts';
 import { listWaitingCommands } from './unserved.ts';
 

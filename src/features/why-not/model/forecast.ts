@@ -1,3 +1,6 @@
+import { findEntryFateAt } from '../../../analysis/driver/entry-fate.ts';
+import type { EntryFate } from '../../../analysis/driver/fate-types.ts';
+import type { WhyNotQuestion } from '../../../analysis/preconditions/question.ts';
 import { getLeadershipStatus } from '../../../analysis/preconditions/stall.ts';
 import { clamp } from '../../../base/clamp.ts';
 import { US_PER_SECOND } from '../../../base/time.ts';
@@ -5,10 +8,7 @@ import type { Work } from '../../../base/work.ts';
 import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '../../../engine/cluster/types.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
-import { findEntryFateAt } from '../../../run/driver/entry-fate.ts';
-import type { EntryFate } from '../../../run/driver/fate-types.ts';
-import type { WhyNotQuestion } from '../../../run/preconditions/question.ts';
-import { ClusterView, findFinishedOperation } from '../../../run/timeline/cluster-view.ts';
+import { ClusterView, findFinishedOperation } from '../../../timeline/cluster-view.ts';
 import { listCauses, type OutageCause } from './causes.ts';
 import { Experiment, type ExperimentSetup, replayUntil } from './experiment.ts';
 import { listNudges, listPastActions, listSwitchesToTurnOn, listUndoings, undoLackOfWrites } from './factors.ts';

@@ -1,12 +1,12 @@
-import type { ServerId } from '../../../raft/configuration.ts';
-import { hasEntry } from '../../../run/logs/entry-copies.ts';
+import { hasEntry } from '../../../analysis/logs/entry-copies.ts';
 import {
   type ConditionClaim,
   filterUnmetConditions,
   type WhyNotCondition,
-} from '../../../run/preconditions/condition.ts';
-import { type ClusterView, isLeader } from '../../../run/timeline/cluster-view.ts';
-import { meetsThreshold, type Tally } from '../../../run/timeline/tally.ts';
+} from '../../../analysis/preconditions/condition.ts';
+import { meetsThreshold, type Tally } from '../../../analysis/tallies/tally.ts';
+import type { ServerId } from '../../../raft/configuration.ts';
+import { type ClusterView, isLeader } from '../../../timeline/cluster-view.ts';
 import { MIN_ENTRIES_BEHIND } from './facts.ts';
 
 /** Sums up the condition for a majority: how many servers it takes, and why the missing ones do not count. */

@@ -8,8 +8,8 @@ import {
 } from '../../../engine/cluster/types.ts';
 import { getActionPlan } from '../../../engine/simulation/plan.ts';
 import { type Address, LEADER_PLACEHOLDER } from '../../../engine/simulation/types.ts';
-import { SCENARIO_DEFAULTS } from '../../../run/scenario/published.ts';
-import { rangeFromJson } from '../../../run/scenario/units.ts';
+import { rangeFromJson } from '../../../scenario/json/units.ts';
+import { SCENARIO_DEFAULTS } from '../../../scenario/schema/published.ts';
 import { type ObservedCommand, RunObservation } from './run-observation.ts';
 import { withActions, withExtraClient } from './steady-state.ts';
 import type { TrialStartState } from './trial-start.ts';

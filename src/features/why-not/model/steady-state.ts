@@ -10,8 +10,8 @@ import { createHost, insertHostIntoMatrix } from '../../../engine/simulation/joi
 import { getActionPlan, listTakenActionsUnexpanded } from '../../../engine/simulation/plan.ts';
 import { type Address, CLIENT_ADDRESS_BASE, type NetworkLink } from '../../../engine/simulation/types.ts';
 import { INITIAL_PLAN_PROGRESS } from '../../../engine/simulation/world.ts';
-import { SCENARIO_DEFAULTS } from '../../../run/scenario/published.ts';
-import { rangeFromJson } from '../../../run/scenario/units.ts';
+import { rangeFromJson } from '../../../scenario/json/units.ts';
+import { SCENARIO_DEFAULTS } from '../../../scenario/schema/published.ts';
 import type { TrialStartState } from './trial-start.ts';
 
 /**

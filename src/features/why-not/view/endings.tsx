@@ -1,12 +1,12 @@
 import { useCallback } from 'react';
+import { findEntryFateAt } from '../../../analysis/driver/entry-fate.ts';
+import type { Ending, EntryEndings } from '../../../analysis/driver/fate-types.ts';
+import type { EntryId } from '../../../analysis/logs/entry-copies.ts';
+import { observeMoment } from '../../../analysis/logs/observed-moment.ts';
 import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
 import { useWork } from '../../../page/controls/use-work.ts';
 import { appStore } from '../../../page/store/store.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { findEntryFateAt } from '../../../run/driver/entry-fate.ts';
-import type { Ending, EntryEndings } from '../../../run/driver/fate-types.ts';
-import type { EntryId } from '../../../run/logs/entry-copies.ts';
-import { observeMoment } from '../../../run/logs/observed-moment.ts';
 import { describeEntryFate } from '../../../texts/describe/entry-fate.ts';
 import { describeFirstViolation } from '../../../texts/describe/violations.ts';
 import { createEndingTimeline } from '../model/ending-timeline.ts';

@@ -1,4 +1,10 @@
 import { useCallback, useMemo } from 'react';
+import {
+  type ConditionRemedy,
+  filterUnmetConditions,
+  getConditionId,
+  type WhyNotCondition,
+} from '../../../analysis/preconditions/condition.ts';
 import { assertNever } from '../../../base/assert.ts';
 import { formatMs } from '../../../base/time.ts';
 import { type ClusterAction, HEARTBEAT_TIMER, type World } from '../../../engine/cluster/types.ts';
@@ -11,18 +17,12 @@ import { useWorldAtCursor } from '../../../page/store/hooks.ts';
 import { openDialog } from '../../../page/store/open-dialog.ts';
 import { appStore } from '../../../page/store/store.ts';
 import { formatStepPosition, useHostNamer, useText } from '../../../page/store/text.ts';
-import {
-  type ConditionRemedy,
-  filterUnmetConditions,
-  getConditionId,
-  type WhyNotCondition,
-} from '../../../run/preconditions/condition.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
 import { formatHostList } from '../../../texts/describe/event-context.ts';
 import { getMessageNoun } from '../../../texts/describe/phrases.ts';
 import { describeCondition } from '../../../texts/describe/why-not.ts';
 import type { Messages } from '../../../texts/index.ts';
 import type { HostNamer } from '../../../texts/types.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 import { getActionsLabel } from '../describe/repairs.ts';
 import { ConditionLastChangeFinder } from '../model/condition-history.ts';
 import {

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
+import { explainDefeat, explainWhoCanWin } from '../../../analysis/driver/procedures/winners.ts';
+import type { Remark } from '../../../analysis/driver/remarks.ts';
+import { startDriver } from '../../../analysis/driver/start.ts';
 import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { explainDefeat, explainWhoCanWin } from '../../../run/driver/procedures/winners.ts';
-import type { Remark } from '../../../run/driver/remarks.ts';
-import { startDriver } from '../../../run/driver/start.ts';
 import { describeRemark } from '../../../texts/describe/script.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 

@@ -2,10 +2,10 @@ import { formatCommandLabel, formatOperation } from '../../../engine/cluster/com
 import type { Address } from '../../../engine/simulation/types.ts';
 import type { Command, Operation } from '../../../raft/command.ts';
 import type { Configuration } from '../../../raft/configuration.ts';
-import type { RuleSources } from '../../../run/story/custom-rules.ts';
-import type { Objection } from '../../../run/story/reasons.ts';
-import type { EntrySpan } from '../../../run/story/story-step.ts';
-import type { Timeline } from '../../../run/timeline/timeline.ts';
+import type { RuleSources } from '../../../story/custom-rules.ts';
+import type { Objection } from '../../../story/reasons.ts';
+import type { EntrySpan } from '../../../story/story-step.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
 import type { TextTemplates } from '../../texts.ts';
 import type { HostNamer } from '../../types.ts';

@@ -1,8 +1,8 @@
-import { listNotes } from '../../../run/story/facts/notes.ts';
-import { listUnusualArrivalFacts } from '../../../run/story/facts/step-facts.ts';
-import type { StoryFact } from '../../../run/story/facts/types.ts';
-import { getCopyReceivers } from '../../../run/story/headlines.ts';
-import type { Objection } from '../../../run/story/reasons.ts';
+import { listNotes } from '../../../story/facts/notes.ts';
+import { listUnusualArrivalFacts } from '../../../story/facts/step-facts.ts';
+import type { StoryFact } from '../../../story/facts/types.ts';
+import { getCopyReceivers } from '../../../story/headlines.ts';
+import type { Objection } from '../../../story/reasons.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
 import { describeEvent } from '../events.ts';
 import { toTemplateValues } from '../template-values.ts';

@@ -9,9 +9,9 @@ import {
 } from '../../../../src/engine/cluster/clauses.ts';
 import { ClauseTally } from '../../../../src/features/debugger/model/clause-tally.ts';
 import { rules } from '../../../../src/raft/rules.ts';
-import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
 import { summary } from '../../../../src/texts/en/summary.ts';
+import { Timeline } from '../../../../src/timeline/timeline.ts';
 import { COVERAGE_STEP_EVENTS } from '../../../every-step.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 import { loadScene, simulateScene } from '../../../scenes/support.ts';

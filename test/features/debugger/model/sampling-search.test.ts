@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { runToCompletion } from '../../../../src/base/work.ts';
 import { stateHash, stateHashIncrementally } from '../../../../src/engine/cluster/encode.ts';
 import { SamplingSearch } from '../../../../src/features/debugger/model/sampling-search.ts';
-import { parseCondition } from '../../../../src/run/query/compile.ts';
-import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import { findHitsBetween } from '../../../../src/run/timeline/query-scan.ts';
-import { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { parseCondition } from '../../../../src/scenario/conditions/compile.ts';
+import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import { findHitsBetween } from '../../../../src/timeline/query-scan.ts';
+import { Timeline } from '../../../../src/timeline/timeline.ts';
 
 const timeline = Timeline.of(
   scenarioToSpec({

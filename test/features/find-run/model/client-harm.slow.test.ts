@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
+import { SCRIPTED_CLIENT_ADDRESS } from '../../../../src/analysis/driver/run-driver.ts';
 import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
 import type { FoundRun } from '../../../../src/features/find-run/model/moves.ts';
-import { SCRIPTED_CLIENT_ADDRESS } from '../../../../src/run/driver/run-driver.ts';
-import { emptyClusterScenario } from '../../../../src/run/scenario/defaults.ts';
-import { mergeSpecIntoScenario, scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../../src/run/scenario/types.ts';
-import { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../../src/scenario/types.ts';
+import { Timeline } from '../../../../src/timeline/timeline.ts';
 import { checkFoundRun } from '../../../texts/describe/truth/search-facts.ts';
 import { createRandomHarmSearch } from './harm.ts';
 

@@ -5,13 +5,13 @@ import { formatCounterexample } from '../../../../src/features/find-run/describe
 import { tellCounterexample } from '../../../../src/features/find-run/model/counterexample-stories.ts';
 import { judgeRules, type RuleVerdict } from '../../../../src/features/find-run/model/rule-verdict.ts';
 import { tryStoredScripts } from '../../../../src/features/find-run/model/stored-scripts.ts';
-import { encodeRunLink, parseLink } from '../../../../src/run/scenario/link.ts';
-import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../../src/run/scenario/types.ts';
-import type { RuleSources } from '../../../../src/run/story/custom-rules.ts';
-import { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { encodeRunLink, parseLink } from '../../../../src/scenario/links/link.ts';
+import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../../src/scenario/types.ts';
 import { deflateCompression } from '../../../../src/scheduler/compression.ts';
+import type { RuleSources } from '../../../../src/story/custom-rules.ts';
 import { en } from '../../../../src/texts/en/index.ts';
+import { Timeline } from '../../../../src/timeline/timeline.ts';
 
 type Counterexample = Extract<RuleVerdict, { step: number }>;
 

@@ -4,9 +4,9 @@ import type { ClusterRun } from '../../../../src/engine/cluster/types.ts';
 import { SEARCH_METHODS } from '../../../../src/features/find-run/model/methods.ts';
 import type { FoundRun } from '../../../../src/features/find-run/model/moves.ts';
 import type { IncrementalSearch } from '../../../../src/features/find-run/model/search.ts';
-import { emptyClusterScenario } from '../../../../src/run/scenario/defaults.ts';
-import { mergeSpecIntoScenario, scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../../src/run/scenario/types.ts';
+import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../../src/scenario/types.ts';
 
 /**
  * Creates the page's random search for a harmful run, in the given scenario or in a new cluster with the given rule

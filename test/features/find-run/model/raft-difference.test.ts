@@ -9,7 +9,7 @@ import {
 } from '../../../../src/features/find-run/describe/scripted-counterexample.ts';
 import { playCounterexample } from '../../../../src/features/find-run/model/played-counterexample.ts';
 import { findRaftDifference } from '../../../../src/features/find-run/model/raft-difference.ts';
-import { compileScript } from '../../../../src/run/script/compile.ts';
+import { compileScript } from '../../../../src/script/compile.ts';
 import { texts } from '../../../../src/texts/en/texts.ts';
 
 const toText = (lines: string): string => lines.replaceAll(' / ', '\n');

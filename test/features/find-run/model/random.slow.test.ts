@@ -7,9 +7,9 @@ import { createInvariantMonitor } from '../../../../src/engine/safety/monitor.ts
 import type { FoundRun } from '../../../../src/features/find-run/model/moves.ts';
 import { createBrokenRuleSearch, createRandomSearch } from '../../../../src/features/find-run/model/random.ts';
 import { listStartPointsForBrokenRule } from '../../../../src/features/find-run/model/starts.ts';
-import { createGoalChecker } from '../../../../src/run/query/goal.ts';
-import { emptyClusterScenario } from '../../../../src/run/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
+import { createGoalChecker } from '../../../../src/scenario/conditions/goal.ts';
+import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
+import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
 import { createTestSpec } from '../../../engine/safety/spec.ts';
 import { atLevel, sampleSize } from '../../../level.ts';
 

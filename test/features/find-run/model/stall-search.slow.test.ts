@@ -7,9 +7,9 @@ import {
 import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
 import { describeDecisiveEvent } from '../../../../src/features/find-run/describe/search.ts';
 import { detectPermanentStall, THOROUGH_STALL_CHECK } from '../../../../src/features/find-run/model/lasting-harm.ts';
-import { emptyClusterScenario } from '../../../../src/run/scenario/defaults.ts';
-import { mergeSpecIntoScenario, scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import type { Scenario, ScheduledActionJson } from '../../../../src/run/scenario/types.ts';
+import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '../../../../src/scenario/types.ts';
 import { atLevel, sampleSize } from '../../../level.ts';
 import { patternOf } from '../../../message-patterns.ts';
 import { checkFoundRun } from '../../../texts/describe/truth/search-facts.ts';

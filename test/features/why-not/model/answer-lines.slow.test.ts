@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
+import { getConditionId, type WhyNotCondition } from '../../../../src/analysis/preconditions/condition.ts';
 import { runToCompletion } from '../../../../src/base/work.ts';
 import { ConditionLastChangeFinder } from '../../../../src/features/why-not/model/condition-history.ts';
 import { answerWhyNotQuestion } from '../../../../src/features/why-not/model/why-not.ts';
-import { getConditionId, type WhyNotCondition } from '../../../../src/run/preconditions/condition.ts';
-import { triggerFromJson } from '../../../../src/run/scenario/action-json.ts';
-import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import { StopFinder } from '../../../../src/run/timeline/stop-finder.ts';
-import { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { triggerFromJson } from '../../../../src/scenario/json/action-json.ts';
+import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import { StopFinder } from '../../../../src/timeline/stop-finder.ts';
+import { Timeline } from '../../../../src/timeline/timeline.ts';
 import { atLevel, sampleSize } from '../../../level.ts';
 import { ALL_SCENES } from '../../../scenes/answer-keys.ts';
 import { loadScene } from '../../../scenes/support.ts';

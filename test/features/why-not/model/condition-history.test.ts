@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
+import { getConditionId, type WhyNotCondition } from '../../../../src/analysis/preconditions/condition.ts';
 import { runToCompletion } from '../../../../src/base/work.ts';
 import { ConditionLastChangeFinder } from '../../../../src/features/why-not/model/condition-history.ts';
 import { answerWhyNotQuestion } from '../../../../src/features/why-not/model/why-not.ts';
-import { getConditionId, type WhyNotCondition } from '../../../../src/run/preconditions/condition.ts';
-import { defaultScenario } from '../../../../src/run/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { defaultScenario } from '../../../../src/scenario/defaults.ts';
+import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import { Timeline } from '../../../../src/timeline/timeline.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 
 function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {

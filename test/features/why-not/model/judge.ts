@@ -1,3 +1,5 @@
+import type { WhyNotCondition } from '../../../../src/analysis/preconditions/condition.ts';
+import type { WhyNotQuestion } from '../../../../src/analysis/preconditions/question.ts';
 import { runToCompletion } from '../../../../src/base/work.ts';
 import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
 import { formatAddress } from '../../../../src/engine/cluster/names.ts';
@@ -9,11 +11,9 @@ import { describeWhyNotAnswer } from '../../../../src/features/why-not/describe/
 import { getVisibleSubconditions } from '../../../../src/features/why-not/model/display.ts';
 import { diagnoseWhyNotAt } from '../../../../src/features/why-not/model/finding.ts';
 import { WhyNotForecast } from '../../../../src/features/why-not/model/forecast.ts';
-import type { WhyNotCondition } from '../../../../src/run/preconditions/condition.ts';
-import type { WhyNotQuestion } from '../../../../src/run/preconditions/question.ts';
-import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
 import { describeCondition } from '../../../../src/texts/describe/why-not.ts';
 import { texts } from '../../../../src/texts/en/texts.ts';
+import type { Timeline } from '../../../../src/timeline/timeline.ts';
 import { anyOf } from '../../../message-patterns.ts';
 import { withoutViolationFinding } from '../../../texts/describe/truth/answers/obstacle-facts.ts';
 import {

@@ -3,7 +3,7 @@ import type { ClusterAction, ClusterRun, ClusterSpec, World } from '../../../../
 import { runActionNow } from '../../../../src/engine/simulation/actions.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../../src/engine/simulation/types.ts';
 import type { Server } from '../../../../src/raft/server.ts';
-import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import type { Timeline } from '../../../../src/timeline/timeline.ts';
 
 /**
  * Observes how a run continues by reading the server states after every step. Deliberately independent of

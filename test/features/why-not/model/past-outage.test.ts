@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
 import { OutageTracker } from '../../../../src/features/why-not/model/past-outage.ts';
-import { playScriptForStory } from '../../../run/story/samples.ts';
+import { playScriptForStory } from '../../../story/samples.ts';
 
 it('names the half of a joint configuration that had too few voters', () => {
   const lines = ['servers: A B C', 'with: membership=joint', 'A wins', 'A commits k=1', 'A removes C'];

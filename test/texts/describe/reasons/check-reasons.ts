@@ -14,10 +14,10 @@ import { listFaults } from '../../../../src/features/debugger/event/handler-step
 import type { Decision } from '../../../../src/raft/rules.ts';
 import { getValuesByName } from '../../../../src/raft/rules.ts';
 import type { Switches } from '../../../../src/raft/switches.ts';
-import { traceEventToJson } from '../../../../src/run/scenario/trace-json.ts';
-import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { traceEventToJson } from '../../../../src/scenario/json/trace-json.ts';
 import { describeEvent } from '../../../../src/texts/describe/events.ts';
 import { en } from '../../../../src/texts/en/index.ts';
+import type { Timeline } from '../../../../src/timeline/timeline.ts';
 import { evaluateReferenceRule } from '../../../engine/cluster/trace/reference-rules.ts';
 import { anyOf, patternOf } from '../../../message-patterns.ts';
 import { runTimeline } from '../../../run-timeline.ts';

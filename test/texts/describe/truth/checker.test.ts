@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import type { WhyNotQuestion } from '../../../../src/analysis/preconditions/question.ts';
 import type { InvariantName } from '../../../../src/engine/safety/invariants.ts';
 import { messages } from '../../../../src/features/rules/texts/en/index.ts';
-import type { WhyNotQuestion } from '../../../../src/run/preconditions/question.ts';
-import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../../src/run/scenario/types.ts';
+import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../../src/scenario/types.ts';
 import { fillTemplate as fill } from '../../../../src/texts/text.ts';
 import { en } from '../../../features/find-run/texts.ts';
 import { getMomentAtStep } from '../../../features/why-not/model/observed.ts';

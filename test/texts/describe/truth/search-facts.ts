@@ -7,7 +7,7 @@ import { CLIENT_ADDRESS_BASE } from '../../../../src/engine/simulation/types.ts'
 import { describeDecisiveEvent } from '../../../../src/features/find-run/describe/search.ts';
 import type { FoundRun } from '../../../../src/features/find-run/model/moves.ts';
 import { messages } from '../../../../src/features/rules/texts/en/index.ts';
-import type { SearchGoal } from '../../../../src/run/query/goal.ts';
+import type { SearchGoal } from '../../../../src/scenario/conditions/goal.ts';
 import { en } from '../../../features/find-run/texts.ts';
 import { listRaftServerStates, listRunningLeaders } from '../../../features/why-not/model/observed.ts';
 import { placeholder } from '../../../message-patterns.ts';

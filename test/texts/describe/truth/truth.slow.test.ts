@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { WhyNotQuestion } from '../../../../src/analysis/preconditions/question.ts';
 import { getLeadershipStatus } from '../../../../src/analysis/preconditions/stall.ts';
 import { groupBy } from '../../../../src/base/arrays.ts';
 import { at } from '../../../../src/base/assert.ts';
@@ -13,16 +14,15 @@ import { tryStoredScripts } from '../../../../src/features/find-run/model/stored
 import { describeEvidence, describeVerdict } from '../../../../src/features/rules/describe.ts';
 import { messages as ruleMessages } from '../../../../src/features/rules/texts/en/index.ts';
 import { describeSituation } from '../../../../src/page/headline/situation.ts';
-import type { WhyNotQuestion } from '../../../../src/run/preconditions/question.ts';
-import { createGoalChecker, type SearchGoal } from '../../../../src/run/query/goal.ts';
-import { emptyClusterScenario } from '../../../../src/run/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import type { RuleSources } from '../../../../src/run/story/custom-rules.ts';
-import { isGuaranteeViolation } from '../../../../src/run/timeline/guarantees.ts';
-import type { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { createGoalChecker, type SearchGoal } from '../../../../src/scenario/conditions/goal.ts';
+import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
+import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import type { RuleSources } from '../../../../src/story/custom-rules.ts';
 import { describeLeadership } from '../../../../src/texts/describe/leadership.ts';
 import { describeViolationDetails } from '../../../../src/texts/describe/violations.ts';
 import { en } from '../../../../src/texts/en/index.ts';
+import { isGuaranteeViolation } from '../../../../src/timeline/guarantees.ts';
+import type { Timeline } from '../../../../src/timeline/timeline.ts';
 import { answerInWords } from '../../../features/why-not/model/judge.ts';
 import { getMomentAtStep } from '../../../features/why-not/model/observed.ts';
 import { listAllOpenWhyNotQuestions } from '../../../features/why-not/model/questions.ts';

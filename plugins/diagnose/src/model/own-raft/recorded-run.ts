@@ -2,8 +2,8 @@ import type { AsyncWork } from '../../../../../src/base/work.ts';
 import { type ClusterAction, type ClusterSpec, ELECTION_TIMER } from '../../../../../src/engine/cluster/types.ts';
 import { NO_CONFIGURATION } from '../../../../../src/raft/configuration.ts';
 import { createDurableState, restoreFromDisk } from '../../../../../src/raft/server.ts';
-import { scenarioToSpec } from '../../../../../src/run/scenario/spec.ts';
-import type { Scenario } from '../../../../../src/run/scenario/types.ts';
+import { scenarioToSpec } from '../../../../../src/scenario/spec.ts';
+import type { Scenario } from '../../../../../src/scenario/types.ts';
 import type { ClusterTraceResult, TraceLineLocation } from './findings.ts';
 import { checkTraces, type TraceFileReader } from './read-trace.ts';
 import {

@@ -1,5 +1,5 @@
+import type { WhyNotQuestion } from '../../../../../src/analysis/preconditions/question.ts';
 import type { Server } from '../../../../../src/raft/server.ts';
-import type { WhyNotQuestion } from '../../../../../src/run/preconditions/question.ts';
 import { en } from '../../../../../src/texts/en/index.ts';
 import type { RunMoment } from '../../../../features/why-not/model/observed.ts';
 import { exactly, patternOf } from '../../../../message-patterns.ts';

@@ -1,0 +1,442 @@
+import type { Work } from '../../../base/work.ts';
+import { getRaftState, listRaftStates } from '../../../engine/cluster/hosts.ts';
+import { findCurrentLeader, highestTerm } from '../../../engine/cluster/leader.ts';
+import type { ClusterRun, TraceEvent, WireMessage } from '../../../engine/cluster/types.ts';
+import { LEADER_PLACEHOLDER } from '../../../engine/simulation/types.ts';
+import { membersOf, type ServerId } from '../../../raft/configuration.ts';
+import type { Server } from '../../../raft/server.ts';
+import { findFinishedOperation } from '../../../timeline/cluster-view.ts';
+import { BALLOT_EVENTS, type ScriptDriver } from '../driver.ts';
+import type { KnownEntries, KnownEntry } from '../entries.ts';
+import { type FreeRun, type FreeRunObserver, hasFiredElectionTimer, runFreely } from '../free-run.ts';
+import type { Clause, Instruction } from '../instructions.ts';
+import { getFate } from '../message-fates.ts';
+import { resolvePlaceholders } from '../placeholders.ts';
+import { type Answer, Refusal, type Remark } from '../remarks.ts';
+import { playAction } from './actions.ts';
+import { appendOperation, getClient, isNew, toOperation } from './commands.ts';
+import { hasVoted, startElectionIfFollower } from './elections.ts';
+import { findFinishedRead } from './reads.ts';
+import { explainRequiredOwnEntry } from './side-effects.ts';
+import { explainDefeat } from './winners.ts';
+
+/** Questions with "will", which are answered by letting copies of the cluster run by themselves. */
+
+const OPTIONS = { quietTimeouts: 8, releasesDelayed: true };
+
+/** Something that a free run is watched for. */
+interface Goal {
+  /** Whether it is so before the run starts. */
+  readonly isReached: boolean;
+  /** Whether the run's latest step has brought it about. */
+  readonly isReachedBy: (run: ClusterRun, entries: KnownEntries) => boolean;
+  /** The term that the question names. */
+  readonly term?: number | null;
+  /** Set for a goal that is about the end of a run, and not about an event in it. */
+  readonly holdsAtEnd?: (run: ClusterRun) => boolean;
+}
+
+/** The goals of one clause, which may be reached in any order. */
+interface GoalGroup {
+  readonly goals: readonly Goal[];
+  /** Whether it repeats the clause before it, as "twice" does, and so needs an event of its own. */
+  readonly isRepeat: boolean;
+}
+
+/** Waits for each group of goals in turn. */
+class GoalObserver implements FreeRunObserver {
+  readonly endGoals: readonly Goal[];
+  private readonly groups: GoalGroup[];
+  /** A snapshot can be traced back only through all entries that the run has appended. */
+  private readonly entries: KnownEntries;
+
+  constructor(groups: readonly GoalGroup[], entries: KnownEntries) {
+    const isEvent = ({ isReached, holdsAtEnd }: Goal): boolean => !isReached && holdsAtEnd === undefined;
+    const open = groups.map((group) => ({ ...group, goals: group.goals.filter(isEvent) }));
+    this.endGoals = groups.flatMap(({ goals }) => goals).filter(({ holdsAtEnd }) => holdsAtEnd !== undefined);
+    this.groups = open.filter(({ goals }) => goals.length > 0);
+    this.entries = entries.copy();
+  }
+
+  get openGoals(): Goal[] {
+    return this.groups.flatMap(({ goals }) => goals);
+  }
+
+  observe(run: ClusterRun): boolean {
+    const { groups, entries } = this;
+    entries.observe(run.record);
+
+    for (let first = groups.shift(); first !== undefined; first = groups.shift()) {
+      const goals = first.goals.filter(({ isReachedBy }) => !isReachedBy(run, entries));
+      if (goals.length > 0) groups.unshift({ ...first, goals });
+      if (goals.length > 0 || groups[0]?.isRepeat === true) return false;
+    }
+    return this.endGoals.length === 0;
+  }
+}
+
+/** Answers in `driver`. Returns false, and answers nothing, if the instructions are not of a kind that happens by itself. */
+export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): Work<boolean> {
+  const start = driver.copy();
+  const groups = listGoalGroups(start, line);
+  const isWholeLine = groups.length === line.length;
+  const hasHappened = groups.every(({ goals }) => goals.every(({ isReached }) => isReached));
+  if (hasHappened && !isWholeLine) return false;
+  driver.entries.mentionIfKnown(start.entries.lastMentioned);
+
+  if (hasHappened) {
+    driver.remarks.push({ key: 'hasHappened' }, ...start.remarks);
+    driver.answers.push('yes');
+    return true;
+  }
+
+  const runs = yield* runFreely(start, OPTIONS, () => new GoalObserver(groups, start.entries));
+  const answer = summarizeRuns(runs);
+  // If the first steps never happen, neither does the rest. Otherwise the rest needs a line that asks for it.
+  if (!isWholeLine && answer !== 'no') return false;
+
+  const keys = { yes: 'willHappen', no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
+  driver.remarks.push({ key: keys[answer] }, ...start.remarks, ...explainAssumptions(driver));
+  if (answer === 'yes') driver.remarks.push(...explainOwnEntries(driver, line));
+  if (answer === 'no') driver.remarks.push(...explainObstacle(driver, line));
+  driver.answers.push(answer);
+  return true;
+}
+
+/** Names the entry of its own term that a leader needs for the line's commit, unless that leader has been replaced. */
+function explainOwnEntries(driver: ScriptDriver, line: readonly Clause[]): Remark[] {
+  const leader = findCurrentLeader(driver.run)?.raft;
+  if (leader?.currentTerm !== highestTerm(driver.run)) return [];
+
+  return line
+    .flatMap(({ instructions }) => instructions)
+    .filter((instruction) => instruction.kind === 'commit')
+    .filter(({ server }) => server === leader.id || server === LEADER_PLACEHOLDER)
+    .flatMap((commit) => explainRequiredOwnEntry(driver, { ...commit, server: leader.id }));
+}
+
+function explainAssumptions(driver: ScriptDriver): Remark[] {
+  const remarks: Remark[] = driver.delayed.length > 0 ? [{ key: 'delayedArrive' }] : [];
+
+  // Only a pause leaves an election timer running, and in a script little time passes during one.
+  const view = driver.view();
+  const hasTimeLeft = (server: ServerId): boolean => (view.electionDueUs(server) ?? 0) > driver.run.nowUs;
+  const others = driver.servers.filter(hasTimeLeft);
+  if (others.length > 0) remarks.push({ key: 'briefPause', others });
+  return remarks;
+}
+
+/** A quiet run can still have a candidate whose term rises towards the one that is asked about. */
+function isFinal({ observer, run, ending }: FreeRun<GoalObserver>): boolean {
+  const candidates = listRaftStates(run.world()).filter(({ role }) => role === 'candidate');
+  const isAhead = ({ term }: Goal): boolean => candidates.some(({ currentTerm }) => currentTerm < (term ?? 0));
+  return ending === 'quiet' && !observer.openGoals.some(isAhead);
+}
+
+function summarizeRuns(runs: readonly FreeRun<GoalObserver>[]): Answer {
+  const failed = runs.filter(({ observer, run, ending }) => {
+    const holdsAtEnd = (goal: Goal): boolean => ending === 'quiet' && goal.holdsAtEnd?.(run) === true;
+    return observer.openGoals.length > 0 || !observer.endGoals.every(holdsAtEnd);
+  });
+
+  if (failed.length === 0) return 'yes';
+  if (failed.length === runs.length) return failed.every(isFinal) ? 'no' : 'unknown';
+  return failed.some(isFinal) ? 'depends' : 'unknown';
+}
+
+/** Gives the reason why a single instruction fails even if a line asks for it. */
+function explainObstacle(driver: ScriptDriver, line: readonly Clause[]): readonly Remark[] {
+  const [instruction, ...more] = line.flatMap(({ instructions }) => instructions);
+  if (
+    instruction === undefined ||
+    more.length > 0 ||
+    !('server' in instruction) ||
+    instruction.server === LEADER_PLACEHOLDER
+  )
+    return [];
+
+  if (instruction.kind === 'elect') return explainDefeat(driver, instruction.server) ?? [];
+  const isByLeader = instruction.kind === 'commit' && driver.serverAt(instruction.server)?.role === 'leader';
+  if (instruction.kind !== 'vote' && instruction.kind !== 'refuse' && !isByLeader) return [];
+
+  const trial = driver.copy();
+  const [resolved] = resolvePlaceholders(trial, [instruction]) as Instruction<'vote' | 'refuse' | 'commit'>[];
+  return (resolved === undefined ? null : playAction(trial, resolved)) ?? [];
+}
+
+/**
+ * Lists the goals of the clauses before the first that cannot happen by itself. Plays in `start` what the question takes
+ * for granted, such as a client's new command.
+ */
+function listGoalGroups(start: ScriptDriver, line: readonly Clause[]): GoalGroup[] {
+  const groups: GoalGroup[] = [];
+  try {
+    for (const [position, clause] of line.entries()) {
+      const goals: Goal[] = [];
+      for (const instruction of clause.instructions) {
+        const ofInstruction = listGoals(start, instruction);
+        if (ofInstruction === null) return groups;
+        goals.push(...ofInstruction);
+      }
+      groups.push({ goals, isRepeat: clause === line[position - 1] });
+    }
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+  }
+  return groups;
+}
+
+function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
+  if (getFate(written) !== null) return null;
+
+  // "Will x=1 be committed?" and "will B catch up?" do not care who leads by then.
+  const isByAnyLeader = 'server' in written && written.server === LEADER_PLACEHOLDER;
+  if (written.kind === 'commit' && isByAnyLeader && !written.entries.some((entry) => isNew(start, written, entry)))
+    return listCommitGoals(start, written);
+
+  const [instruction = written] = resolvePlaceholders(start, [written]);
+
+  switch (instruction.kind) {
+    case 'elect':
+      return [
+        createElectionGoal(start, instruction),
+        ...instruction.others.map((voter) => createVoteGoal(start, voter, instruction.server, instruction.term)),
+      ];
+    case 'campaign':
+      return [createCampaignGoal(instruction)];
+    case 'read':
+      return listReadGoals(start, instruction);
+    case 'stepDown':
+      return [createStepDownGoal(start, instruction.server)];
+    case 'vote':
+      startElectionIfFollower(start, instruction.other);
+      return [createVoteGoal(start, instruction.server, instruction.other, instruction.term)];
+    case 'refuse':
+      startElectionIfFollower(start, instruction.other);
+      return [createRefusalGoal(instruction.server, instruction.other)];
+    case 'requestVotes':
+      return listDeliveryGoals(instruction, instruction.isPreVote === true ? 'PreVoteRequest' : 'RequestVoteRequest');
+    case 'heartbeat':
+      return listDeliveryGoals(instruction, 'AppendEntriesRequest');
+    case 'sendSnapshot':
+      return instruction.others.map((other) =>
+        createInstallationGoal(other, isByAnyLeader ? null : instruction.server),
+      );
+    case 'snapshot':
+      if (start.engine.spec.raft.snapshotEntries === 0) return null;
+      return [onEvent(instruction.server, (fact) => fact.type === 'SnapshotTaken')];
+    case 'replicate':
+      return listReplicationGoals(start, instruction, isByAnyLeader);
+    case 'commit':
+      return listCommitGoals(start, instruction);
+    default:
+      return null;
+  }
+}
+
+function onEvent(server: ServerId, matches: (fact: TraceEvent['fact'], run: ClusterRun) => boolean): Goal {
+  return {
+    isReached: false,
+    isReachedBy: (run) => run.events.some((event) => event.server === server && matches(event.fact, run)),
+  };
+}
+
+/** "Will A be leader?" asks whether a leader stays the newest one, and "will A win?" whether it is elected. */
+function createElectionGoal(start: ScriptDriver, { server, term, readsAsState }: Instruction<'elect'>): Goal {
+  const goal = onEvent(
+    server,
+    (fact) => fact.type === 'RoleChanged' && fact.to === 'leader' && fact.term === (term ?? fact.term),
+  );
+  const state = start.serverAt(server);
+  if (state?.role !== 'leader') return { ...goal, term };
+
+  if (readsAsState !== true) {
+    start.remarks.push({ key: 'alreadyLeads', server, value: state.currentTerm });
+    return { ...goal, term };
+  }
+
+  const holdsAtEnd = (run: ClusterRun): boolean => {
+    const leaders = listRaftStates(run.world()).filter(({ role }) => role === 'leader');
+    const newest = leaders.toSorted((a, b) => b.currentTerm - a.currentTerm)[0];
+    return newest?.id === server && newest.currentTerm === (term ?? newest.currentTerm);
+  };
+  return { ...goal, holdsAtEnd };
+}
+
+/** Returns null if the client has its answer at once, so that the future does not matter. */
+function listReadGoals(start: ScriptDriver, { server, key, mustExist }: Instruction<'read'>): Goal[] | null {
+  if (!start.isRunning(server) || (mustExist === true && !start.entries.hasKey(key))) return null;
+  start.submitCommand(server, { kind: 'get', key: start.entries.spellKey(key) });
+  if (findFinishedRead(start) !== null) return null;
+
+  const { requestCount } = getClient(start);
+  const isReachedBy = ({ record }: ClusterRun): boolean => {
+    const state = record.after?.state;
+    return state?.kind === 'client' && findFinishedOperation(state, requestCount)?.outcome === 'ok';
+  };
+  return [{ isReached: false, isReachedBy }];
+}
+
+function createCampaignGoal({ server, term, stage }: Instruction<'campaign'>): Goal {
+  const needsTimeout = stage === 'timeout' || stage === 'preVote';
+  const goal = onEvent(server, (fact, run) => {
+    if (fact.type !== 'RoleChanged') return false;
+    if (needsTimeout) return hasFiredElectionTimer(run);
+    return fact.to === 'candidate' && fact.term === (term ?? fact.term);
+  });
+  return { ...goal, term };
+}
+
+function createStepDownGoal(start: ScriptDriver, server: ServerId): Goal {
+  if (start.serverAt(server)?.role === 'follower') start.remarks.push({ key: 'alreadyFollows', server });
+  return onEvent(server, (fact) => fact.type === 'RoleChanged' && fact.to === 'follower');
+}
+
+function createVoteGoal(start: ScriptDriver, voter: ServerId, candidate: ServerId, term: number | null): Goal {
+  const isInTerm = (state: Server | null): boolean => term === null || state?.currentTerm === term;
+  const goal = onEvent(voter, (fact, { record }) => {
+    // A candidate votes for itself without being asked.
+    const isOwnVote = voter === candidate && fact.type === 'RoleChanged' && fact.to === 'candidate';
+    const isGranted = fact.type === 'VoteDecided' && fact.candidate === candidate && fact.granted;
+    return (isOwnVote || isGranted) && isInTerm(getRaftState(record.after));
+  });
+  return { ...goal, term, isReached: hasVoted(start, voter, candidate) && isInTerm(start.state(candidate)) };
+}
+
+function createRefusalGoal(voter: ServerId, candidate: ServerId): Goal {
+  return onEvent(voter, (fact, { record: { envelope } }) => {
+    const type = envelope?.from === candidate ? envelope.message.type : null;
+    const isAsked = type === 'RequestVoteRequest' || type === 'PreVoteRequest';
+    return isAsked && BALLOT_EVENTS.includes(fact.type) && !('granted' in fact && fact.granted);
+  });
+}
+
+function isFrom({ record }: ClusterRun, sender: ServerId | null): boolean {
+  return sender === null || record.envelope?.from === sender;
+}
+
+function createInstallationGoal(recipient: ServerId, sender: ServerId | null): Goal {
+  return onEvent(recipient, (fact, run) => fact.type === 'SnapshotInstalled' && isFrom(run, sender));
+}
+
+/** Without named recipients, any one will do. */
+function listDeliveryGoals(
+  { server, others }: Instruction<'requestVotes' | 'heartbeat'>,
+  type: WireMessage['type'],
+): Goal[] {
+  const createGoal = (recipient: ServerId | null): Goal => ({
+    isReached: false,
+    isReachedBy: ({ record: { envelope, after } }) =>
+      after !== null &&
+      envelope?.from === server &&
+      envelope.message.type === type &&
+      envelope.to === (recipient ?? envelope.to),
+  });
+  return others.length > 0 ? others.map(createGoal) : [createGoal(null)];
+}
+
+/**
+ * Returns the goal that some server's state satisfies `holds`. With a `sender`, a message from that server must cause the
+ * change. A state that satisfies `holds` from the start then reaches the goal only if the sender is a leader.
+ */
+function onState(
+  start: ScriptDriver,
+  holds: (state: Server, entries: KnownEntries) => boolean,
+  sender: ServerId | null = null,
+): Goal {
+  const holdsAtStart = listRaftStates(start.run.world()).some((state) => holds(state, start.entries));
+  return {
+    isReached: holdsAtStart && (sender === null || start.serverAt(sender)?.role === 'leader'),
+    isReachedBy: (run, entries) => {
+      const before = getRaftState(run.record.before);
+      const after = getRaftState(run.record.after);
+      if (before === null || after === null || before === after) return false;
+      return isFrom(run, sender) && holds(after, entries) && !holds(before, entries);
+    },
+  };
+}
+
+/** Returns the entries that an instruction names, or else the last one of the server's log. Null if that is empty. */
+function resolveEntries(start: ScriptDriver, instruction: Instruction<'replicate' | 'commit'>): KnownEntry[] | null {
+  const log = instruction.server === LEADER_PLACEHOLDER ? null : start.state(instruction.server).log;
+  if (instruction.entries.length === 0) {
+    const last = log === null ? null : start.entries.findAt(log, log.lastIndex);
+    return last === null ? null : [last];
+  }
+
+  return instruction.entries.map((reference) => {
+    if (instruction.kind !== 'commit' || !isNew(start, instruction, reference))
+      return start.entries.resolve(reference, log);
+    return appendOperation(
+      start,
+      instruction.server,
+      toOperation(start, start.requireLeader(instruction.server), reference),
+      false,
+    );
+  });
+}
+
+function listReplicationGoals(
+  start: ScriptDriver,
+  instruction: Instruction<'replicate'>,
+  isByAnyLeader: boolean,
+): Goal[] | null {
+  const { server, others } = instruction;
+  const entries = resolveEntries(start, instruction);
+  if (entries === null) return null;
+
+  const followers = membersOf(start.state(server).configuration).filter(
+    (other) => other !== server && start.reaches(server, other),
+  );
+  const recipients = others.length > 0 ? others : followers;
+  if (recipients.length === 0) return null;
+
+  return recipients.map((recipient) => createCopyGoal(start, recipient, entries, isByAnyLeader ? null : server));
+}
+
+function createCopyGoal(
+  start: ScriptDriver,
+  recipient: ServerId,
+  entries: readonly KnownEntry[],
+  sender: ServerId | null,
+): Goal {
+  const hasEntries = (state: Server, known: KnownEntries): boolean =>
+    state.id === recipient && entries.every((entry) => known.isStoredOn(state, entry));
+  return onState(start, hasEntries, sender);
+}
+
+function listCommitGoals(start: ScriptDriver, instruction: Instruction<'commit'>): Goal[] | null {
+  const { server } = instruction;
+  const entries = resolveEntries(start, instruction);
+  if (entries === null) return null;
+
+  const goals = entries.map((entry): Goal => {
+    const isByAnyone = server === LEADER_PLACEHOLDER;
+    const goal = onState(
+      start,
+      ({ id, log, commitIndex }, known) =>
+        (isByAnyone || id === server) && commitIndex >= entry.index && known.isIn(log, entry),
+    );
+    return { ...goal, isReached: goal.isReached || (isByAnyone && start.hasCommitted(entry)) };
+  });
+  return [...goals, ...instruction.others.map((other) => createCopyGoal(start, other, entries, null))];
+}
+
+class FirstWinnerObserver implements FreeRunObserver {
+  winner: ServerId | null = null;
+
+  observe({ events }: ClusterRun): boolean {
+    this.winner = events.find(({ fact }) => fact.type === 'RoleChanged' && fact.to === 'leader')?.server ?? null;
+    return this.winner !== null;
+  }
+}
+
+export function* answerWhoWillWin(driver: ScriptDriver): Work {
+  const runs = yield* runFreely(driver, OPTIONS, () => new FirstWinnerObserver());
+  const others = driver.servers.filter((server) => runs.some(({ observer }) => observer.winner === server));
+  const isCertain = others.length === 1 && runs.every(({ observer }) => observer.winner !== null);
+
+  if (others.length === 0) driver.remarks.push({ key: 'nobodyWillWin' });
+  else driver.remarks.push({ key: isCertain ? 'willWin' : 'mayWin', others });
+  driver.remarks.push(...explainAssumptions(driver));
+}

@@ -1,0 +1,192 @@
+import { ELECTION_TIMER } from '../../engine/cluster/types.ts';
+import type { ServerId } from '../../raft/configuration.ts';
+import { type Candidate, cloneServer, type Leader, type Server } from '../../raft/server.ts';
+import {
+  type ClusterView,
+  dryRunRaftStep,
+  getServerAsIfRunning,
+  isLeader,
+  simulateBecomingCandidate,
+  withWritesCompleted,
+} from '../../timeline/cluster-view.ts';
+import { decideMayStartElection } from '../logs/winners.ts';
+import { analyzeVoteMajority, ownVotePersistedConditions, type VoteMajorityAnalysis } from './ballot.ts';
+import {
+  type ConditionRemedy,
+  createCondition,
+  estimateEffortToSatisfy,
+  IMPOSSIBLE_EFFORT,
+  serverRunningCondition,
+  type WhyNotCondition,
+} from './condition.ts';
+
+/** What must happen before a server becomes leader. */
+export interface ElectionProspect {
+  readonly id: ServerId;
+  /** The conditions for starting an election. */
+  readonly starting: readonly WhyNotCondition[];
+  /** The conditions for winning it as a candidate. */
+  readonly winning: readonly WhyNotCondition[];
+  /** The server's hypothetical state as leader, or null if it cannot win at present. */
+  readonly leader: Leader | null;
+  readonly effort: number;
+}
+
+/** Evaluates a server's current or next election by dry-running the engine's own steps from its present state. */
+export function evaluateElectionProspect(view: ClusterView, id: ServerId): ElectionProspect | null {
+  const server = getServerAsIfRunning(view, id);
+  return server === null ? null : (evaluateOngoingElection(view, server) ?? evaluateNewElection(view, server));
+}
+
+/** Evaluates a new election after the server's next timeout, ignoring any ongoing one. */
+export function evaluateNextElectionProspect(view: ClusterView, id: ServerId): ElectionProspect | null {
+  const server = getServerAsIfRunning(view, id);
+  return server === null ? null : evaluateNewElection(view, server, evaluateOngoingElection(view, server) !== null);
+}
+
+function startConditions(view: ClusterView, server: Server): WhyNotCondition[] {
+  const { id, role } = server;
+  const decision = decideMayStartElection(view, server);
+  const may = createCondition({ key: 'mayStand', server: id, role }, decision.rule, decision.outcome, { decision });
+  return [serverRunningCondition(view, id), may];
+}
+
+/** Evaluates the election that the server has started. Null if there is none or it can no longer be won. */
+function evaluateOngoingElection(view: ClusterView, server: Server): ElectionProspect | null {
+  const base = startConditions(view, server);
+  if (server.role === 'pre-candidate') {
+    const pre = analyzeVoteMajority(view, server);
+    if (pre.chosen === null) return null;
+    const starting = [...base, timerExpiredCondition(view, server, true), pre.majority];
+    return evaluateCandidacy(view, server, starting, simulateBecomingCandidate(view, server));
+  }
+  if (server.role !== 'candidate') return null;
+  const starting = [...base, timerExpiredCondition(view, server, true)];
+  const going = evaluateCandidacy(view, server, starting, server);
+  return going.leader === null ? null : going;
+}
+
+/** Evaluates the next election, which starts when the timer expires. `isOpen`: the current one can still be won. */
+function evaluateNewElection(view: ClusterView, server: Server, isOpen = false): ElectionProspect {
+  const base = startConditions(view, server);
+  const { id } = server;
+  if (base.some(({ claim, holds }) => claim.key === 'mayStand' && !holds)) return createProspect(id, base, [], null);
+  const fired = dryRunRaftStep(view, server, { type: 'ElectionTimerFired' }).server;
+  const pre = fired.role === 'pre-candidate' ? [analyzeVoteMajority(view, fired).majority] : [];
+  const isLast = fired.role === 'candidate' && fired.currentTerm === server.currentTerm;
+  const outlook = { ...(isOpen && { isOpen }), ...(isLast && { isLast }) };
+  const starting = [...base, timerExpiredCondition(view, server, false, outlook), ...pre];
+  return evaluateCandidacy(view, server, starting, simulateBecomingCandidate(view, server));
+}
+
+function evaluateCandidacy(
+  view: ClusterView,
+  server: Server,
+  starting: readonly WhyNotCondition[],
+  contender: Server,
+): ElectionProspect {
+  const { id } = server;
+  const withOwnVote = withWritesCompleted(view, contender);
+  if (isLeader(withOwnVote)) return createProspect(id, starting, [], withOwnVote);
+  if (withOwnVote.role !== 'candidate' || contender.role !== 'candidate') return createProspect(id, starting, [], null);
+  const poll = analyzeVoteMajority(view, withOwnVote);
+  const own =
+    server.role === 'candidate' && server.currentTerm === contender.currentTerm
+      ? ownVotePersistedConditions(view, server)
+      : [];
+  return createProspect(id, starting, [...own, poll.majority], simulateWinningElection(view, withOwnVote, poll));
+}
+
+/**
+ * Returns the candidate's state as leader, or null. If a voter has a newer term, it must win in the term after that.
+ */
+function simulateWinningElection(view: ClusterView, candidate: Candidate, poll: VoteMajorityAnalysis): Leader | null {
+  if (poll.chosen === null) return null;
+  const newest = Math.max(0, ...poll.chosen.map((id) => view.server(id)?.currentTerm ?? 0));
+  if (newest <= candidate.currentTerm) return applyGrantedVotes(view, candidate, poll.chosen);
+  const message = { type: 'RequestVoteResponse', term: newest, voteGranted: false } as const;
+  const from = poll.chosen[0] ?? candidate.id;
+  const updated = cloneServer(dryRunRaftStep(view, candidate, { type: 'MessageReceived', from, message }).server);
+  // A custom rule may ignore the term of a response, but no server wins before it has learnt that term.
+  updated.currentTerm = newest;
+  const contender = withWritesCompleted(view, simulateBecomingCandidate(view, updated));
+  return contender.role === 'candidate' ? applyGrantedVotes(view, contender, poll.chosen) : null;
+}
+
+function createProspect(
+  id: ServerId,
+  starting: readonly WhyNotCondition[],
+  winning: readonly WhyNotCondition[],
+  leader: Leader | null,
+): ElectionProspect {
+  return {
+    id,
+    starting,
+    winning,
+    leader,
+    effort: leader === null ? IMPOSSIBLE_EFFORT : estimateEffort([...starting, ...winning]),
+  };
+}
+
+/** Estimates the effort of satisfying these conditions. For a majority, only the chosen voters count. */
+function estimateEffort(conditions: readonly WhyNotCondition[]): number {
+  let distance = 0;
+  for (const condition of conditions) {
+    if (condition.holds) continue;
+    const { claim } = condition;
+    if (claim.key !== 'majority') distance += estimateEffortToSatisfy([condition]);
+    else if (claim.chosen === null) distance += IMPOSSIBLE_EFFORT;
+    else {
+      for (const { claim: ballot, parts } of condition.parts) {
+        if (ballot.key === 'ballot' && claim.chosen.includes(ballot.voter)) distance += estimateEffortToSatisfy(parts);
+      }
+    }
+  }
+  return distance;
+}
+
+/** Returns the candidate as leader after the chosen votes, with all writes completed. Null if they are not enough. */
+function applyGrantedVotes(view: ClusterView, candidate: Candidate, chosen: readonly ServerId[]): Leader | null {
+  let server: Server = candidate;
+  for (const voter of chosen) {
+    const message = { type: 'RequestVoteResponse', term: candidate.currentTerm, voteGranted: true } as const;
+    server = dryRunRaftStep(view, server, { type: 'MessageReceived', from: voter, message }).server;
+  }
+  const leader = withWritesCompleted(view, server);
+  return isLeader(leader) ? leader : null;
+}
+
+/** The condition that the election timer has expired. For a candidate that has lost, it must expire again. */
+function timerExpiredCondition(
+  view: ClusterView,
+  server: Server,
+  isCandidate: boolean,
+  outlook: { readonly isOpen?: true; readonly isLast?: true } = {},
+): WhyNotCondition {
+  const { id, role } = server;
+  const dueAtUs = view.electionDueUs(id);
+  const again = role !== 'follower' && !isCandidate;
+  const next: ConditionRemedy[] = [];
+  if (!isCandidate && view.isRunning(id)) {
+    next.push({ kind: 'act', actions: [{ do: 'fireTimer', server: id, timer: ELECTION_TIMER }] });
+    if (dueAtUs !== null) next.push({ kind: 'timer', server: id, timer: ELECTION_TIMER, dueAtUs });
+  }
+  const rule = again ? (role === 'pre-candidate' ? 'repeatPreVoteRequests' : 'splitVote') : 'electionTimeoutRule';
+  const claim = { key: 'timerOut', server: id, dueAtUs, again, ...outlook } as const;
+  return createCondition(claim, rule, isCandidate, { next });
+}
+
+/** Returns the servers that could become leader next, the easiest first. `fits` filters them by their logs. */
+export function rankElectionProspects(
+  view: ClusterView,
+  fits: (server: Server) => boolean = () => true,
+): readonly ElectionProspect[] {
+  return view.serverIds
+    .filter((id) => {
+      const server = view.server(id);
+      return server !== null && server.role !== 'leader' && fits(server);
+    })
+    .map((id) => evaluateElectionProspect(view, id))
+    .filter((found) => found !== null)
+    .sort((a, b) => a.effort - b.effort);
+}

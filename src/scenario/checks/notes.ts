@@ -1,0 +1,64 @@
+import type { SwitchName } from '../../raft/switches.ts';
+import { ProblemCollector, type ScenarioProblem } from '../problem.ts';
+import type { Scenario } from '../types.ts';
+import { isOn } from './warnings.ts';
+
+/** Returns notes about members of a scenario that have no effect. Unlike warnings, notes do not fail `--strict`. */
+export function findScenarioNotes(scenario: Scenario): readonly ScenarioProblem[] {
+  const problems = new ProblemCollector();
+  checkLessonMembers(scenario, problems);
+  checkDependentSwitches(scenario, problems);
+  checkActions(scenario, problems);
+  return problems.list;
+}
+
+const ONLY_FOR_RAFT = 'this is not used, because the servers run a lesson protocol instead of Raft';
+
+function checkLessonMembers(scenario: Scenario, problems: ProblemCollector): void {
+  const { lesson, servers, timers } = scenario;
+  if (lesson === undefined) return;
+  for (const name of ['configuration', 'raft', 'broken', 'messages'] as const)
+    if (Object.keys(scenario[name] ?? {}).length > 0) problems.add([name], ONLY_FOR_RAFT);
+  if (Object.keys(timers?.scriptMs ?? {}).length > 0) problems.add(['timers', 'scriptMs'], ONLY_FOR_RAFT);
+  if (typeof servers === 'number') return;
+  for (const [index, { state = {}, raft = {} }] of servers.entries()) {
+    const isAboutRaft = Object.keys({ ...state, ...raft }).some((name) => name !== 'down');
+    if (isAboutRaft)
+      problems.add(['servers', index], `only "id", "label" and "down" count; otherwise ${ONLY_FOR_RAFT}`);
+  }
+}
+
+/** The numeric switches that only tune a feature, with the switch that turns it on. */
+const FEATURE_BY_SWITCH = [
+  ['maxInFlight', 'pipelining'],
+  ['catchUpRounds', 'membership'],
+  ['snapshotFactor', 'snapshotEntries'],
+  ['sessionLimit', 'sessions'],
+  ['sessionTimeoutMs', 'sessions'],
+] as const satisfies readonly (readonly [SwitchName, SwitchName])[];
+
+function checkDependentSwitches(scenario: Scenario, problems: ProblemCollector): void {
+  const { lesson, actions = [] } = scenario;
+  if (lesson !== undefined) return;
+  for (const [name, feature] of FEATURE_BY_SWITCH) {
+    const isSetLater = actions.some((action) => action.do === 'setSwitches' && feature in action);
+    if (isOn(scenario, name) && !isOn(scenario, feature) && !isSetLater)
+      problems.add(['raft', name], `this is not used, because raft.${feature} is off`);
+  }
+}
+
+const EMPTY_SET_LINK = 'this changes nothing; expected "latencyMs", "lossPercent", "duplicatePercent" or "scriptMs"';
+
+function checkActions({ lesson, actions = [] }: Scenario, problems: ProblemCollector): void {
+  for (const [index, action] of actions.entries()) {
+    if (action.off === true) continue;
+
+    const needsRaft = action.do === 'edit' || action.do === 'setSwitches';
+    if (needsRaft && lesson !== undefined) problems.add(['actions', index], ONLY_FOR_RAFT);
+
+    if (action.do === 'setLink') {
+      const settings = [action.latencyMs, action.lossPercent, action.duplicatePercent, action.scriptMs];
+      if (settings.every((setting) => setting === undefined)) problems.add(['actions', index], EMPTY_SET_LINK);
+    }
+  }
+}

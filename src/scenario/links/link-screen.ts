@@ -1,0 +1,169 @@
+import * as v from 'valibot';
+import { canonicalJson, type Json } from '../../base/canonical.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import { canonicalScenario } from '../format.ts';
+import { type ParsedScenario, parseScenario } from '../parse.ts';
+import {
+  booleanSchema,
+  eitherSchema,
+  integerSchema,
+  listSchema,
+  objectSchema,
+  plainObjectSchema,
+  taggedUnionSchema,
+  textSchema,
+} from '../schema/schema-builders.ts';
+import type { Scenario } from '../types.ts';
+import { MAX_OFFSET_US, MAX_STEP } from './scene-link.ts';
+
+/** What a link says about the screen, beyond the run and the moment (docs/reference/links.md). */
+
+const count = integerSchema(0, MAX_STEP);
+const entry = { index: count, term: count };
+const MAX_PATCHED_ACTIONS = 100_000;
+
+const scenarioPatchSchema = objectSchema({
+  /** The members that differ from the first run's scenario. Null removes one. */
+  members: plainObjectSchema,
+  /** Each is an action, the index of one of the first run's, or such an index with a new time. */
+  actions: v.exactOptional(
+    listSchema(
+      MAX_PATCHED_ACTIONS,
+      eitherSchema(Array.isArray, v.tuple([count, v.number()]), v.union([count, plainObjectSchema])),
+    ),
+  ),
+});
+
+export const linkScreenSchema = objectSchema({
+  panes: v.exactOptional(
+    objectSchema({
+      isOpen: booleanSchema,
+      tabs: listSchema(32, textSchema(64)),
+      maximised: v.nullable(textSchema(32)),
+    }),
+  ),
+  /** The script editor is open at this line. */
+  scriptLine: v.exactOptional(count),
+  /** The number of stops that share the link's moment and come before its own. */
+  tie: v.exactOptional(count),
+  selection: v.exactOptional(
+    taggedUnionSchema(
+      'kind',
+      {},
+      {
+        server: { id: count },
+        client: { id: count },
+        link: { from: count, to: count },
+        message: { ref: objectSchema({ from: count, to: count, ordinal: count, copy: count }) },
+        entry,
+        event: { step: count, i: count },
+      },
+    ),
+  ),
+  whyNot: v.exactOptional(
+    taggedUnionSchema(
+      'kind',
+      {},
+      {
+        commit: entry,
+        lose: entry,
+        winners: {},
+        lead: { server: count },
+        anyLeader: {},
+        stand: { server: count },
+        vote: { voter: count, candidate: count },
+        store: { server: count, ...entry },
+        apply: { server: count, ...entry },
+        answer: { client: count, request: count },
+      },
+    ),
+  ),
+  /** The second run of a comparison. The link's own run is the first. */
+  beside: v.exactOptional(
+    objectSchema({
+      patch: scenarioPatchSchema,
+      names: v.tuple([textSchema(200), textSchema(200)]),
+      step: count,
+      /** The `stateHash` after that step. */
+      fingerprint: textSchema(16),
+      isCurrent: booleanSchema,
+    }),
+  ),
+});
+
+/** The run that a what-if has left. The link's own run is the what-if. */
+export const linkOriginalSchema = objectSchema({
+  run: v.union([objectSchema({ scene: textSchema(64), variant: v.nullable(textSchema(64)) }), scenarioPatchSchema]),
+  /** The last step that both runs share. */
+  forkStep: count,
+  /** Where the way back leads, and the `stateHash` there. */
+  cursor: objectSchema({ step: count, atUs: integerSchema(0, MAX_OFFSET_US), tie: v.exactOptional(count) }),
+  fingerprint: textSchema(16),
+});
+
+export type LinkOriginal = v.InferOutput<typeof linkOriginalSchema>;
+export type LinkScreen = v.InferOutput<typeof linkScreenSchema>;
+type ScenarioPatch = v.InferOutput<typeof scenarioPatchSchema>;
+type Members = { readonly [name: string]: unknown };
+
+const toKey = (value: unknown): string => canonicalJson((value ?? null) as Json);
+const toUntimedKey = ({ at: _, afterStep: __, ...action }: Members): string => toKey(action);
+
+/** Describes a scenario by its differences from another. */
+export function createScenarioPatch(first: Scenario, second: Scenario): ScenarioPatch {
+  const { actions: own = [], ...base } = canonicalScenario(first);
+  const { actions = [], ...changed } = canonicalScenario(second);
+  const names = Object.keys({ ...base, ...changed }) as (keyof typeof base)[];
+  const differing = names.filter((name) => toKey(base[name]) !== toKey(changed[name]));
+  const members = Object.fromEntries(differing.map((name) => [name, changed[name] ?? null]));
+  if (toKey(own) === toKey(actions)) return { members };
+  const same = new Map(own.map((action, index) => [toKey(action), index]));
+  const moved = new Map(own.map((action, index) => [toUntimedKey(action), index]));
+  return {
+    members,
+    actions: actions.map((action) => {
+      const index = moved.get(toUntimedKey(action));
+      return same.get(toKey(action)) ?? (index === undefined || action.at === undefined ? action : [index, action.at]);
+    }),
+  };
+}
+
+/** The inverse of `createScenarioPatch`. The result is validated like a file. */
+export function applyScenarioPatch(first: Scenario, patch: ScenarioPatch): ParsedScenario {
+  const base = canonicalScenario(first);
+  const { actions: own = [] } = base;
+  const actions = patch.actions?.map((item) => {
+    if (typeof item === 'number') return own[item] ?? null;
+    if (!Array.isArray(item)) return item;
+    const { afterStep: _, ...action } = own[item[0]] ?? {};
+    return { ...action, at: item[1] };
+  });
+  const members = Object.entries<unknown>({ ...base, ...patch.members, ...(actions && { actions }) });
+  return parseScenario(Object.fromEntries(members.filter(([, value]) => value !== null)));
+}
+
+/** Returns whether the servers and clients that a link's question or selection names exist, in those roles. */
+export function isAboutExistingHosts(
+  item: NonNullable<LinkScreen['selection' | 'whyNot']>,
+  hosts: readonly { readonly address: number }[],
+): boolean {
+  const has = (host: number): boolean => hosts.some(({ address }) => address === host);
+  const hasServer = (host: number): boolean => has(host) && !isClient(host);
+
+  switch (item.kind) {
+    case 'server':
+      return hasServer(item.id);
+    case 'client':
+      return has(item.id) && isClient(item.id);
+    case 'answer':
+      return has(item.client) && isClient(item.client);
+    case 'link':
+      return has(item.from) && has(item.to);
+    case 'message':
+      return has(item.ref.from) && has(item.ref.to);
+    case 'vote':
+      return hasServer(item.voter) && hasServer(item.candidate);
+    default:
+      return (!('server' in item) || hasServer(item.server)) && (!('index' in item) || item.index > 0);
+  }
+}

@@ -1,0 +1,475 @@
+import * as v from 'valibot';
+import { canonicalJson, canonicalJsonChunks, type Json } from '../../base/canonical.ts';
+import type { Compression } from '../../base/compression.ts';
+import { hash64 } from '../../base/hash.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { type AsyncWork, runToCompletionAsync, type Work } from '../../base/work.ts';
+import { canonicalScenario } from '../format.ts';
+import { formatPlaylist, type Playlist, playlistToJson } from '../library/playlist.ts';
+import { validatePlaylist } from '../library/playlist-file.ts';
+import { parseScenario } from '../parse.ts';
+import { formatScenarioProblem } from '../problem.ts';
+import { loadLesson } from '../protocols.ts';
+import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
+import type { Scenario, ScheduledActionJson } from '../types.ts';
+import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
+import { type LinkOriginal, type LinkScreen, linkOriginalSchema, linkScreenSchema } from './link-screen.ts';
+import {
+  decodeMangledLink,
+  extractLinkPath,
+  failWithLinkProblem,
+  type LinkProblem,
+  runLinkCandidates,
+} from './mangled-link.ts';
+import { type PackedChoices, packChoices, unpackChoices } from './packed-choices.ts';
+import {
+  type LinkPosition,
+  type LinkViewOptions,
+  linkViewSchema,
+  MAX_OFFSET_US,
+  MAX_STEP,
+  parseSceneLink,
+  type SceneLink,
+  toStoredView,
+} from './scene-link.ts';
+
+/**
+ * Links keep all their data after the `#`, so that none of it is sent to a server (docs/reference/links.md).
+ * `#/scene/<id>` opens a scene of the library; `#/run/v1.<payload>.<checksum>` carries a scenario and a position in its
+ * run; `#/list/v1.<payload>.<checksum>` carries a playlist with own scenes. Compression is injected,
+ * so that this layer stays pure.
+ */
+
+/** Increased, with a recorded decision, only when the engine runs a published scenario differently. */
+const ENGINE_VERSION = 1;
+const LINK_VERSION = 1;
+/**
+ * The version of links with separately packed step choices. A page that does not understand them must reject the whole
+ * link.
+ */
+const LINK_VERSION_WITH_CHOICES = 2;
+/** A page that cannot present such a script would open it without its stops. A version that it does not know makes it update. */
+const LINK_VERSION_WITH_NARRATION = 3;
+
+/**
+ * The maximum length of a whole URL in characters. A longer link may not survive being sent, so a file is offered
+ * instead.
+ */
+const MAX_LINK_LENGTH = 2_000;
+/** Longer links are rejected without being parsed. */
+const MAX_DECODED_LENGTH = 1_000_000;
+/** The maximum inflated size of a payload in bytes, as a guard against decompression bombs. */
+const MAX_INFLATED_BYTES = 1_048_576;
+
+export interface RunLink {
+  readonly kind: 'run';
+  readonly scenario: Scenario;
+  readonly position: LinkPosition;
+  /** The version of the engine that created the link. */
+  readonly engine: number;
+  /** The `stateHash` at the position, as computed by that engine. The page warns if its own hash differs. */
+  readonly fingerprint: string;
+  /** The name of the branch, if it has one. */
+  readonly branch: string | null;
+  readonly view: LinkViewOptions;
+  /** True if replaying the link's manually chosen steps gives a different state than it did in the original engine. */
+  readonly choicesDiffer?: boolean;
+  /** The id of the run in `view.list`, if it is an own scene of a list link. */
+  readonly ownScene?: string;
+  /** The way back from a what-if. If that part is damaged, the run still opens. */
+  readonly original?: LinkOriginal | 'damaged';
+}
+
+export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | HandwrittenLink) & {
+  /** What the link says about the screen. If that part is damaged, the run still opens. */
+  readonly screen?: LinkScreen | 'damaged';
+};
+
+export function isLinkTooLong(address: string): boolean {
+  return address.length > MAX_LINK_LENGTH;
+}
+
+/** Returns the URL hash of a link that embeds the run's scenario. */
+export function encodeRunLink(link: Omit<RunLink, 'kind' | 'engine'>, compression: Compression): Promise<string> {
+  return runToCompletionAsync(encodeRunLinkIncrementally(link, compression));
+}
+
+/** `encodeRunLink` as long work. */
+export async function* encodeRunLinkIncrementally(
+  link: Omit<RunLink, 'kind' | 'engine'>,
+  compression: Compression,
+): AsyncWork<string> {
+  const { position, fingerprint, branch } = link;
+  const { list: _, ...view } = toStoredView(link.view);
+  const scenario = yield* canonicalizeInBatches(link.scenario);
+  const packedChoices = yield* packChoices(scenario);
+
+  const payload = canonicalJsonChunks({
+    scenario: (packedChoices?.scenario ?? scenario) as unknown as Json,
+    choices: packedChoices?.choices as unknown as Json | undefined,
+    engine: ENGINE_VERSION,
+    step: position.step,
+    offsetUs: position.offsetUs === 0 ? undefined : position.offsetUs,
+    fingerprint,
+    branch: branch ?? undefined,
+    view: Object.keys(view).length === 0 ? undefined : view,
+  });
+
+  let json = '';
+  for (const part of payload) {
+    json += part;
+    if (part.length > 1000) yield;
+  }
+
+  const packed = toBase64url(await compression.deflate(asciiBytes(json)));
+  yield;
+  const version = chooseVersion([scenario], packedChoices !== null);
+  return `#/run/v${version}.${packed}.${computeChecksum(packed)}`;
+}
+
+/** Returns the oldest version that can hold the link. */
+function chooseVersion(scenarios: readonly Scenario[], hasChoices: boolean): number {
+  const mayHaveNarration = ({ script }: Scenario): boolean => /\b(?:say|note) *[:：]/i.test(script?.text ?? '');
+  if (scenarios.some(mayHaveNarration)) return LINK_VERSION_WITH_NARRATION;
+  return hasChoices ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
+}
+
+/** A playlist, and the scene and moment at which it opens. */
+interface ListLink extends Pick<SceneLink, 'position' | 'fingerprint' | 'view'> {
+  readonly list: Playlist;
+  readonly index: number;
+}
+
+/** Returns the URL hash of a link that embeds a playlist. It parses as a scene or run link with `view.list`. */
+export async function encodeListLink(link: ListLink, compression: Compression): Promise<string> {
+  const { list: _, ...view } = toStoredView(link.view);
+  const { index, position, fingerprint } = link;
+  const moment = position === null ? {} : { position, fingerprint };
+  const json = JSON.stringify({ playlist: playlistToJson(link.list), index, ...moment, view });
+  const packed = toBase64url(await compression.deflate(asciiBytes(json)));
+  const scenarios = link.list.flatMap(({ own }) => own?.scenario ?? []);
+  return `#/list/v${chooseVersion(scenarios, false)}.${packed}.${computeChecksum(packed)}`;
+}
+
+/**
+ * Appends the `show` parameter to the hash of a scene or run link, unless the screen is empty. It comes last and has its
+ * own checksum, so that pages that do not know it open the run without it.
+ */
+export async function appendLinkScreen(hash: string, screen: LinkScreen, compression: Compression): Promise<string> {
+  return Object.keys(screen).length === 0 ? hash : appendPart(hash, 'show', screen, compression);
+}
+
+/**
+ * Appends the `original` parameter to the hash of a run link. It must come before `show`: released versions skip what
+ * follows the run's checksum, but reject an unknown member of `show`, or much text after it.
+ */
+export function appendLinkOriginal(hash: string, original: LinkOriginal, compression: Compression): Promise<string> {
+  return appendPart(hash, 'original', original, compression);
+}
+
+/** Removes that parameter from a generated link, for where every character counts. */
+export function withoutLinkOriginal(link: string): string {
+  return link.replace(/(#\/run\/v[\w.-]+)\?original=[\w-]+(&?)/, (_, run: string, more: string) =>
+    more === '' ? run : `${run}?`,
+  );
+}
+
+type PartName = 'show' | 'original';
+
+async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
+  const packed = toBase64url(await compression.deflate(asciiBytes(canonicalJson(value as Json))));
+  return `${hash}${hash.includes('?') ? '&' : '?'}${name}=${packed}${computeChecksum(packed)}`;
+}
+
+/** Splits a link at a parameter. The value keeps its `=`, which mail programs write as `=3D`. */
+function splitAtPart(hash: string, name: PartName): readonly [run: string, part: string] | null {
+  // A mail program may have put line breaks or invisible characters into the name.
+  const found = new RegExp(['[?&]', ...name.split(''), '(?==)'].join('(?:=\\r?\\n|[^A-Za-z0-9?&=])*')).exec(hash);
+  return found && [hash.slice(0, found.index), hash.slice(found.index + found[0].length)];
+}
+
+function splitOffScreen(hash: string): ReturnType<typeof splitAtPart> {
+  const parts = splitAtPart(hash, 'show');
+  return parts !== null && /scene\/|(run|list)\/v/.test(parts[0]) ? parts : null;
+}
+
+const MAX_TRAILING_CHARACTERS = 200;
+
+async function parsePart<Part>(
+  received: string,
+  schema: v.GenericSchema<unknown, Part>,
+  compression: Compression,
+): Promise<Part | 'damaged'> {
+  for (const candidate of runLinkCandidates(received)) {
+    const packed = findCheckedPrefix(candidate);
+    const bytes = packed === null ? null : fromBase64url(packed);
+    if (bytes?.ok !== true) continue;
+    const inflated = await compression.inflate(bytes.value, MAX_INFLATED_BYTES);
+    const part = v.safeParse(schema, inflated.ok ? readJson(inflated.value) : null);
+    if (part.success) return part.output;
+  }
+  return 'damaged';
+}
+
+/** Returns the start of the text that is followed by its checksum, ignoring the words that may trail a link. */
+function findCheckedPrefix(text: string): string | null {
+  const last = text.length - CHECKSUM_DIGITS;
+  for (let end = last; end > Math.max(0, last - MAX_TRAILING_CHARACTERS); end--) {
+    const checksum = text.slice(end, end + CHECKSUM_DIGITS);
+    if (/^[0-9a-f]+$/.test(checksum) && checksum === computeChecksum(text.slice(0, end))) return text.slice(0, end);
+  }
+  return null;
+}
+
+const ACTIONS_PER_BATCH = 500;
+
+/** Canonicalizes a scenario in batches of actions, because a generated one may have 20,000 of them. */
+function* canonicalizeInBatches(scenario: Scenario): Work<Scenario> {
+  const { actions: all = [] } = scenario;
+  if (all.length <= ACTIONS_PER_BATCH) return canonicalScenario(scenario);
+  const actions: ScheduledActionJson[] = [];
+  for (let first = 0; first < all.length; first += ACTIONS_PER_BATCH) {
+    const slice = all.slice(first, first + ACTIONS_PER_BATCH);
+    actions.push(...(canonicalScenario({ ...scenario, actions: slice }).actions ?? []));
+    yield;
+  }
+  return { ...canonicalScenario({ ...scenario, actions: [] }), actions };
+}
+
+const CHECKSUM_DIGITS = 8;
+
+function computeChecksum(packed: string): string {
+  return hash64(packed).slice(0, CHECKSUM_DIGITS);
+}
+
+/** Encodes JSON as ASCII bytes, escaping all other characters as \uXXXX. */
+function asciiBytes(json: string): Uint8Array {
+  const ascii = json.replace(/[^ -~]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  const bytes = new Uint8Array(ascii.length);
+  for (let at = 0; at < ascii.length; at++) bytes[at] = ascii.charCodeAt(at);
+  return bytes;
+}
+
+/** Parses a URL hash, including the `#`. Any input yields either a link or a problem with a message. */
+export function parseLink(hash: string, compression: Compression): Promise<Result<PageLink, LinkProblem>> {
+  return runToCompletionAsync(parseLinkIncrementally(hash, compression));
+}
+
+/** `parseLink` as long work, which yields its progress from 0 to 1. */
+export async function* parseLinkIncrementally(
+  hash: string,
+  compression: Compression,
+): AsyncWork<Result<PageLink, LinkProblem>, number> {
+  if (hash.length > MAX_DECODED_LENGTH) return failWithLinkProblem('tooLarge');
+  const [run, shown] = splitOffScreen(hash) ?? splitOffScreen(decodeMangledLink(hash)) ?? [];
+  const link = yield* parseRunAndMoment(run ?? hash, compression);
+  if (!link.ok || shown === undefined) return link;
+  return ok({ ...link.value, screen: await parsePart(decodeMangledLink(shown), linkScreenSchema, compression) });
+}
+
+async function* parseRunAndMoment(
+  hash: string,
+  compression: Compression,
+): AsyncWork<Result<PageLink, LinkProblem>, number> {
+  const written = parseHandwrittenLink(hash);
+  if (written !== null) return written;
+  const plain = decodeMangledLink(hash);
+  const scene = /^#\/scene\/([^#]*)$/.exec(hash)?.[1] ?? extractLinkPath('scene', plain);
+  if (scene !== null) return parseSceneLink(scene);
+  const run = extractLinkPath('run', plain);
+  if (run !== null) return yield* parseRunLink(run, compression);
+  const list = extractLinkPath('list', plain);
+  if (list !== null) return parseListLink(list, compression);
+  // Treat as the home page: only punctuation, or a query or text fragment that the referring site appended.
+  if (/^[^A-Za-z0-9?]*(?:(?:\?|:~:).*)?$/s.test(plain)) return ok({ kind: 'home' });
+  return failWithLinkProblem(/^#\/(?:s|sc|sce|scen|scene|r|ru|run|lis|list)$/.test(plain) ? 'cutOff' : 'foreign');
+}
+
+async function* parseRunLink(
+  received: string,
+  compression: Compression,
+): AsyncWork<Result<PageLink, LinkProblem>, number> {
+  const payload = await inflatePayload(received, compression);
+  if (!payload.ok) return payload;
+  const link = yield* parsePayload(payload.value.bytes, payload.value.version);
+
+  const [, original] = splitAtPart(received, 'original') ?? [];
+  if (!link.ok || original === undefined) return link;
+  return ok({ ...link.value, original: await parsePart(original, linkOriginalSchema, compression) });
+}
+
+async function inflatePayload(
+  received: string,
+  compression: Compression,
+): Promise<Result<{ readonly bytes: Uint8Array; readonly version: number }, LinkProblem>> {
+  const parts = findRunParts(received);
+  if (!parts.ok) return parts;
+  const { packed, version } = parts.value;
+  const bytes = fromBase64url(packed);
+  if (!bytes.ok) return failWithLinkProblem('foreign');
+  const inflated = await compression.inflate(bytes.value, MAX_INFLATED_BYTES);
+  if (!inflated.ok) return failWithLinkProblem(inflated.error === 'tooLarge' ? 'tooLarge' : 'foreign');
+  return ok({ bytes: inflated.value, version });
+}
+
+interface RunParts {
+  readonly version: number;
+  readonly packed: string;
+}
+
+/**
+ * Finds the repaired candidate with a valid checksum. If there is none, the most likely candidate determines the
+ * problem.
+ */
+function findRunParts(received: string): Result<RunParts, LinkProblem> {
+  let likeliest: { readonly version: number; readonly checksum: string | undefined } | null = null;
+  for (const candidate of runLinkCandidates(received)) {
+    const found = /^v(\d{1,6})\.([^.]*)(?:\.([0-9a-f]{8}))?/.exec(candidate);
+    if (found === null) continue;
+    const [, digits, packed = '', checksum] = found;
+    const version = Number(digits);
+    if (version > LATEST_LINK_VERSION) return failWithLinkProblem('newer');
+    if (version >= LINK_VERSION && checksum === computeChecksum(packed)) return ok({ version, packed });
+    likeliest ??= { version, checksum };
+  }
+  if (likeliest === null) return failWithLinkProblem(/^v?\d*$/.test(received) ? 'cutOff' : 'foreign');
+  if (likeliest.version < LINK_VERSION) return failWithLinkProblem('foreign');
+  // Programs that abbreviate a long URL put dots in place of the omitted part.
+  const isShortened = /(?:…|\.\.)[\w-]/.test(received);
+  return failWithLinkProblem(likeliest.checksum === undefined || isShortened ? 'cutOff' : 'changed');
+}
+
+const MAX_RUNS = 5_000;
+
+const packedChoicesSchema = objectSchema({
+  runs: listSchema(MAX_RUNS, v.tuple([integerSchema(0, MAX_STEP), integerSchema(0, MAX_STEP), textSchema(10_000)])),
+  after: textSchema(16),
+});
+
+const fingerprintSchema = v.custom<string>((value) => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value));
+
+const listPayloadSchema = objectSchema({
+  playlist: plainObjectSchema,
+  index: integerSchema(0, MAX_STEP),
+  position: v.exactOptional(
+    objectSchema({ step: integerSchema(0, MAX_STEP), offsetUs: integerSchema(0, MAX_OFFSET_US) }),
+  ),
+  fingerprint: v.exactOptional(fingerprintSchema),
+  view: linkViewSchema,
+});
+
+async function parseListLink(received: string, compression: Compression): Promise<Result<PageLink, LinkProblem>> {
+  const inflated = await inflatePayload(received, compression);
+  if (!inflated.ok) return inflated;
+  const payload = v.safeParse(listPayloadSchema, readJson(inflated.value.bytes));
+  if (!payload.success) return failWithLinkProblem('foreign');
+  const { playlist, index, position = null, fingerprint = '' } = payload.output;
+  const list = validatePlaylist(playlist);
+  if (!list.ok) return fail({ kind: 'scenario', message: list.error });
+  const ref = list.value[index];
+  if (ref === undefined) return failWithLinkProblem('foreign');
+  const common = { fingerprint, view: { ...payload.output.view, list: formatPlaylist(list.value) } };
+  if (ref.own === undefined) return ok({ ...common, kind: 'scene', scene: ref.id, variant: ref.variant, position });
+  const { scenario } = ref.own;
+  await loadLesson(scenario);
+  const run = { scenario, position: position ?? { step: 0, offsetUs: 0 }, engine: ENGINE_VERSION, branch: null };
+  return ok({ ...common, ...run, kind: 'run', ownScene: ref.id });
+}
+
+const payloadSchema = objectSchema({
+  scenario: plainObjectSchema,
+  choices: v.exactOptional(packedChoicesSchema),
+  engine: integerSchema(1, 1_000_000),
+  step: integerSchema(0, MAX_STEP),
+  offsetUs: v.exactOptional(integerSchema(0, MAX_OFFSET_US)),
+  fingerprint: fingerprintSchema,
+  branch: v.exactOptional(textSchema(200)),
+  view: v.exactOptional(linkViewSchema),
+});
+
+async function* parsePayload(bytes: Uint8Array, version: number): AsyncWork<Result<RunLink, LinkProblem>, number> {
+  const json = readJson(bytes);
+  if (json === null) return failWithLinkProblem('foreign');
+  const payload = v.safeParse(payloadSchema, json);
+  if (!payload.success) return failWithLinkProblem('foreign');
+  const { step, offsetUs = 0, engine, fingerprint, branch = null, view = {}, choices } = payload.output;
+  const excludedVersion = choices === undefined ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
+  if (version === excludedVersion) return failWithLinkProblem('foreign');
+  const read = parseLinkedScenario(payload.output.scenario);
+  if (read.ok) await loadLesson(read.value.scenario);
+  const restored = read.ok && choices !== undefined ? yield* restoreChoices(read.value, choices) : read;
+  if (!restored.ok) return fail({ kind: 'scenario', message: restored.error });
+  const { scenario, same } = restored.value;
+  const position = { step, offsetUs };
+  const differ = same ? {} : { choicesDiffer: true };
+  return ok({ kind: 'run', scenario, position, engine, fingerprint, branch, view, ...differ });
+}
+
+type LinkedScenario = Result<{ readonly scenario: Scenario; readonly same: boolean }, string>;
+
+function parseLinkedScenario(json: unknown): LinkedScenario {
+  const parsed = parseScenario(json);
+  if (parsed.ok) return ok({ scenario: parsed.value, same: true });
+  const [first] = parsed.error;
+  const reason = first === undefined ? '' : `: ${formatScenarioProblem(first)}`;
+  return fail(`The scenario in this link cannot be opened${reason}`);
+}
+
+/** Restores the packed choices by replaying the run, and validates the result like any other scenario. */
+function* restoreChoices(
+  { scenario }: { readonly scenario: Scenario },
+  choices: PackedChoices,
+): Work<LinkedScenario, number> {
+  const unpacked = yield* unpackChoices(scenario, choices);
+  if (!unpacked.ok) return unpacked;
+  const read = parseLinkedScenario(unpacked.value.scenario);
+  return read.ok ? ok({ scenario: read.value.scenario, same: unpacked.value.same }) : read;
+}
+
+function readJson(bytes: Uint8Array): unknown {
+  let json = '';
+  for (let start = 0; start < bytes.length; start += 4096) {
+    const chunk = bytes.subarray(start, start + 4096);
+    if (chunk.some((byte) => byte > 0x7e)) return null;
+    json += String.fromCharCode(...chunk);
+  }
+  try {
+    return JSON.parse(json);
+  } catch {
+    return null;
+  }
+}
+
+/** The base64url alphabet (RFC 4648, section 5), used without padding. It needs no escaping in a link. */
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+
+export function toBase64url(bytes: Uint8Array): string {
+  let text = '';
+  for (let index = 0; index < bytes.length; index += 3) {
+    const byteCount = Math.min(3, bytes.length - index);
+    const word = ((bytes[index] ?? 0) << 16) | ((bytes[index + 1] ?? 0) << 8) | (bytes[index + 2] ?? 0);
+    for (let sextet = 0; sextet <= byteCount; sextet++) text += ALPHABET.charAt((word >>> (18 - 6 * sextet)) & 63);
+  }
+  return text;
+}
+
+/** Decodes base64url. Rejects other characters, and strings that are not the encoding of any bytes. */
+export function fromBase64url(text: string): Result<Uint8Array, 'damaged'> {
+  const length = Math.floor((text.length * 3) / 4);
+  const bytes = new Uint8Array(length);
+  let word = 0;
+  let bits = 0;
+  let written = 0;
+  for (let index = 0; index < text.length; index++) {
+    const value = ALPHABET.indexOf(text.charAt(index));
+    if (value < 0) return fail('damaged');
+    word = ((word << 6) | value) & 0xffff;
+    bits += 6;
+    if (bits >= 8) {
+      bits -= 8;
+      bytes[written++] = (word >>> bits) & 0xff;
+    }
+  }
+  const rest = word & ((1 << bits) - 1);
+  return bits === 6 || rest !== 0 ? fail('damaged') : ok(bytes);
+}

@@ -1,0 +1,38 @@
+import { assert } from '../base/assert.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '../base/random.ts';
+import { formatAddress } from '../engine/cluster/names.ts';
+import type { ProtocolFactory, ProtocolName } from '../engine/protocols/index.ts';
+import type { LessonProtocol } from '../engine/protocols/process.ts';
+import { SCENARIO_DEFAULTS } from './schema/published.ts';
+import { type Scenario, serverCount } from './types.ts';
+
+/** The lesson protocols loaded so far. Most runs use Raft, so each is loaded only when a scenario first names it. */
+const loaded = new Map<ProtocolName, ProtocolFactory>();
+
+/** Runs whenever a lesson is loaded. The page sets it to load the lessons' texts. */
+let loadTexts = (): Promise<void> => Promise.resolve();
+
+export function setLessonTextsLoader(load: () => Promise<void>): void {
+  loadTexts = load;
+}
+
+/** Loads the scenario's lesson protocol, if it has one. Must be awaited before the scenario is converted to a spec. */
+export async function loadLesson({ lesson }: Pick<Scenario, 'lesson'>): Promise<void> {
+  if (lesson === undefined) return;
+  const load = async (): Promise<ProtocolFactory> =>
+    (await import('../engine/protocols/index.ts')).loadProtocol(lesson.protocol);
+  const [factory] = await Promise.all([loaded.get(lesson.protocol) ?? load(), loadTexts()]);
+  loaded.set(lesson.protocol, factory);
+}
+
+/** Creates the protocol that the scenario's servers run instead of Raft. Returns an empty object if there is none. */
+export function createLessonProtocol(scenario: Scenario): { readonly lesson?: LessonProtocol } {
+  const { lesson, seed = SCENARIO_DEFAULTS.seed } = scenario;
+  if (lesson === undefined) return {};
+  const factory = loaded.get(lesson.protocol);
+  assert(factory !== undefined, 'a lesson must be loaded before its scenario is run');
+  const names = Array.from({ length: serverCount(scenario) }, (_, index) => formatAddress(index + 1));
+  const draw = (address: number, nth: number): number =>
+    bitsToRange(randomBits(seed, RandomPurpose.lesson, address, 0, nth), 1, 99);
+  return { lesson: factory(lesson, names, draw) };
+}

@@ -1,0 +1,233 @@
+import type { QuestionArguments } from '../../analysis/driver/instructions.ts';
+import type { Captures } from './captures.ts';
+import { ENTRIES, forEachSubject, type LineDefinition, TERM } from './line-definition.ts';
+
+function getClaim({ mood, isNegated }: Captures): boolean | null {
+  return mood === 'statement' ? !isNegated : null;
+}
+
+const ROLE = '[a] (leader <leader>|follower <follower>|candidate <candidate>)';
+const IS_NOT = "(be [still] not|isn't|aren't|be no longer)";
+const HAVE = '[still] (has|have|hold|store|contain|keep)';
+const IN_LOG = '[in (its|their) log] [yet|anymore]';
+const GONE = '(lost|overwritten|gone|discarded)';
+const WHO = '(who|which (server|node))';
+const WHAT_IS = "(what be|what's|show)";
+/** "A's", or "A." as in a condition. */
+const OWNER = '{server} [~.]';
+const CURRENT_TERM = '([current] term|~currentterm|~current_term)';
+const WIN_NEXT = '(win [[an] [next] election]|become [next|new] leader|(be|get) elected [leader])';
+/** "Will A still be leader?" is not about an election. */
+const BE_NEXT_LEADER = 'be [next|new] leader';
+const CAN_WIN = `[still] (${WIN_NEXT}|${BE_NEXT_LEADER})`;
+
+/** The part of the table of lines that checks or asks something. */
+export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineDefinition<Kind> } = {
+  isCommitted: {
+    examples: ['x=1 is committed', 'x=1 is not committed', 'is x=1 committed?'],
+    meaning:
+      'Checks whether it is committed, even if no server knows that. Starting logs may leave that undecided, and then a check shows → instead of ✓.',
+    forms: [
+      {
+        spellings: [
+          `[expect] ${ENTRIES} be [still] (committed|(not [yet] committed [yet]|uncommitted) <not>)`,
+          `be ${ENTRIES} [still] committed [yet] <question>`,
+        ],
+        toInstructions: (captures) => [{ kind: 'isCommitted', entries: captures.entries, claim: getClaim(captures) }],
+      },
+    ],
+  },
+  hasEntry: {
+    examples: ['B has x=1', 'B does not have x=1', 'does B have x=1?'],
+    meaning: "Checks B's log and snapshot, even if B has crashed.",
+    forms: [
+      {
+        spellings: [
+          `[expect] {subjects} [log] ${HAVE} {entries} ${IN_LOG}`,
+          `[expect] {subjects} [log] [still] ((do not|doesn't|don't|no longer) ${HAVE}|lack|be missing) {entries} ${IN_LOG} <not>`,
+          `do {subjects} [log] ${HAVE} {entries} ${IN_LOG} <question>`,
+        ],
+        toInstructions: forEachSubject((server, captures) => ({
+          kind: 'hasEntry',
+          server,
+          entries: captures.entries,
+          claim: getClaim(captures),
+        })),
+      },
+    ],
+  },
+  isLost: {
+    examples: ['x=1 is lost', 'x=1 is not lost', 'who has x=1?'],
+    meaning: 'Checks who has the entry. If no server has it, it counts as lost (overwritten).',
+    forms: [
+      {
+        spellings: [
+          `[expect] {entries} (be ${GONE}|${IS_NOT} ${GONE} <not>)`,
+          `(nobody|no (server|node)) ${HAVE} {entries}`,
+        ],
+        toInstructions: (captures) => [{ kind: 'isLost', entries: captures.entries, claim: getClaim(captures) }],
+      },
+      {
+        spellings: [`${WHO} ${HAVE} {entries} <question>`],
+        toInstructions: ({ entries }) => [{ kind: 'isLost', entries, claim: null, asksWho: true }],
+      },
+    ],
+  },
+  hasRole: {
+    examples: ['A is still leader', 'A is a follower', 'A is not leader', 'is A leader?'],
+    meaning:
+      "Checks A's own view of its role. A plain `A is leader`, `A was leader` or `A is a candidate` is a step, and means `becomes`.",
+    forms: [
+      {
+        spellings: [
+          `[expect] {subjects} ((be still|remain|stay) ${ROLE}|${IS_NOT} ${ROLE} [anymore] <not>|be [a] follower <follower>) ${TERM}`,
+          `(be {servers} [still]|do {servers} (remain|stay)) ${ROLE} ${TERM} <question>`,
+          `${WHAT_IS} (${OWNER} (role|state)|(role|state) of {servers}) <question>`,
+        ],
+        toInstructions: forEachSubject((server, captures) => ({
+          kind: 'hasRole',
+          server,
+          role: captures.role,
+          term: captures.term,
+          claim: getClaim(captures),
+        })),
+      },
+    ],
+  },
+  whoLeads: {
+    examples: ['who is leader?'],
+    meaning: 'Names every running leader, with its term.',
+    forms: [
+      {
+        spellings: [`((${WHO} be|who's) [current] leader|who lead) <question>`],
+        toInstructions: () => [{ kind: 'whoLeads', asksIfAny: false }],
+      },
+      { spellings: ['be there a leader <question>'], toInstructions: () => [{ kind: 'whoLeads', asksIfAny: true }] },
+    ],
+  },
+  hasTerm: {
+    examples: ['A is in term 2', "what is A's term?"],
+    meaning: "Checks A's term.",
+    forms: [
+      {
+        spellings: [
+          '[expect] {subjects} ((be [still]|remain|stay) (in|at) term|[current] term be [still]) {term}',
+          `(${WHAT_IS} (${OWNER} ${CURRENT_TERM}|${CURRENT_TERM} of {servers})|what term be {server} in|be {servers} [still] in term {term}) <question>`,
+        ],
+        toInstructions: forEachSubject((server, captures) => ({
+          kind: 'hasTerm',
+          server,
+          term: captures.term,
+          claim: getClaim(captures),
+        })),
+      },
+    ],
+  },
+  showLog: {
+    examples: ["what is A's log?"],
+    meaning: "Lists A's entries with their terms.",
+    forms: [
+      {
+        spellings: [`${WHAT_IS} [in] (${OWNER} log|log of {servers}) <question>`],
+        toInstructions: forEachSubject((server) => ({ kind: 'showLog', server })),
+      },
+    ],
+  },
+  showVariable: {
+    examples: ["what is A's commit index?", "what is B's votedFor?", "what is A's matchIndex for B?"],
+    meaning:
+      "Reports any of a server's fields in [conditions](scenario-format.md#conditions), except `disk` and `machine`. You can also write `voted for` or `A.matchIndex[B]`. Without a follower, `nextIndex` and `matchIndex` are given for each.",
+    forms: [
+      {
+        spellings: [
+          `${WHAT_IS} (${OWNER} {variable}|{variable} of {servers}) <question>`,
+          `${WHAT_IS} ${OWNER} {followerVariable} [for|of] {others} <question>`,
+        ],
+        toInstructions: forEachSubject((server, { variable, others }) => ({
+          kind: 'showVariable',
+          server,
+          variable,
+          others,
+        })),
+      },
+    ],
+  },
+  expect: {
+    examples: ['expect B.commitIndex == 2'],
+    meaning:
+      'Checks a [condition](scenario-format.md#conditions) on the state. If it is false, the verdict gives the values that it compares.',
+    // The rest of the line is in the condition language, which has its own parser.
+    forms: [],
+  },
+  listSafe: {
+    examples: ['which entries are safe?'],
+    meaning: 'Gives the verdict on every entry.',
+    forms: [{ spellings: ['(which|what) entries be ~safe <question>'], toInstructions: () => [{ kind: 'listSafe' }] }],
+  },
+  listCommitted: {
+    examples: ['which entries are committed?'],
+    meaning: 'Lists the committed entries, and those of the starting logs that may be.',
+    forms: [
+      {
+        spellings: ['(which|what) entries be committed <question>'],
+        toInstructions: () => [{ kind: 'listCommitted' }],
+      },
+    ],
+  },
+  whoCanWin: {
+    examples: ['who can win?'],
+    meaning:
+      'Tries an election for each server in a copy of the run. After a crash or a cut, it also says who could win with all servers back.',
+    forms: [
+      {
+        spellings: [`${WHO} (can|could|will|would) ${CAN_WIN} <question>`],
+        toInstructions: () => [{ kind: 'whoCanWin' }],
+        adverbs: ['later'],
+      },
+    ],
+  },
+  canWin: {
+    examples: ['can A win?'],
+    meaning: 'Tries an election for one server, and says who votes for it or why it loses.',
+    forms: [
+      {
+        spellings: [
+          `(can|could) {server} ${CAN_WIN} <question>`,
+          `(will|would) {server} ([still] ${WIN_NEXT}|be (next|new) leader) <question>`,
+        ],
+        toInstructions: forEachSubject((server) => ({ kind: 'canWin', server })),
+        adverbs: ['later'],
+      },
+      {
+        spellings: ['(will|would) {server} be leader <question>'],
+        toInstructions: forEachSubject((server) => ({ kind: 'canWin', server, readsAsState: true })),
+        adverbs: ['later'],
+      },
+      {
+        spellings: [`does {server} ([still] ${WIN_NEXT}|${BE_NEXT_LEADER}) <question>`],
+        toInstructions: forEachSubject((server) => ({ kind: 'canWin', server, meansOpenElection: true })),
+        adverbs: ['later'],
+      },
+    ],
+  },
+  canBeLost: {
+    examples: ['can x=1 be lost?', 'is x=1 safe?', 'what can happen to x=1?'],
+    meaning:
+      'Says whether the entry is [safe, open, doomed or lost](limits.md#what-becomes-of-an-entry). For an open one, it gives the lines of two endings.',
+    forms: [
+      {
+        spellings: [
+          `(can|could) ${ENTRIES} [still] (be|get) (lost|overwritten) <question>`,
+          `be ${ENTRIES} [still] ~safe <question>`,
+          `what (can|could) ~happen to ${ENTRIES} <question>`,
+        ],
+        toInstructions: ({ entries }) => [{ kind: 'canBeLost', entries, asksIfLost: false }],
+        adverbs: ['later'],
+      },
+      {
+        spellings: [`be ${ENTRIES} (lost|overwritten) <question>`],
+        toInstructions: ({ entries }) => [{ kind: 'canBeLost', entries, asksIfLost: true }],
+      },
+    ],
+  },
+};

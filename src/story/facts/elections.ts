@@ -1,0 +1,144 @@
+import { getRaftState, listRaftStates } from '../../engine/cluster/hosts.ts';
+import type { ClusterSpec } from '../../engine/cluster/types.ts';
+import { countVotersAmong, majority } from '../../raft/configuration.ts';
+import type { PreVoteRequest, RequestVoteRequest } from '../../raft/messages.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import { getRequestOutcome } from '../exchanges.ts';
+import { findObjection, isRefusal, isSplitVote, listPossibleVoters, type Objection } from '../reasons.ts';
+import {
+  changesTermOrRole,
+  findFact,
+  getReceived,
+  getServerStates,
+  type StoryStep,
+  startsElection,
+  startsPreVote,
+  stepsDown,
+  winsElection,
+} from '../story-step.ts';
+import type { Statement, StatementOf } from './types.ts';
+
+export function getVoteRequest(step: StoryStep): RequestVoteRequest | PreVoteRequest | null {
+  const message = getReceived(step)?.message;
+  return message?.type === 'RequestVoteRequest' || message?.type === 'PreVoteRequest' ? message : null;
+}
+
+/** Reads that a leader steps down, or that another server becomes a follower or enters a term as one. */
+export function readNewFollower(step: StoryStep): StatementOf<'stepsDown' | 'follows'>[] {
+  const states = getServerStates(step);
+  if (states === null || !changesTermOrRole(step)) return [];
+  const { was, is } = states;
+  const term = is.currentTerm;
+
+  if (!stepsDown(step)) {
+    const wasCandidate = was.role === 'candidate' && is.leaderId !== null;
+    const refuser = findRefuser(step);
+    return is.role === 'follower' ? [{ kind: 'follows', leader: is.leaderId, term, wasCandidate, refuser }] : [];
+  }
+
+  const sender = getReceived(step)?.from ?? null;
+  if (term > was.currentTerm && sender !== null) return [{ kind: 'stepsDown', cause: 'newerTerm', term, sender }];
+  const rule = findFact(step, 'RoleChanged')?.decision?.rule;
+  if (rule === 'checkQuorumRule') return [{ kind: 'stepsDown', cause: 'noQuorum', term, sender: null }];
+  return [{ kind: 'stepsDown', cause: rule === 'removedLeaderRule' ? 'removed' : 'other', term, sender: null }];
+}
+
+function findRefuser(step: StoryStep): number | null {
+  const reply = getReceived(step);
+  const isRefused = reply !== null && 'voteGranted' in reply.message && !reply.message.voteGranted;
+  return isRefused ? reply.from : null;
+}
+
+export function readElection(step: StoryStep, timeline: Timeline): Statement[] {
+  return [...readCampaign(step), ...readVote(step, timeline.spec), ...readDeadlock(step, timeline), ...readWin(step)];
+}
+
+function readCampaign(step: StoryStep): Statement[] {
+  const server = getRaftState(step.after);
+  const isPreVote = !startsElection(step);
+  if (server === null || (isPreVote && !startsPreVote(step))) return [];
+
+  const campaign: Statement = { kind: 'campaigns', term: server.currentTerm + (isPreVote ? 1 : 0), isPreVote };
+  const received = getReceived(step);
+  if (received?.message.type !== 'TimeoutNowRequest') return [campaign];
+  return [{ kind: 'toldToTakeOver', leader: received.from }, campaign];
+}
+
+/** Raft's objection explains a refusal only if the vote rule in use makes the same check. */
+function explainRefusal(step: StoryStep, { rules, broken }: ClusterSpec): Objection | null {
+  const objection = findObjection(step);
+  if (objection === null || getVoteRequest(step)?.type !== 'RequestVoteRequest') return objection;
+
+  const { kind } = objection;
+  if (rules?.vote !== undefined && (kind === 'olderLog' || kind === 'shorterLog')) return null;
+  if (broken.includes('longerLogWins') && kind === 'olderLog') return null;
+
+  const ignoresOwnVote = broken.includes('voteTwice') && getRaftState(step.before)?.role === 'follower';
+  return ignoresOwnVote && (kind === 'voted' || kind === 'votedForItself') ? null : objection;
+}
+
+function readVote(step: StoryStep, spec: ClusterSpec): Statement[] {
+  const request = getVoteRequest(step);
+  const voter = getRaftState(step.before);
+  if (request === null || voter === null) return [];
+
+  const candidate = request.candidateId;
+  const outcome = getRequestOutcome(step);
+  if (isRefusal(step))
+    return [{ kind: 'refuses', candidate, isIgnored: outcome !== 'refused', objection: explainRefusal(step, spec) }];
+  if (outcome !== 'accepted') return [];
+
+  const isPreVote = request.type === 'PreVoteRequest';
+  const isRepeated = !isPreVote && voter.currentTerm === request.term && voter.votedFor === candidate;
+  return [{ kind: 'votes', candidate, isPreVote, isRepeated }];
+}
+
+/** Under other rules, a server may vote twice or win without a majority. */
+function hasRaftElections({ rules, broken }: ClusterSpec): boolean {
+  return broken.length === 0 && (rules?.vote ?? rules?.win ?? rules?.stepDown) === undefined;
+}
+
+/** Reads that the step splits the vote, or leaves a candidate with all the votes that it can get. */
+function readDeadlock(step: StoryStep, { spec, laneChanges }: Timeline): Statement[] {
+  const states = getServerStates(step);
+  if (states === null || !hasRaftElections(spec)) return [];
+  const { was, is } = states;
+  const { configuration, currentTerm: term } = is;
+  // One count does not describe the two majorities of a joint configuration.
+  if (configuration.old !== null || configuration.voters.length === 0) return [];
+  const needed = majority(configuration);
+
+  if (startsElection(step) || getVoteRequest(step) !== null) {
+    const hosts = step.hosts.map((host) => (host.address === step.host ? (step.before ?? host) : host));
+    const splits = isSplitVote(step, term) && !isSplitVote({ ...step, hosts }, term);
+    if (!splits) return [];
+
+    const win = laneChanges.find(
+      (change) => change.step < step.step && change.role === 'leader' && change.term === term,
+    );
+    if (win !== undefined) return [{ kind: 'alreadyWon', term, winner: win.address }];
+    // An entry of the term shows that it was won before the run began.
+    return listRaftStates(step).some(({ log }) => log.lastTerm === term) ? [] : [{ kind: 'splitVote', term, needed }];
+  }
+
+  if (was.role !== 'candidate' || is.role !== 'candidate' || getReceived(step) === null) return [];
+  const votes = countVotersAmong(configuration.voters, is.votesGranted);
+  const possible = countVotersAmong(configuration.voters, listPossibleVoters(step, is.id, term));
+  const isLastVote = is.votesGranted.length > was.votesGranted.length && votes === possible;
+  return isLastVote && votes < needed && !isSplitVote(step, term) ? [{ kind: 'tooFewVotes', votes, needed }] : [];
+}
+
+function readWin(step: StoryStep): Statement[] {
+  const states = getServerStates(step);
+  if (states === null || !winsElection(step)) return [];
+
+  const win: Statement = {
+    kind: 'wins',
+    term: states.is.currentTerm,
+    lastTerm: states.was.log.lastTerm,
+    outranked: [],
+  };
+  const received = getReceived(step);
+  if (received?.message.type !== 'RequestVoteResponse' || !received.message.voteGranted) return [win];
+  return [{ kind: 'decidingVote', voter: received.from }, win];
+}

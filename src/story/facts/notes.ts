@@ -1,0 +1,174 @@
+import { findBrokenRulesAffectingStep } from '../../analysis/broken-rules/broken-rule-effects.ts';
+import { groupBy } from '../../base/arrays.ts';
+import type { TaggedUnion } from '../../base/variants.ts';
+import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import { getRaftState } from '../../engine/cluster/hosts.ts';
+import type { InvariantName, Violation } from '../../engine/safety/invariants.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { type Decision, evaluate } from '../../raft/rules.ts';
+import { isAgainstRaft, listDecisionsAt } from '../../timeline/decisions.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import { type CustomDeviation, findCustomDeviation, type RuleSources } from '../custom-rules.ts';
+import { findCommittedPart, findObjection, isRefusal, type Objection } from '../reasons.ts';
+import { type EntrySpan, findFact, getLogChange, getReceived, type StoryStep } from '../story-step.ts';
+import type { CopyCount } from './types.ts';
+
+interface Remarks {
+  raftAgrees: object;
+  raftRefuses: { isVote: boolean; sender: Address | null; objection: Objection | null };
+  raftWaits: { votes: number; voters: number };
+  raftKeeps: { entries: EntrySpan };
+  raftCommit: { commits: boolean; entries: EntrySpan; entryTerm: number; currentTerm: number; count: CopyCount };
+  raftCommitIndex: { index: number; allowed: number };
+  /** What a custom rule says, and what Raft's rule says for the same inputs. */
+  customAnswer: { deviation: CustomDeviation };
+  raftAnswer: { deviation: CustomDeviation };
+  brokenRule: { rule: BrokenRuleName };
+  /** `rule` is null if it is secret or unknown. */
+  deviates: { rule: Decision['rule'] | null };
+  losesCommitted: { entries: EntrySpan };
+  /** `isRestated`: the note before it has already said what the server did. */
+  violation: { violation: Violation; isRestated: boolean };
+}
+
+type Remark = TaggedUnion<'kind', Remarks>;
+
+/** A fact that is shown in red: how a step goes against Raft, or the harm that it does. */
+export type StoryNote = Remark & { readonly step: StoryStep };
+
+/** The five properties of the paper's figure 3, and what clients rely on. */
+const GUARANTEES: ReadonlySet<InvariantName> = new Set<InvariantName>([
+  ...(['electionSafety', 'leaderAppendOnly', 'logMatching', 'leaderCompleteness', 'stateMachineSafety'] as const),
+  ...(['linearizability', 'exactlyOnce', 'acknowledgedStays'] as const),
+]);
+
+/** Returns the notes on some steps, in their order. With the sources of the custom rules, notes quote those. */
+export function listNotes(steps: readonly StoryStep[], timeline: Timeline, rules?: RuleSources): StoryNote[] {
+  const isExplained = steps.some((step) => readLoss(step, timeline).length + readDecisions(step, timeline).length > 0);
+  const violations = steps.flatMap((step) => step.violations);
+  const told = [...selectViolations(violations, isExplained), ...selectFirstViolations(violations, timeline)];
+
+  return steps.flatMap((step) => {
+    const remarks = [...readCauses(step, timeline, rules), ...readLoss(step, timeline)];
+    const isSecondVote = remarks.some((remark) => remark.kind === 'raftRefuses' && remark.objection?.kind === 'voted');
+    for (const violation of step.violations.filter((each) => told.includes(each)))
+      remarks.push({
+        kind: 'violation',
+        violation,
+        isRestated: isSecondVote && violation.invariant === 'termsAndVotes',
+      });
+    return remarks.map((remark) => ({ ...remark, step }));
+  });
+}
+
+/** No invariant that the run violates goes unmentioned: the steps that violate it first say so, once for each server. */
+function selectFirstViolations(violations: readonly Violation[], timeline: Timeline): Violation[] {
+  return groupBy(violations, ({ invariant }) => invariant)
+    .filter(([first]) => timeline.violations.find(({ invariant }) => invariant === first.invariant) === first)
+    .flatMap((group) => groupBy(group, ({ servers }) => servers[0]).map(([first]) => first));
+}
+
+/** An invariant that is no guarantee mostly restates the mistake or the loss, so it is repeated only to fill a gap. */
+function selectViolations(violations: readonly Violation[], isExplained: boolean): Violation[] {
+  const lacksCommitted = violations.some(({ invariant }) => invariant === 'leaderCompleteness');
+  const harm = violations.filter(
+    ({ invariant }) => GUARANTEES.has(invariant) && !(lacksCommitted && invariant === 'acknowledgedStays'),
+  );
+  if (harm.length === 0 && !isExplained) return violations.slice(0, 1);
+  return groupBy(harm, ({ invariant }) => invariant).map(([first]) => first);
+}
+
+function readLoss(step: StoryStep, timeline: Timeline): Remark[] {
+  const { removed } = getLogChange(step);
+  // A crash may lose a copy that was not on disk yet, which Raft allows for.
+  const entries = removed !== null && step.after?.up === true ? findCommittedPart(timeline, step.step, removed) : null;
+  return entries === null ? [] : [{ kind: 'losesCommitted', entries }];
+}
+
+/** What a custom rule compared comes first, and then what Raft would have done. */
+function readCauses(step: StoryStep, timeline: Timeline, rules: RuleSources | undefined): Remark[] {
+  if (!step.isDeviation) return [];
+  const decisions = readDecisions(step, timeline);
+  const deviation = rules === undefined ? null : findCustomDeviation(timeline, step.step, rules);
+  if (deviation === null) return decisions.length > 0 ? decisions : readRules(step, timeline);
+
+  const instead: Remark[] = decisions.length > 0 ? decisions : [{ kind: 'raftAnswer', deviation }];
+  return [{ kind: 'customAnswer', deviation }, ...instead];
+}
+
+/** A broken rule may also give Raft's answer for other values than Raft would compare. */
+function isOverruled(decision: Decision): boolean {
+  return decision.brokenBy !== undefined || isAgainstRaft(decision);
+}
+
+function listOverruledDecisions({ facts }: StoryStep): Decision[] {
+  return facts.flatMap((fact) => ('decision' in fact ? [fact.decision] : [])).filter(isOverruled);
+}
+
+function readRules(step: StoryStep, timeline: Timeline): Remark[] {
+  const broken = findBrokenRulesAffectingStep(timeline, step.step);
+  if (broken.length > 0) return broken.map((rule) => ({ kind: 'brokenRule', rule }));
+  if (timeline.spec.secret === true) return [{ kind: 'deviates', rule: null }];
+
+  // A rule that wrongly says no may leave no event.
+  const traced = listOverruledDecisions(step);
+  const asked = traced.length > 0 ? traced : listDecisionsAt(timeline, step.step).map(({ decision }) => decision);
+  return [{ kind: 'deviates', rule: asked.find(isOverruled)?.rule ?? null }];
+}
+
+/** In a lab, finding the broken rule is the student's task. */
+function readDecisions(step: StoryStep, { spec }: Timeline): Remark[] {
+  if (!step.isDeviation || spec.secret === true) return [];
+  return listOverruledDecisions(step).flatMap((decision) => readDecision(decision, step) ?? []);
+}
+
+function readDecision(decision: Decision, step: StoryStep): Remark | null {
+  const { rule, values, outcome } = decision;
+
+  switch (rule) {
+    case 'voteRule':
+    case 'preVoteRule':
+    case 'logMatchingCheck':
+      return evaluate(rule, values) === outcome ? null : readAnswer(decision, step);
+    case 'electionRule':
+      if (!outcome || evaluate(rule, values) || 'oldVoters' in values) return null;
+      return { kind: 'raftWaits', votes: values.votes, voters: values.voters };
+    case 'conflictRule': {
+      const { removed } = getLogChange(step);
+      if (removed === null || evaluate(rule, values)) return null;
+      // Raft would still remove a later entry that really conflicts.
+      const isKept = findFact(step, 'LogTruncated')?.fromIndex === removed.first && values.newTerm === null;
+      return isKept ? { kind: 'raftKeeps', entries: { ...removed, last: removed.first } } : null;
+    }
+    case 'commitRule':
+      return readCommit(decision, step);
+    case 'followerCommitRule': {
+      const index = getRaftState(step.after)?.commitIndex ?? 0;
+      const allowed = Math.max(values.commitIndex, Math.min(values.leaderCommit, values.lastNewIndex));
+      return index === allowed ? null : { kind: 'raftCommitIndex', index, allowed };
+    }
+    default:
+      return null;
+  }
+}
+
+function readAnswer({ rule, outcome }: Decision, step: StoryStep): Remark | null {
+  if (!outcome) return isRefusal(step) ? { kind: 'raftAgrees' } : null;
+  const sender = getReceived(step)?.from ?? null;
+  return { kind: 'raftRefuses', isVote: rule !== 'logMatchingCheck', sender, objection: findObjection(step) };
+}
+
+function readCommit({ rule, values, outcome }: Decision<'commitRule'>, step: StoryStep): Remark | null {
+  const leader = getRaftState(step.after);
+  if (leader === null || evaluate(rule, values) === outcome || 'oldVoters' in values) return null;
+
+  const index = values.index;
+  return {
+    kind: 'raftCommit',
+    commits: !outcome,
+    entries: { log: leader.log, first: index, last: index },
+    entryTerm: values.entryTerm,
+    currentTerm: leader.currentTerm,
+    count: { stored: values.stored, voters: values.voters },
+  };
+}

@@ -1,0 +1,154 @@
+import type { TaggedUnion } from '../../base/variants.ts';
+import type { Fact, FinishedOperation, WireMessage } from '../../engine/cluster/types.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import type { Operation } from '../../raft/command.ts';
+import type { Configuration } from '../../raft/configuration.ts';
+import type { Objection } from '../reasons.ts';
+import type { EntrySpan, FactOf, SenderChange, StoryStep } from '../story-step.ts';
+
+/** What a story can say. Unless a comment names another subject, a statement is about the host that takes the step. */
+export type Statement = TaggedUnion<
+  'kind',
+  FaultStatements & ElectionStatements & LogStatements & MessageStatements & ClientStatements & DetailStatements
+>;
+
+export type StatementOf<Kind extends Statement['kind']> = Extract<Statement, { readonly kind: Kind }>;
+
+/** When a statement became true, and of whom. */
+export interface Occurrence {
+  /** In ascending order. There are several if several hosts do the same. */
+  readonly steps: readonly [StoryStep, ...StoryStep[]];
+  readonly hosts: readonly Address[];
+}
+
+export type StoryFact = Statement & Occurrence;
+
+interface FaultStatements {
+  hostFault: { type: 'Crashed' | 'Restarted' | 'Paused' | 'Resumed' | 'Joined' | 'DiskWiped' };
+  unwritten: { entries: EntrySpan };
+  partition: { groups: readonly (readonly Address[])[] };
+  healed: object;
+  links: {
+    change: 'cut' | 'cutOff' | 'cutOneWay' | 'restored' | 'restoredOneWay';
+    from: Address;
+    others: readonly Address[];
+  };
+  linksChanged: { count: number };
+  edited: { edits: readonly FactOf<'EditedByHand'>['edit'][] };
+  /** An event of the trace that the story tells in the trace's words. */
+  event: { event: Fact };
+}
+
+interface ElectionStatements {
+  toldToTakeOver: { leader: Address };
+  campaigns: { term: number; isPreVote: boolean };
+  votes: { candidate: Address; isPreVote: boolean; isRepeated: boolean };
+  refuses: { candidate: Address; isIgnored: boolean; objection: Objection | null };
+  /** The candidate has all the votes that it can reach. */
+  tooFewVotes: { votes: number; needed: number };
+  splitVote: { term: number; needed: number };
+  /** Rivals compete for a term whose winner has crashed or stepped down. */
+  alreadyWon: { term: number; winner: Address };
+  decidingVote: { voter: Address };
+  /** `outranked` are voters whose logs are at least as long as the winner's, but end before its `lastTerm`. */
+  wins: { term: number; lastTerm: number; outranked: readonly Address[] };
+  stepsDown: { cause: 'newerTerm' | 'noQuorum' | 'removed' | 'other'; term: number; sender: Address | null };
+  /** `refuser` is the server whose refusal carried the new term. */
+  follows: { leader: Address | null; term: number; wasCandidate: boolean; refuser: Address | null };
+}
+
+export interface CopyCount {
+  readonly stored: number;
+  readonly voters: number;
+}
+
+interface LogStatements {
+  appends: { entries: EntrySpan; isElectionNoOp: boolean };
+  stores: { leader: Address; entries: EntrySpan; senderChange: SenderChange | null };
+  erases: {
+    entries: EntrySpan;
+    replacement: { readonly leader: Address; readonly entries: EntrySpan } | null;
+    senderChange: SenderChange | null;
+    /** False also where it cannot be known. */
+    wasUncommitted: boolean;
+  };
+  /** The last copy of a command is erased while its client still waits for the answer. */
+  leavesClientWaiting: { client: Address; operations: readonly Operation[] };
+  /** A follower acknowledges entries that it already has. With `isRetry`, the leader asks again within the row. */
+  acknowledgesCopy: { leader: Address; entries: EntrySpan; isRetry: boolean };
+  /** `inherited` are entries of older terms that are committed by the leader's own `entries`. */
+  commits: { entries: EntrySpan; inherited: EntrySpan | null; wasInheritedCommitted: boolean; count: CopyCount | null };
+  /** A majority stores the entry, and the leader leaves its commitIndex below it. */
+  withholdsCommit: { entries: EntrySpan; stored: number; term: number; cause: 'oldTerm' | 'cannotKnow' | 'rule' };
+  /** Every server that the leader can reach has acknowledged the entry. */
+  tooFewCopies: { entries: EntrySpan; count: CopyCount };
+  rejects: { leader: Address; message: WireMessage; entries: EntrySpan | null; objection: Objection | null };
+  /** Stands for rejections that name different mismatches. */
+  mismatches: { leader: Address };
+  receivesSnapshot: { leader: Address };
+  /** With `hasConflict`, the log had another entry at `index`, so none of it is kept. */
+  installs: { leader: Address; index: number; hasConflict: boolean };
+  takesSnapshot: { index: number };
+  discards: { index: number };
+  restoresConfiguration: { configuration: Configuration };
+}
+
+export type DeliveryKind =
+  | 'punctual'
+  | 'late'
+  | 'repeated'
+  | 'queued'
+  | 'resent'
+  | 'afterWin'
+  | 'earlier'
+  | SenderChange;
+
+/** These are about a message's receiver. */
+interface MessageStatements {
+  receives: { from: Address; message: WireMessage; manner: DeliveryKind };
+  lost: { from: Address; message: WireMessage; isReceiverDown: boolean };
+  /** About the reply's sender. */
+  replyLost: { to: Address };
+  delayed: { from: Address; message: WireMessage };
+  duplicated: { from: Address; message: WireMessage };
+  shortened: { from: Address; entries: EntrySpan | null };
+  snapshotCovers: { index: number };
+  keeps: { entries: EntrySpan };
+  alreadyStores: { entries: EntrySpan };
+  countsReply: object;
+  unaffected: { cause: 'alreadyCounted' | 'oldTerm' | 'electionOver' | 'other' };
+}
+
+interface ClientStatements {
+  sends: { server: Address; operations: readonly Operation[]; isRetry: boolean };
+  cannotSend: { client: Address; operations: readonly Operation[]; cause: 'noLeader' | 'noSession' };
+  receivesCommand: { client: Address; operations: readonly Operation[] };
+  asksForSession: { client: Address; server: Address; isRenewal: boolean };
+  turnsAway: { status: 'redirect' | 'refused' | 'transferring'; leader: Address | null };
+  askedForReadIndex: { follower: Address };
+  confirmsLeader: { leader: Address };
+  /** A round of heartbeats has confirmed the leader, by the step in which a read is served. */
+  roundConfirmed: { leader: Address; round: number; followers: readonly Address[] };
+  /** A `forwarded` read is served by a follower, with a readIndex from its leader. */
+  servesRead: { method: 'readIndex' | 'lease' | 'local' | 'forwarded' };
+  answers: { client: Address };
+  /** `result` is null unless it is news: that of a read, an addition or a failed command. */
+  finishes: Pick<FinishedOperation, 'outcome' | 'result'> & {
+    operations: readonly Operation[];
+    isRead: boolean;
+    isTimeout?: boolean;
+    /** When a read was sent, if it could be taken for another one. */
+    sent?: Pick<StoryStep, 'atUs' | 'scriptLine'>;
+  };
+}
+
+/** Changes that are routine under Raft, and may be the whole point where a step goes wrong. */
+interface DetailStatements {
+  losesInCrash: { entries: EntrySpan };
+  acceptsHeartbeat: { leader: Address };
+  forgetsVote: { term: number };
+  movesCommitIndex: { before: number; index: number };
+  acknowledges: { index: number };
+  movesMatchIndex: { follower: Address; index: number };
+  answersEarly: { client: Address };
+}

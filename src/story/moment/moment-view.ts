@@ -1,0 +1,132 @@
+import { findMajorities, NO_MAJORITIES } from '../../analysis/majorities/majorities.ts';
+import type { Majorities } from '../../analysis/majorities/types.ts';
+import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
+import { parseAddressOrThrow } from '../../engine/cluster/names.ts';
+import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
+import { isSameMessage } from '../../engine/simulation/choice.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import type { EmphasisJson, FocusJson, StopJson } from '../../scenario/types.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import { findRecentSteps, type RecentSteps } from '../recent-steps.ts';
+import { findTrail, NO_TRAIL, type Trail } from '../trail.ts';
+import { listDecidingMessages, listDelivered } from './deciding-messages.ts';
+import { findSubject, findSubjectCandidate, getAnswerFocus, getEmphasis, type Subject, type Topic } from './subject.ts';
+
+/** A moment of a run, and the way in which it is being read. */
+export interface MomentViewInput {
+  readonly timeline: Timeline;
+  readonly step: number;
+  readonly stops: readonly StopJson[];
+  readonly hidden: HiddenValues;
+  /** By default, the stop or answer at this step, or else the story. */
+  readonly topic?: Topic | undefined;
+  /** The look of cells that the scene asks for. Neutral cells have no tallies of copies. */
+  readonly table?: Pick<FocusJson, 'cells'> | undefined;
+  /** A moving picture has no marks of past events, which would flicker. */
+  readonly isMoving?: boolean;
+  /** Leaves out elections that are only possible, which a scene may be about to ask for. */
+  readonly omitsPossible?: boolean;
+}
+
+/** What a moment shows besides the state. The page, the article and the exports all draw this. */
+export interface MomentView extends Pick<MomentViewInput, 'timeline' | 'step' | 'hidden'> {
+  readonly topic: Topic;
+  readonly isMoving: boolean;
+  /** What the scene asks for. An open question has none of it, since it could give the answer away. */
+  readonly emphasis: EmphasisJson;
+  /** Without a subject, nothing has the accent. */
+  readonly subject: Subject | null;
+  /** The delivered messages that have decided the subject, its event's own first. */
+  readonly messages: readonly ClusterEnvelope[];
+  readonly majorities: Majorities;
+  readonly trail: Trail;
+}
+
+export function deriveMomentView(input: MomentViewInput): MomentView {
+  const { timeline, step, hidden, isMoving = false } = input;
+  const recent = findToldSteps(input);
+  const topic = input.topic ?? getDefaultTopic(timeline, recent);
+  const subject = hidden.outcomes ? null : findSubject(timeline, step, topic, recent.sinceStep);
+
+  const view = {
+    timeline,
+    step,
+    hidden,
+    topic,
+    isMoving,
+    subject,
+    emphasis: hidden.outcomes ? {} : getEmphasis(topic),
+    majorities: chooseMajorities(input, recent, topic, subject),
+  };
+  if (isMoving || hidden.outcomes) return { ...view, messages: [], trail: NO_TRAIL };
+
+  let messages: ClusterEnvelope[] = [];
+  if (topic.kind === 'event') messages = listDelivered(timeline, step);
+  else if (subject !== null) messages = listDecidingMessages(timeline, subject, step);
+
+  // A named event may lie before the previous stop.
+  const sinceStep = subject?.namedFact === undefined ? recent.sinceStep : Math.min(recent.sinceStep, subject.step - 1);
+  const trail = findTrail(timeline, sinceStep, step);
+  return { ...view, messages, trail: topic.kind === 'run' ? trail : keepTrailOfSubject(trail, { ...view, messages }) };
+}
+
+function findToldSteps({ timeline, step, stops, topic }: MomentViewInput): RecentSteps {
+  if (topic?.kind === 'run') return { sinceStep: 0 };
+  // This spares fast playback the story.
+  if (topic?.kind === 'nothing' && stops.length === 0) return { sinceStep: step };
+  return findRecentSteps(timeline, stops, step);
+}
+
+function getDefaultTopic({ spec }: Timeline, { stop, isAnswer }: RecentSteps): Topic {
+  if (stop !== undefined) return { kind: isAnswer === true ? 'answer' : 'stop', stop };
+  return { kind: spec.lesson === undefined && spec.recorded === undefined ? 'story' : 'event' };
+}
+
+function chooseMajorities(
+  input: MomentViewInput,
+  { sinceStep, stop }: RecentSteps,
+  topic: Topic,
+  subject: Subject | null,
+): Majorities {
+  const { timeline, step, hidden, table, omitsPossible = false } = input;
+  // The heading of a tally names a candidate and its term.
+  if (hidden.term.length > 0) return NO_MAJORITIES;
+
+  const emphasis = getAnswerFocus(topic) ?? stop?.focus;
+  return findMajorities(timeline, step, {
+    sinceStep,
+    hidden,
+    omitsPossible,
+    requested: emphasis?.tally,
+    focused: emphasis?.servers?.map(parseAddressOrThrow),
+    omitsCopies: (stop?.focus?.cells ?? table?.cells) === 'neutral',
+    candidate: subject === null ? undefined : findSubjectCandidate(timeline, subject),
+  });
+}
+
+/**
+ * Keeps what has happened to the servers that the text is about: those of the stop's focus, or else those that the
+ * subject's messages have reached. Erased entries have no accent, and stay.
+ */
+function keepTrailOfSubject(trail: Trail, view: Pick<MomentView, 'emphasis' | 'subject' | 'messages'>): Trail {
+  const { emphasis, subject, messages } = view;
+  const focused = (emphasis.servers ?? []).map(parseAddressOrThrow);
+  const isAbout = (server: Address): boolean =>
+    focused.length > 0 ? focused.includes(server) : messages.some(({ to }) => to === server);
+  const isDeciding = (envelope: ClusterEnvelope | undefined): boolean =>
+    envelope !== undefined &&
+    (focused.includes(envelope.to) || messages.some((other) => isSameMessage(other, envelope)));
+
+  // One message can both depose a leader and overwrite its log. The story then tells of one thing at a time.
+  const mayDepose = subject?.fact === undefined || subject.fact.kind === 'stepsDown';
+  const mayResetTimer = subject?.fact === undefined || ['votes', 'follows'].includes(subject.fact.kind);
+  return {
+    ...trail,
+    searches: trail.searches.filter(({ follower }) => isAbout(follower)),
+    snapshots: trail.snapshots.filter(({ envelope }) => isDeciding(envelope)),
+    timerResets: trail.timerResets.filter(({ address }) => mayResetTimer && isAbout(address)),
+    // The label of a withheld vote names the new disk itself.
+    wiped: trail.wiped.filter((server) => subject?.namedFact?.type !== 'VoteWithheld' || server !== subject.host),
+    deposal: mayDepose && isDeciding(trail.deposal?.path.at(-1)) ? trail.deposal : null,
+  };
+}

@@ -1,0 +1,34 @@
+import { createWeakCache } from '../base/memoize.ts';
+import { isWithinScript, listScriptLines } from '../timeline/source-map.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+import { findMainFact } from './facts/row-facts.ts';
+import { findHeadline, type Headline } from './headlines.ts';
+import { listStoryRows } from './rows.ts';
+
+type NarratedFact = Pick<Headline, 'fact' | 'atUs'>;
+
+/** The text and the picture both ask at every step, so the latest answer is cached. */
+const cache = createWeakCache<Timeline, NarratedFact | null>();
+
+/**
+ * Returns the fact that is told after a step, and since when. That is the story's headline, unless a line of a script has
+ * ended since: its author has found even a single vote worth a line.
+ */
+export function findNarratedFact(timeline: Timeline, step: number): NarratedFact | null {
+  return cache(timeline, [step], () => searchNarratedFact(timeline, step));
+}
+
+function searchNarratedFact(timeline: Timeline, step: number): NarratedFact | null {
+  const headline = findHeadline(timeline, step);
+  if (!isWithinScript(timeline.spec, step)) return headline;
+
+  const ends = listScriptLines(timeline.spec).map(({ lastStep }) => lastStep);
+  const lineEnd = ends.findLast((end) => end <= step) ?? 0;
+  const lineStart = (ends.findLast((end) => end < lineEnd) ?? 0) + 1;
+  if (lineEnd === 0 || (headline?.fact.steps[0].step ?? 0) >= lineStart) return headline;
+
+  const fact = listStoryRows(timeline, lineStart, lineEnd)
+    .flatMap((row) => findMainFact(row, timeline) ?? [])
+    .findLast(({ steps: [first] }) => lineStart <= first.step && first.step <= lineEnd);
+  return fact === undefined ? headline : { fact, atUs: fact.steps[0].atUs };
+}

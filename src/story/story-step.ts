@@ -1,0 +1,198 @@
+import { clamp } from '../base/clamp.ts';
+import { formatCommand } from '../engine/cluster/command-text.ts';
+import { getRaftState } from '../engine/cluster/hosts.ts';
+import type { ClusterAction, ClusterEnvelope, ClusterHost, Fact, WireMessage } from '../engine/cluster/types.ts';
+import { firstChangedLogIndex } from '../engine/safety/change.ts';
+import type { Violation } from '../engine/safety/invariants.ts';
+import type { Address, NetworkLink } from '../engine/simulation/types.ts';
+import type { Entry, Log } from '../raft/log.ts';
+import type { Server } from '../raft/server.ts';
+
+/**
+ * One step of a run, with everything that a story says about it. Changes are read from the states before and after,
+ * not from events, because a recorded trace has only the events on which it agrees with Raft.
+ */
+export interface StoryStep {
+  readonly step: number;
+  readonly atUs: number;
+  /** The line of the run's script that the step belongs to, if any. */
+  readonly scriptLine: number | null;
+  /** The host that took the step. Null for a step of the network. */
+  readonly host: Address | null;
+  readonly before: ClusterHost | null;
+  readonly after: ClusterHost | null;
+  /** All hosts and links after the step. */
+  readonly hosts: readonly ClusterHost[];
+  readonly links: readonly NetworkLink[];
+  readonly action: ClusterAction | null;
+  readonly transit: Transit | null;
+  /** The messages that the step produced or released, including those that wait for a disk write. */
+  readonly sent: readonly { readonly to: Address; readonly message: WireMessage }[];
+  /** Empty for a step that the index shows to be quiet. */
+  readonly facts: readonly Fact[];
+  /** True if a broken, custom or forced rule made the step go differently than under Raft. */
+  readonly isDeviation: boolean;
+  /** The invariants that the step violated, and the stale reads that the settings allow. */
+  readonly violations: readonly Violation[];
+}
+
+/** What became of a message in a step. */
+export interface Transit {
+  readonly envelope: ClusterEnvelope;
+  readonly fate: 'received' | 'lost' | 'delayed' | 'duplicated' | 'shortened';
+  /** True if a later one of its type on the same link arrived first, or the message took far longer than the link does. */
+  readonly isLate: boolean;
+  /** True if it is lost to a cut that has been repaired since it was sent. */
+  readonly isLostToFormerCut?: boolean;
+  /** True if another copy of the message has arrived before. */
+  readonly isRepeat?: boolean;
+  /** True if it arrived earlier, while its receiver was frozen. */
+  readonly wasQueued?: boolean;
+  /** True if it is late or a repeat because the user has delayed or duplicated it. */
+  readonly isByUser?: boolean;
+}
+
+export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: Type }>;
+
+export function findFact<Type extends Fact['type']>({ facts }: StoryStep, type: Type): FactOf<Type> | undefined {
+  return facts.find((fact): fact is FactOf<Type> => fact.type === type);
+}
+
+/** Returns the Raft state around a step. Null unless a server took it. */
+export function getServerStates({ before, after }: StoryStep): { readonly was: Server; readonly is: Server } | null {
+  const was = getRaftState(before);
+  const is = getRaftState(after);
+  return was === null || is === null ? null : { was, is };
+}
+
+/** Returns the message that the step's host received, if any. */
+export function getReceived({ transit }: StoryStep): ClusterEnvelope | null {
+  return transit?.fate === 'received' ? transit.envelope : null;
+}
+
+/** What has become of a request's sender while the request was in flight. */
+export type SenderChange = 'crashed' | 'frozen' | 'deposed';
+
+export function getSenderChange(step: StoryStep): SenderChange | null {
+  const envelope = getReceived(step);
+  if (envelope === null || !envelope.message.type.endsWith('Request')) return null;
+  const host = step.hosts.find(({ address }) => address === envelope.from);
+  const sender = getRaftState(host);
+  if (sender === null) return null;
+  if (host?.up === false) return 'crashed';
+  if (host?.paused === true) return 'frozen';
+
+  const { message } = envelope;
+  const isFromLeader = message.type === 'AppendEntriesRequest' || message.type === 'InstallSnapshotRequest';
+  return isFromLeader && (sender.role !== 'leader' || sender.currentTerm !== message.term) ? 'deposed' : null;
+}
+
+export function isWrongStep({ isDeviation, violations }: StoryStep): boolean {
+  return isDeviation || violations.length > 0;
+}
+
+export function changesTermOrRole(step: StoryStep): boolean {
+  const states = getServerStates(step);
+  return states !== null && (states.was.currentTerm !== states.is.currentTerm || states.was.role !== states.is.role);
+}
+
+/** Returns whether the step starts an election, even one that a single server wins at once. */
+export function startsElection(step: StoryStep): boolean {
+  const states = getServerStates(step);
+  if (states === null || findFact(step, 'EditedByHand') !== undefined) return false;
+  const { was, is } = states;
+  return is.currentTerm > was.currentTerm && (is.role === 'candidate' || is.role === 'leader');
+}
+
+export function startsPreVote(step: StoryStep): boolean {
+  return getRaftState(step.after)?.role === 'pre-candidate' && findFact(step, 'RoleChanged')?.to === 'pre-candidate';
+}
+
+export function winsElection(step: StoryStep): boolean {
+  return getRaftState(step.after)?.role === 'leader' && changesTermOrRole(step);
+}
+
+/** Returns whether a running leader gives up its role. */
+export function stepsDown(step: StoryStep): boolean {
+  const states = getServerStates(step);
+  return states?.was.role === 'leader' && states.is.role !== 'leader' && step.after?.up === true;
+}
+
+/** Consecutive entries of a log, starting at index `first`. */
+export interface EntrySpan {
+  readonly log: Log;
+  readonly first: number;
+  readonly last: number;
+}
+
+export function getCarriedEntries(message: WireMessage): EntrySpan | null {
+  if (message.type !== 'AppendEntriesRequest' || message.entries.count === 0) return null;
+  const { log, first, count } = message.entries;
+  return { log, first, last: first + count - 1 };
+}
+
+/** Returns the entries that a leader commits in the step. A removed leader steps down in that same step. */
+export function getLeaderCommit(step: StoryStep): EntrySpan | null {
+  const states = getServerStates(step);
+  if (states === null) return null;
+  const { was, is } = states;
+  const leads = is.role === 'leader' || (was.role === 'leader' && was.currentTerm === is.currentTerm);
+  if (!leads || is.commitIndex <= was.commitIndex) return null;
+  // A snapshot in the same step may have discarded the entries.
+  const log = is.log.baseIndex > was.commitIndex && was.log.lastIndex >= is.commitIndex ? was.log : is.log;
+  return { log, first: was.commitIndex + 1, last: is.commitIndex };
+}
+
+/** The entries that a log lost and gained at its end. Compaction is neither. */
+export interface LogChange {
+  readonly removed: EntrySpan | null;
+  readonly added: EntrySpan | null;
+}
+
+/** Whether a new snapshot ends with another entry than the old log had at that index. */
+export function conflictsWithSnapshot(was: Log, is: Log): boolean {
+  const term = was.termAt(is.baseIndex);
+  return is.baseIndex > was.baseIndex && term !== undefined && term !== is.baseTerm;
+}
+
+/** Compares by value, because a follower may remove entries and append equal ones in one step. */
+export function compareLogs(was: Log, is: Log): LogChange {
+  let first = Math.max(firstChangedLogIndex(was, is), was.baseIndex + 1);
+  while (isSameEntry(was.entryAt(first), is.entryAt(first))) first++;
+  if (conflictsWithSnapshot(was, is)) first = is.baseIndex;
+
+  const firstAdded = clamp(first, is.baseIndex + 1, was.lastIndex + 1);
+  return {
+    removed: first <= was.lastIndex ? { log: was, first, last: was.lastIndex } : null,
+    added: firstAdded <= is.lastIndex ? { log: is, first: firstAdded, last: is.lastIndex } : null,
+  };
+}
+
+function isSameEntry(entry: Entry | undefined, other: Entry | undefined): boolean {
+  if (entry === undefined || other === undefined) return false;
+  return entry.term === other.term && formatCommand(entry.command) === formatCommand(other.command);
+}
+
+export function getLogChange(step: StoryStep): LogChange {
+  const states = getServerStates(step);
+  if (states === null || states.was.log === states.is.log) return { removed: null, added: null };
+  return compareLogs(states.was.log, states.is.log);
+}
+
+export function changesLog(step: StoryStep): boolean {
+  const states = getServerStates(step);
+  if (states === null || states.was.log === states.is.log) return false;
+  const { removed, added } = getLogChange(step);
+  return removed !== null || added !== null || states.was.log.baseIndex !== states.is.log.baseIndex;
+}
+
+const FAULT_TYPES: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
+  ...(['Crashed', 'Restarted', 'Paused', 'Resumed', 'DiskWiped', 'Joined', 'EditedByHand'] as const),
+  ...(['LinkCut', 'LinkHealed', 'Partitioned', 'NetworkHealed', 'LinkChanged'] as const),
+  ...(['ClockSet', 'ClockJumped', 'DiskChanged', 'SwitchesSet', 'TimerFrozen', 'TimerUnfrozen'] as const),
+]);
+
+/** Returns the fault or repair of a step. Wiping a running server also crashes it, so the last one counts. */
+export function findFault({ facts }: StoryStep): Fact | undefined {
+  return facts.findLast(({ type }) => FAULT_TYPES.has(type));
+}

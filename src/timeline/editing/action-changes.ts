@@ -1,0 +1,81 @@
+import { canonicalJson, type Json } from '../../base/canonical.ts';
+import type { Work } from '../../base/work.ts';
+import type { ClusterAction, ClusterPlacedAction, WireMessage } from '../../engine/cluster/types.ts';
+import type { Timeline } from '../timeline.ts';
+import { getActionTimeUs, listActionsInRunOrder } from './edit.ts';
+
+/** Compares the actions of two runs by value, so it also works for runs that were read from a link. */
+
+export interface TimedAction {
+  readonly action: ClusterAction;
+  readonly place: ClusterPlacedAction['place'];
+  /** Null if it waits for an event that has not come. */
+  readonly atUs: number | null;
+  /** Looks up the message that it acts on. */
+  readonly findMessage: () => WireMessage | undefined;
+}
+
+export interface ActionChanges {
+  readonly added: readonly TimedAction[];
+  readonly removed: readonly TimedAction[];
+  /** Whether the removed actions are the original's last ones, as after acting in the past. */
+  readonly isEndRemoved: boolean;
+}
+
+const STEPS_PER_SLICE = 200;
+/** `anchorToTime` places an action this long after the step that it followed. */
+const ANCHOR_OFFSET_US = 1;
+
+const toKey = (value: object): string => canonicalJson(value as Json);
+
+/** Plays a copy, because extending the run itself would show its future in the panes. */
+function* listTimedActions(timeline: Timeline): Work<readonly TimedAction[]> {
+  const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
+  const { actions } = run.spec;
+  const lastStep = actions.reduce((last, { place }) => Math.max(last, 'afterStep' in place ? place.afterStep : 0), 0);
+  // Each action takes a step, and several can follow the same one.
+  while (run.extendTo({ steps: lastStep + actions.length, maxSteps: STEPS_PER_SLICE }) > 0) yield;
+
+  return listActionsInRunOrder(run).flatMap((planned) => {
+    const { action, place, off } = planned.placed;
+    const findMessage = (): WireMessage | undefined => {
+      const events = planned.step !== null && 'message' in action ? run.eventsOf(planned.step) : [];
+      return events.map(({ fact }) => fact).find((fact) => 'envelope' in fact)?.envelope.message;
+    };
+    return off === true ? [] : { action, place, atUs: getActionTimeUs(run, planned), findMessage };
+  });
+}
+
+/** The time between the repetitions of an action, or null. */
+export function getRepeatIntervalUs({ place }: TimedAction): number | null {
+  return 'atUs' in place ? (place.repeat?.everyUs ?? null) : null;
+}
+
+function isAtSameMoment(a: TimedAction, b: TimedAction): boolean {
+  if (toKey(a.place) === toKey(b.place)) return true;
+  if (a.atUs === null || b.atUs === null || getRepeatIntervalUs(a) !== getRepeatIntervalUs(b)) return false;
+  return Math.abs(a.atUs - b.atUs) <= ANCHOR_OFFSET_US;
+}
+
+/** An action that was moved is both added and removed. */
+export function* findActionChanges(original: Timeline, whatIf: Timeline): Work<ActionChanges> {
+  const before = yield* listTimedActions(original);
+  const unmatched = new Map<string, TimedAction[]>();
+  for (const timed of before) {
+    const key = toKey(timed.action);
+    if (unmatched.get(key)?.push(timed) === undefined) unmatched.set(key, [timed]);
+  }
+
+  const added: TimedAction[] = [];
+  for (const timed of yield* listTimedActions(whatIf)) {
+    const twins = unmatched.get(toKey(timed.action)) ?? [];
+    const index = twins.findIndex((twin) => isAtSameMoment(twin, timed));
+    if (index < 0) added.push(timed);
+    else twins.splice(index, 1);
+    yield;
+  }
+
+  const left = new Set([...unmatched.values()].flat());
+  const removed = before.filter((timed) => left.has(timed));
+  return { added, removed, isEndRemoved: removed.length > 0 && before.at(-removed.length) === removed[0] };
+}

@@ -1,0 +1,95 @@
+import type { Work } from '../../base/work.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage } from '../../engine/cluster/types.ts';
+import type { Timeline } from '../timeline.ts';
+import { getFirstStepByAction } from './edit.ts';
+
+/** An action that an edited run has kept, but that does not do there what it did in the original. */
+export interface LapsedAction {
+  readonly action: ClusterAction;
+  /** The message that the action affected in the original run, if any. */
+  readonly message: WireMessage | null;
+  /** Why the action does nothing, or the message of another kind that it affects instead. */
+  readonly instead:
+    | { readonly ignored: string }
+    | { readonly message: WireMessage }
+    /** The run lacks the event that the action waits for, or the cluster is not the one that it names. */
+    | { readonly lacks: 'event' | 'hosts' };
+}
+
+/** Lists the lapsed actions among those that both runs have reached. The runs share their actions by identity. */
+export function* findLapsedActions(original: Timeline, edited: Timeline, sharedStep = 0): Work<LapsedAction[]> {
+  const originalSteps = getFirstStepByAction(original);
+  const editedSteps = getFirstStepByAction(edited);
+  const lapsed: LapsedAction[] = [];
+
+  for (const [action, step] of [...editedSteps].sort(([, a], [, b]) => a - b)) {
+    const originalStep = originalSteps.get(action);
+    if (step <= sharedStep || originalStep === undefined) continue;
+    const before = getOutcome(original, originalStep, action);
+    const after = getOutcome(edited, step, action);
+    const { message } = before;
+    if (after.ignored !== null) {
+      if (before.ignored === null) lapsed.push({ action, message, instead: { ignored: after.ignored } });
+    } else if (message !== null && after.message !== null && getKind(message) !== getKind(after.message)) {
+      lapsed.push({ action, message, instead: { message: after.message } });
+    }
+    yield;
+  }
+
+  for (const { place, action, off } of edited.spec.actions) {
+    const originalStep = originalSteps.get(action);
+    if (!('when' in place) || off === true || originalStep === undefined || editedSteps.has(action)) continue;
+    const isOverdue = original.index.atUs(originalStep) < edited.nextAtUs;
+    if (isOverdue) lapsed.push({ action, message: null, instead: { lacks: 'event' } });
+  }
+
+  return lapsed;
+}
+
+/** Describes an action that a variant had to leave out. */
+export function toLeftOutLapse(action: ClusterAction): LapsedAction {
+  return { action, message: null, instead: { lacks: 'hosts' } };
+}
+
+/**
+ * Restores the identity of actions between a run that was read from JSON and its original. Equal actions are paired in
+ * list order, unless the runs have different numbers of them, which leaves open which is which.
+ */
+export function shareActions(spec: ClusterSpec, originals: readonly ClusterPlacedAction[]): ClusterSpec {
+  if (originals.length === 0) return spec;
+  const group = (list: readonly ClusterPlacedAction[]): Map<string, ClusterAction[]> => {
+    const groups = new Map<string, ClusterAction[]>();
+    for (const { action } of list) {
+      const key = JSON.stringify(action);
+      if (groups.get(key)?.push(action) === undefined) groups.set(key, [action]);
+    }
+    return groups;
+  };
+  const theirs = group(originals);
+  const shared = new Map<ClusterAction, ClusterAction | undefined>();
+  for (const [key, own] of group(spec.actions)) {
+    const twins = theirs.get(key);
+    if (twins?.length === own.length) for (const [nth, action] of own.entries()) shared.set(action, twins[nth]);
+  }
+  const actions = spec.actions.map((placed) => ({ ...placed, action: shared.get(placed.action) ?? placed.action }));
+  return { ...spec, actions };
+}
+
+interface ActionOutcome {
+  readonly ignored: string | null;
+  readonly message: WireMessage | null;
+}
+
+function getOutcome(timeline: Timeline, step: number, action: ClusterAction): ActionOutcome {
+  const facts = timeline.eventsOf(step).map(({ fact }) => fact);
+  return {
+    ignored: facts.find((fact) => fact.type === 'ActionIgnored')?.reason ?? null,
+    message: 'message' in action ? (facts.find((fact) => 'envelope' in fact)?.envelope.message ?? null) : null,
+  };
+}
+
+/** A heartbeat counts as a kind of its own: dropping one is not the same experiment as dropping entries. */
+function getKind(message: WireMessage): string {
+  if (message.type === 'Telling') return message.name;
+  return message.type === 'AppendEntriesRequest' && message.entries.count === 0 ? 'heartbeat' : message.type;
+}

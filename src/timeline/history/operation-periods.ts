@@ -1,0 +1,50 @@
+import type { ClientMember, FinishedOperation } from '../../engine/cluster/types.ts';
+import type { Violation } from '../../engine/safety/invariants.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import type { Operation } from '../../raft/command.ts';
+import type { Timeline } from '../timeline.ts';
+
+/** A client's operation, from its call to its answer. */
+export interface OperationPeriod {
+  readonly address: Address;
+  readonly operation: Operation;
+  readonly fromUs: number;
+  /** Null while the client waits. */
+  readonly finished: FinishedOperation | null;
+  /** Set if the answer is not linearizable, also where the settings allow that. */
+  readonly anomaly?: Violation | undefined;
+}
+
+function listFinished(
+  { address, finished }: ClientMember,
+  sinceUs: number,
+  anomalies: readonly Violation[],
+): OperationPeriod[] {
+  const periods: OperationPeriod[] = [];
+  for (let nth = finished.length - 1; nth >= 0; nth--) {
+    const call = finished.get(nth);
+    if (call === undefined || call.finishedAtUs < sinceUs) break;
+    const anomaly = anomalies.find(({ step }) => step === call.finishedStep);
+    periods.push({ address, operation: call.operation, fromUs: call.startedAtUs, finished: call, anomaly });
+  }
+  return periods;
+}
+
+/** Lists the operations that have begun by `step` and had not finished before `sinceUs`, ordered by their start. */
+export function listOperationPeriods(timeline: Timeline, sinceUs: number, step: number): OperationPeriod[] {
+  const violations = timeline.violations.filter(({ invariant }) => invariant === 'linearizability');
+  const anomalies = [...violations, ...timeline.staleReads];
+
+  const periods = timeline.worldAt(step).hosts.flatMap(({ address, state }) => {
+    if (state.kind !== 'client') return [];
+    const queued = state.queued.map(({ order, startedAtUs }) => ({ operation: order.operation, startedAtUs }));
+    const waiting = [...state.pending, ...queued].map(({ operation, startedAtUs }) => ({
+      address,
+      operation,
+      fromUs: startedAtUs,
+      finished: null,
+    }));
+    return [...listFinished(state, sinceUs, anomalies), ...waiting];
+  });
+  return periods.sort((a, b) => a.fromUs - b.fromUs);
+}

@@ -1,0 +1,305 @@
+import type { Work } from '../base/work.ts';
+import type { ClusterRun, TraceEvent } from '../engine/cluster/types.ts';
+import type { InvariantName } from '../engine/safety/invariants.ts';
+import { StepKind } from '../engine/simulation/simulation-core.ts';
+import type { Query } from '../scenario/conditions/compile.ts';
+import type { StepPrefilter } from '../scenario/conditions/narrow.ts';
+import { getHostsBefore, type QueryScope } from '../scenario/conditions/scope.ts';
+import type { QueryScalar } from '../scenario/conditions/values.ts';
+import { type StepIndex, StepMark } from './step-index.ts';
+import type { Timeline } from './timeline.ts';
+
+const NONE: readonly InvariantName[] = [];
+const NO_EVENTS: readonly TraceEvent[] = [];
+
+/** Called for every step that could change the query's value. `events` is empty for a query about the state. */
+type ScopeVisitor = (scope: QueryScope, events: readonly TraceEvent[]) => boolean | undefined;
+
+type QueryNeeds = Pick<Query, 'usesEvents' | 'usesChanges' | 'usesEveryStep' | 'narrowed'>;
+
+/**
+ * Visits the steps from `from` to `to` until `visitor` returns false. Skips a step if the query's value cannot have
+ * changed: no host changed, and the query depends on nothing else.
+ */
+function visitScopes(timeline: Timeline, query: QueryNeeds, from: number, to: number, visitor: ScopeVisitor): void {
+  const { usesEvents, usesChanges, usesEveryStep } = query;
+  const isWanted = (step: number): boolean => stepMayMatch(query.narrowed, timeline.index, step);
+  if (from <= 0 && visitor(getQueryScopeAt(timeline, 0), usesEvents ? timeline.eventsOf(0) : NO_EVENTS) === false)
+    return;
+  const visit = (run: ClusterRun): boolean | undefined => {
+    const { record, step, nowUs, hosts, events } = run;
+    const isSame = record.before === record.after && record.kind !== StepKind.action;
+    if (isSame && !usesEvents && !usesEveryStep) return undefined;
+    if (usesEvents && !isWanted(step)) return undefined;
+    const hostsBefore = usesChanges ? getHostsBefore(run) : undefined;
+    return visitor({ step, nowUs, hosts, hostsBefore, event: null, broken: violatedAt(timeline, step) }, events);
+  };
+  // Replaying a step with trace events is ten times slower than without.
+  timeline.visitRuns(from, to, visit, (step) => usesEvents && isWanted(step));
+}
+
+const ONLY_STATE: QueryNeeds = {
+  usesEvents: false,
+  usesChanges: false,
+  usesEveryStep: false,
+  narrowed: { server: null, kinds: null },
+};
+
+export interface ValueChange {
+  readonly step: number;
+  readonly before: QueryScalar;
+  readonly after: QueryScalar;
+}
+
+/** Lists the steps from `from` (at least 1) to `to` that change a value of the hosts. */
+export function listChangesBetween(timeline: Timeline, read: Query['read'], from: number, to: number): ValueChange[] {
+  const changes: ValueChange[] = [];
+  let before = read(getQueryScopeAt(timeline, from - 1));
+  visitScopes(timeline, ONLY_STATE, from, to, (scope): undefined => {
+    const after = read(scope);
+    if (after !== before) changes.push({ step: scope.step, before, after });
+    before = after;
+  });
+  return changes;
+}
+
+/** Returns the scope in which a query is evaluated once a step is over, so that nothing is changing. */
+export function getQueryScopeAt(timeline: Timeline, step: number): QueryScope {
+  const { nowUs, hosts } = timeline.worldAt(step);
+  return { step, nowUs, hosts, event: null, broken: violatedAt(timeline, step) };
+}
+
+function violatedAt({ index, violations }: Timeline, step: number): readonly InvariantName[] {
+  if (violations.length === 0 || (step > 0 && (index.marks(step) & StepMark.violation) === 0)) return NONE;
+  return violations.filter((violation) => violation.step === step).map(({ invariant }) => invariant);
+}
+
+/** Scans a growing run on demand, visiting each step once. */
+export abstract class IncrementalScan {
+  readonly query: Query;
+  protected readonly timeline: Timeline;
+  /** Steps below this one have been scanned. */
+  private seen = 0;
+
+  constructor(timeline: Timeline, query: Query) {
+    this.timeline = timeline;
+    this.query = query;
+  }
+
+  protected abstract visit(scope: QueryScope, events: readonly TraceEvent[]): undefined;
+
+  /** The last step that has been scanned, or -1 before the first. */
+  get step(): number {
+    return this.seen - 1;
+  }
+
+  /** The number of steps that take a few milliseconds to scan. */
+  get batchSize(): number {
+    return this.query.usesEvents ? 64 : 512;
+  }
+
+  /** Scans up to an already simulated step, but at most `limit` steps. Returns whether it got there. */
+  scanTo(step: number, limit = Infinity): boolean {
+    const to = Math.min(step, this.seen + limit - 1);
+    if (to >= this.seen) {
+      visitScopes(this.timeline, this.query, this.seen, to, (scope, events) => this.visit(scope, events));
+      this.seen = to + 1;
+    }
+    return this.seen > step;
+  }
+
+  /** Scans up to an already simulated step, yielding between batches. */
+  *scanIncrementally(step: number): Work {
+    while (!this.scanTo(step, this.batchSize)) yield;
+  }
+}
+
+/** Wraps a scan factory so that it returns the same scan for the same timeline and query source. */
+function memoizeScans<S extends IncrementalScan>(create: (timeline: Timeline, query: Query) => S) {
+  const scans = new WeakMap<Timeline, Map<string, S>>();
+  return (timeline: Timeline, query: Query): S => {
+    const known = scans.get(timeline) ?? new Map<string, S>();
+    scans.set(timeline, known);
+    const scan = known.get(query.source) ?? create(timeline, query);
+    known.set(query.source, scan);
+    return scan;
+  };
+}
+
+/**
+ * A match of a condition: a step at which a state condition becomes true, or an event that satisfies an event
+ * condition.
+ */
+export interface QueryHit {
+  readonly step: number;
+  /** The index of the event within the step, or 0 for a state condition. */
+  readonly i: number;
+}
+
+/** Collects the matches of a condition, step by step. */
+class HitCollector {
+  readonly found: QueryHit[] = [];
+  private readonly query: Query;
+  private held: boolean;
+
+  constructor(query: Query, held: boolean) {
+    this.query = query;
+    this.held = held;
+  }
+
+  visit(scope: QueryScope, events: readonly TraceEvent[]): undefined {
+    const { step } = scope;
+    if (this.query.usesEvents) {
+      for (const event of events) {
+        if (this.query.read({ ...scope, event }) === true) this.found.push({ step, i: event.i });
+      }
+      return;
+    }
+    const holds = this.query.read(scope) === true;
+    if (holds && !this.held) this.found.push({ step, i: 0 });
+    // A change is over with its step, so the next one is a new match.
+    this.held = this.query.usesChanges ? this.query.read({ ...scope, hostsBefore: undefined }) === true : holds;
+  }
+}
+
+/**
+ * Returns the steps from `from` to `to` at which a state condition becomes true, or the events that satisfy an event
+ * condition. Stops after `limit` matches.
+ */
+export function findHitsBetween(
+  timeline: Timeline,
+  query: Query,
+  from: number,
+  to: number,
+  limit = Infinity,
+): QueryHit[] {
+  const held = from > 0 && !query.usesEvents && query.read(getQueryScopeAt(timeline, from - 1)) === true;
+  const hits = new HitCollector(query, held);
+  visitScopes(timeline, query, from, to, (scope, events) => {
+    hits.visit(scope, events);
+    return hits.found.length < limit;
+  });
+  return hits.found.slice(0, limit);
+}
+
+/** Collects all matches of a condition in a run, in order, as far as it has been scanned. */
+class HitScan extends IncrementalScan {
+  private readonly collector: HitCollector;
+
+  constructor(timeline: Timeline, query: Query) {
+    super(timeline, query);
+    this.collector = new HitCollector(query, false);
+  }
+
+  get hits(): readonly QueryHit[] {
+    return this.collector.found;
+  }
+
+  protected visit(scope: QueryScope, events: readonly TraceEvent[]): undefined {
+    this.collector.visit(scope, events);
+  }
+}
+
+export const getHitScan = memoizeScans((timeline, query) => new HitScan(timeline, query));
+
+/** The value that a watched query has from a given step on. */
+export interface WatchReading {
+  readonly step: number;
+  readonly atUs: number;
+  readonly value: QueryScalar;
+}
+
+/** Records how the value of a state query changes during a run: one reading per change. Each step is visited once. */
+class WatchScan extends IncrementalScan {
+  private readonly found: WatchReading[] = [];
+
+  /** The readings so far, starting with the initial value. */
+  get readings(): readonly WatchReading[] {
+    return this.found;
+  }
+
+  protected visit(scope: QueryScope): undefined {
+    const { step, nowUs: atUs } = scope;
+    const value = this.query.read(scope);
+    if (this.found.at(-1)?.value === value && this.found.length > 0) return;
+    this.found.push({ step, atUs, value });
+  }
+}
+
+/** Returns the cached scan that tracks a query's value over a run. */
+export const getWatchScan = memoizeScans((timeline, query: Query) => new WatchScan(timeline, query));
+
+/** Whether a claim's condition holds from a given step on. */
+interface ClaimTruth {
+  readonly step: number;
+  readonly holds: boolean;
+}
+
+/** The verdict on a claim, given the steps scanned so far. */
+export type ClaimVerdict =
+  /** For `always`: no step so far violates it. */
+  | { readonly type: 'holds' }
+  | { readonly type: 'broken'; readonly step: number }
+  | { readonly type: 'seen'; readonly step: number }
+  /** For `sometimes`: no step so far satisfies it. */
+  | { readonly type: 'notSeen' }
+  /** For `eventually`: the condition holds at the last scanned step, which is `step`. */
+  | { readonly type: 'reached'; readonly step: number }
+  /** For `eventually`: the condition has not held since this step. */
+  | { readonly type: 'awaited'; readonly step: number };
+
+/**
+ * Evaluates a claim about a whole run incrementally. With an event condition, `always` requires every event of a step
+ * to match, and the other operators any event. A step without events neither violates nor satisfies it.
+ */
+export class ClaimScan extends IncrementalScan {
+  private readonly changes: ClaimTruth[] = [];
+  private last = -1;
+
+  /** The steps at which the condition's truth value changes, starting with step 0. */
+  get truths(): readonly ClaimTruth[] {
+    return this.changes;
+  }
+
+  get verdict(): ClaimVerdict {
+    const first = (wanted: boolean): number | undefined => this.changes.find(({ holds }) => holds === wanted)?.step;
+    const now = this.changes.at(-1);
+    switch (this.query.claim) {
+      case 'sometimes': {
+        const step = first(true);
+        return step === undefined ? { type: 'notSeen' } : { type: 'seen', step };
+      }
+      case 'eventually':
+        if (now?.holds === true) return { type: 'reached', step: this.step };
+        return { type: 'awaited', step: now?.step ?? 0 };
+      default: {
+        const step = first(false);
+        return step === undefined ? { type: 'holds' } : { type: 'broken', step };
+      }
+    }
+  }
+
+  protected visit(scope: QueryScope, events: readonly TraceEvent[]): undefined {
+    const holds = this.holdsAt(scope, events);
+    if (this.last === Number(holds)) return;
+    this.last = Number(holds);
+    this.changes.push({ step: scope.step, holds });
+  }
+
+  private holdsAt(scope: QueryScope, events: readonly TraceEvent[]): boolean {
+    const { query } = this;
+    if (!query.usesEvents) return query.read(scope) === true;
+    const meets = (event: TraceEvent): boolean => query.read({ ...scope, event }) === true;
+    return query.claim === 'always' ? events.every(meets) : events.some(meets);
+  }
+}
+
+/** Returns the cached scan that evaluates a claim over a run. */
+export const getClaimScan = memoizeScans((timeline, query) => new ClaimScan(timeline, query));
+
+/** Returns whether a step can contain a matching event. A step without a server can contain events of any server. */
+export function stepMayMatch({ server, kinds }: StepPrefilter, index: StepIndex, step: number): boolean {
+  const stepServer = index.server(step);
+  if (server !== null && stepServer !== null && stepServer !== server) return false;
+  return kinds === null || kinds.includes(index.kind(step));
+}

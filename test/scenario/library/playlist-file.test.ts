@@ -1,0 +1,91 @@
+import { describe, expect, it } from 'vitest';
+import {
+  formatPlaylist,
+  type Playlist,
+  playlistToJson,
+  restorePlaylist,
+} from '../../../src/scenario/library/playlist.ts';
+import { formatPlaylistFile, isPlaylistFile, parsePlaylistFile } from '../../../src/scenario/library/playlist-file.ts';
+import { appendLinkScreen, encodeListLink, parseLink } from '../../../src/scenario/links/link.ts';
+import type { Scenario } from '../../../src/scenario/types.ts';
+import { deflateCompression } from '../../../src/scheduler/compression.ts';
+
+const scenario: Scenario = {
+  raftlight: 1,
+  title: '谁是 <b>leader</b>?',
+  servers: 3,
+  beats: [{ at: 300, text: { en: '' }, question: { en: 'Who?' }, choices: [{ en: 'S1' }, { en: 'S2' }], answer: 1 }],
+};
+const list: Playlist = [
+  { id: 'old-term-trap', variant: 'off' },
+  { id: 'own-1', variant: null, own: { minutes: 2, scenario } },
+];
+const fileWith = (...scenes: readonly unknown[]): string => JSON.stringify({ raftlightPlaylist: 1, scenes });
+
+describe('a playlist with own scenes', () => {
+  it('comes back unchanged from a file and from storage', () => {
+    expect(parsePlaylistFile(formatPlaylistFile(list))).toEqual({ ok: true, value: list });
+    expect(restorePlaylist(formatPlaylist(list))).toEqual(list);
+  });
+
+  it('keeps its stored own scenes when a scene has left the library', () => {
+    expect(restorePlaylist(fileWith('gone', playlistToJson(list).scenes[1]))).toEqual(list.slice(1));
+  });
+
+  it('is not confused with a scenario that mentions the format', () => {
+    expect(isPlaylistFile(formatPlaylistFile(list))).toBe(true);
+    expect(isPlaylistFile(JSON.stringify({ ...scenario, title: '"raftlightPlaylist": 1' }))).toBe(false);
+  });
+
+  const own = { id: 'own-1', minutes: 1, scenario };
+  const badFormula = {
+    ...scenario,
+    beats: [{ at: 1, text: { en: '' }, question: { en: '?' }, tap: { index: '1 +' } }],
+  };
+  it.each([
+    ['{ "raftlightPlaylist": 1, ', /line 1/i],
+    ['{ "raftlightPlaylist": 2 }', /version 2\. Open it with a newer Raftlight/],
+    ['null', /not a playlist/],
+    [fileWith(), /scenes: expected a list of 1 to 80/],
+    [fileWith('same-log', 'gone'), /Scene 2 .*“gone” is not in the library/],
+    [fileWith(own, own), /“own-1” twice/],
+    [fileWith({ ...own, id: 'same-log' }), /Scene 1 .*id: /],
+    [fileWith({ ...own, scenario: { ...scenario, servers: 99 } }), /Scene 1 .*servers/],
+    [fileWith({ ...own, scenario: badFormula }), /Scene 1 .*beats\[0\]\.tap\.index/],
+  ])('says what is wrong with a bad file (%#)', (text, message) => {
+    const read = parsePlaylistFile(text);
+    expect(read.ok ? '' : read.error).toMatch(message);
+  });
+});
+
+describe('a list link', () => {
+  const position = { step: 7, offsetUs: 5 };
+  const fingerprint = '0123456789abcdef';
+  const encode = (index: number) =>
+    encodeListLink({ list, index, position, fingerprint, view: { mode: 'presentation' } }, deflateCompression);
+  const common = { position, fingerprint, view: { mode: 'presentation', list: formatPlaylist(list) } };
+
+  it('opens a scene of the library or an own scene, with the whole list', async () => {
+    expect(await parseLink(await encode(0), deflateCompression)).toMatchObject({
+      value: { ...common, kind: 'scene', scene: 'old-term-trap', variant: 'off' },
+    });
+    const screen = { selection: { kind: 'server', id: 2 } } as const;
+    const hash = await appendLinkScreen(await encode(1), screen, deflateCompression);
+    expect(await parseLink(hash, deflateCompression)).toMatchObject({
+      value: { ...common, kind: 'run', scenario, ownScene: 'own-1', screen },
+    });
+  });
+
+  it('opens in the form in which it was published', async () => {
+    const published =
+      '#/list/v1.VY_NasMwEIRfpcx5Q2yn-akIySsUSumhyUG2V47AkVxpnaQYvXuxQwK9LTM7HzMDulb_tjYK1ICgjbS2Ocn7U8wJsWLHEeobvq1nwuE8k6C7uTcGNMDWUPBXN8tBOFvXy_hc3HM6WP-PPBHFSstQOPSbKssP_WpVmJdtuWtZ1xy283K3ByFyuHCIUAtCyVrGCgO0QC2yjCB8m0qzgwIS4afnKNa7p_h18vvRqE7eVnyPT8ZHjkSPu0A6ErSLVw5QeTqmdEwE62q-TW07H-2DG4U7qDXBGxNZPiPUMhGMdQ2HLlgnUMjyYvG6XK03b7qsajYgXCxfx_zZ1-PwKLphpPQH.e70fda58';
+    expect(await parseLink(published, deflateCompression)).toMatchObject({ value: { ...common, scenario } });
+  });
+
+  it('survives line breaks and trailing words, and reports a missing end', async () => {
+    const hash = await encode(1);
+    const mailed = `${hash.slice(0, 60)}\n${hash.slice(60)}. See you`;
+    expect(await parseLink(mailed, deflateCompression)).toMatchObject({ value: common });
+    expect(await parseLink(hash.slice(0, -20), deflateCompression)).toMatchObject({ error: { kind: 'cutOff' } });
+  });
+});

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { formatCommandLabel } from '../../src/engine/cluster/command-text.ts';
+import { listRaftStates } from '../../src/engine/cluster/hosts.ts';
+import { formatPlayedLines } from '../../src/package/cli/script.ts';
+import type { ScenarioProblem } from '../../src/scenario/problem.ts';
+import type { CompiledScript } from '../../src/script/compile.ts';
+import { readScript } from '../../src/texts/describe/script.ts';
+import { en } from '../../src/texts/en/index.ts';
+import { formatCase, readCases, TRANSCRIPT_FILES } from './transcripts.ts';
+
+function formatProblems(severity: string, problems: readonly ScenarioProblem[]): string[] {
+  return problems.map(({ line, column, message }) => `${severity} at ${line}:${column}: ${message}`);
+}
+
+function formatServers({ world, names }: CompiledScript): string[] {
+  return listRaftStates(world).map(({ id, role, currentTerm, commitIndex, log }) => {
+    const cells = log.toArray().map(({ term, command }) => `[${term} ${formatCommandLabel(command)}]`);
+    if (log.baseIndex > 0) cells.unshift(`[snapshot up to ${log.baseIndex}]`);
+
+    const state = world.hosts[id - 1]?.up === true ? role : 'crashed';
+    return [`${names[id - 1]}: ${state}, term ${currentTerm}, commitIndex ${commitIndex}`, ...cells].join(' ');
+  });
+}
+
+function transcribe(script: string): string[] {
+  const read = readScript(script, en);
+  if (!read.ok) return formatProblems('error', read.error);
+
+  const { lines, warnings, notes, compiled } = read.value;
+  return [
+    ...formatProblems('warning', warnings),
+    ...formatProblems('note', notes),
+    ...formatPlayedLines(lines),
+    ...formatServers(compiled),
+  ];
+}
+
+test.each(TRANSCRIPT_FILES)('the scripts in $name have their transcripts', async ({ path }) => {
+  const cases = readCases(path);
+  expect(cases).not.toEqual([]);
+  await expect(cases.map((each) => formatCase(each, transcribe(each.script))).join('\n')).toMatchFileSnapshot(path);
+});
