@@ -65,11 +65,11 @@ const served = {
       // Scripts and demonstrations need these without the menus and the panels. Each further file costs a phone time.
       chunkGroup('driver', 7, 'analysis/driver/play.ts', 'story/story.ts'),
       chunkGroup('source-lines', 6, 'script/source-lines.ts'),
-      chunkGroup('parser', 5, 'page/sharing/open-script.ts', 'page/store/open-script.ts'),
-      chunkGroup('diagram', 4, 'picture/figure/diagram.ts'),
-      chunkGroup('menus', 3, 'page/commands/context-menu.tsx', 'features/why-not/view/repair-suggestions.tsx'),
+      chunkGroup('parser', 5, 'page/sharing/open-script.ts', 'page/store/script/open-script.ts'),
+      chunkGroup('diagram', 4, 'picture/space-time/diagram.ts'),
+      chunkGroup('menus', 3, 'page/menus/context-menu.tsx', 'features/why-not/view/repair-suggestions.tsx'),
       // A route page needs these styles, and must not wait for the panels that also import them.
-      chunkGroup('forms', 2, 'page/controls/controls.css', 'page/controls/dialogs.css'),
+      chunkGroup('forms', 2, 'page/styles/controls.css', 'page/styles/dialogs.css'),
       // Nor must a search in the library wait for them.
       chunkGroup('search-index', 2, 'page/search/search-index.ts'),
       chunkGroup('scene-list', 2, 'page/search/use-search.ts', 'page/search/scene-entries.ts'),
@@ -79,7 +79,7 @@ const served = {
         'page/diagrams/space-time-view.tsx',
         'page/shell/debugger-frame.tsx',
         'features/debugger/inspector/inspector.tsx',
-        'page/commands/palette-dialog.tsx',
+        'page/dialogs/palette-dialog.tsx',
       ),
     ],
   },

@@ -2,7 +2,7 @@ import { defineConfig, type Plugin } from 'vitest/config';
 import { scenes } from './scripts/lib/scenes.mjs';
 
 /** Parses SVG. A `@vitest-environment` comment would restart a worker in the middle of the Node tests. */
-const FORMATS_TEST = 'test/picture/figure/formats.test.ts';
+const FORMATS_TEST = 'test/features/export/formats.test.ts';
 const DOM_TESTS = [FORMATS_TEST, 'test/page/**/*.test.ts', '{test,plugins}/**/*.test.tsx'];
 
 const inDom = {

@@ -5,7 +5,7 @@ import { TOOLS } from '../src/features/list.ts';
 import { narrator } from '../src/page/scene/narration.ts';
 import { appStore } from '../src/page/store/store.ts';
 import { registerTools } from '../src/page/store/tool.ts';
-import { createViewState } from '../src/page/store/view.ts';
+import { createViewState } from '../src/page/store/view/view.ts';
 
 // Simulates a large screen with a mouse. Modules query this when they load, so it is set before the imports.
 vi.hoisted(() => {

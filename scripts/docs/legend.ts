@@ -1,9 +1,9 @@
-import { describeKind } from '../../src/picture/figure/describe-mark.ts';
-import { groupAt } from '../../src/picture/figure/mark.ts';
-import type { MarkKind } from '../../src/picture/figure/meaning.ts';
-import { captionAt } from '../../src/picture/figure/subject.ts';
-import { figureToSvg } from '../../src/picture/figure/svg.ts';
+import { captionAt } from '../../src/picture/figure-input.ts';
+import { describeKind } from '../../src/picture/legend/describe-mark.ts';
 import { SAMPLE_SIZE, SAMPLES, SAMPLES_BY_SECTION } from '../../src/picture/legend/samples.ts';
+import { groupAt } from '../../src/picture/marks/mark.ts';
+import type { MarkKind } from '../../src/picture/marks/meaning.ts';
+import { figureToSvg } from '../../src/picture/svg/svg.ts';
 import { en } from '../../src/texts/en/index.ts';
 
 /** The manual's legend, from the table of kinds. */

@@ -5,9 +5,9 @@ import { loadSceneScenario } from '../scenario/library/scene.ts';
 import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '../scenario/parse.ts';
 import { loadLesson } from '../scenario/protocols.ts';
 import { isScript } from '../script/detect.ts';
-import { readScript } from '../texts/describe/script.ts';
+import { readScript } from '../texts/describe/script/script.ts';
 import { en } from '../texts/en/index.ts';
-import { loadLessonTexts } from '../texts/lessons.ts';
+import { loadLessonTexts } from '../texts/protocols/load.ts';
 import { createPlayedRun } from './played-run.ts';
 import { type PlayedRun, type Problem, type Scenario, ScenarioError } from './run.ts';
 

@@ -1,13 +1,13 @@
-import './controls/base.css';
+import './styles/base.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { whileBusy } from '../scheduler/busy.ts';
 import { loadMessages } from '../texts/index.ts';
-import { ignoreComposingKeys } from './controls/composition.ts';
-import { ErrorBoundary } from './controls/error-boundary.tsx';
-import { preloadAll } from './controls/lazy-component.ts';
-import { dismissPopovers } from './controls/light-dismiss.ts';
+import { ignoreComposingKeys } from './input/composition.ts';
+import { dismissPopovers } from './input/light-dismiss.ts';
 import { measureViewport } from './layout/use-layout.ts';
+import { ErrorBoundary } from './loading/error-boundary.tsx';
+import { preloadAll } from './loading/lazy-component.ts';
 import { openFirstVisitRun } from './scene/first-run.ts';
 import { narrator } from './scene/narration.ts';
 import { startBusySignal } from './shell/busy-signal.ts';
@@ -20,11 +20,11 @@ import {
 import { startFrameLoop } from './shell/frame-loop.ts';
 import { AppShell } from './shell/shell.tsx';
 import { applyPreferencesToDocument, retryFailedStylesheets } from './shell/theme.ts';
-import { followUrlRoute, showInLanguage, startOpeningLink } from './store/page-actions.ts';
 import { loadWithRetry } from './store/resource-loading.ts';
-import { parseRouteHash } from './store/route.ts';
 import { appStore, isEmbedded } from './store/store.ts';
 import { registerTools } from './store/tool.ts';
+import { followUrlRoute, showInLanguage, startOpeningLink } from './store/view/page-actions.ts';
+import { parseRouteHash } from './store/view/route.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');

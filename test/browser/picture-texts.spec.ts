@@ -1,5 +1,5 @@
-import { FIGURE_EXPORTERS } from '../../src/picture/figure/picture.ts';
-import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from '../picture/figure/moments.ts';
+import { FIGURE_EXPORTERS } from '../../src/features/export/formats/picture.ts';
+import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from '../picture/moments.ts';
 import { expect, test } from './fixture.ts';
 
 test('with this browser’s fonts, no text overflows a picture or overlaps other text', async ({ page }) => {

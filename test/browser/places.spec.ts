@@ -4,7 +4,7 @@ import { labels as searchLabels } from '../../src/features/find-run/texts/en/lab
 import { labels as learnLabels } from '../../src/features/learn/texts/en/labels.ts';
 import { messages as practiseTexts } from '../../src/features/practise/texts/en/index.ts';
 import { messages as rulesTexts } from '../../src/features/rules/texts/en/index.ts';
-import type { RouteName } from '../../src/page/store/view-types.ts';
+import type { RouteName } from '../../src/page/store/view/view-types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { sampleCases } from '../level.ts';
 import { patternOf } from '../message-patterns.ts';

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { bundleForAnyEngine } from '../../scripts/lib/bundle.mjs';
-import type { createGifEncoder } from '../../src/features/pictures/gif.ts';
+import type { createGifEncoder } from '../../src/features/export/gif.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { MAKES_PICTURES } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
@@ -19,7 +19,7 @@ test.use({ viewport: SIZE, contextOptions: { reducedMotion: 'no-preference' } })
 
 /** Encodes screenshots with the page's own GIF encoder, which needs a browser's canvas. */
 async function saveRecording(page: Page, screenshots: readonly Buffer[]): Promise<void> {
-  const source = readFileSync(await bundleForAnyEngine('src/features/pictures/gif.ts'), 'utf8');
+  const source = readFileSync(await bundleForAnyEngine('src/features/export/gif.ts'), 'utf8');
   const frames = screenshots.map((png) => png.toString('base64'));
   const bytes = await (await page.context().newPage()).evaluate(encodeGif, { source, frames, size: SIZE });
   writeFileSync(RECORDING, Uint8Array.from(bytes));

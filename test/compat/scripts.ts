@@ -24,7 +24,7 @@ export interface ScriptRecord {
 function listScripts(release: string): string[] {
   const fromManual = manualBlocks(release).filter(({ file }) => file.endsWith('.raft'));
 
-  const folders = [CURRENT, releaseFolder(release)].map((root) => join(root, 'test/run/script/testdata'));
+  const folders = [CURRENT, releaseFolder(release)].map((root) => join(root, 'test/script/testdata'));
   const paths = folders.filter(existsSync).flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
   const fromTests = paths.flatMap(readCases).map(({ script }) => script);
 

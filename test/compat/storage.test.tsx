@@ -5,9 +5,9 @@ import { labRulesFoundByUser } from '../../src/features/practise/view/lab-card.t
 import { openSceneByRef, persistedUserPlaylist } from '../../src/page/scene/playlist.ts';
 import { scriptRuntime } from '../../src/page/script/open.ts';
 import { savedScripts } from '../../src/page/script/saved-scripts.ts';
-import { persistedPanes } from '../../src/page/store/pane-choice.ts';
-import { persistedPreferences } from '../../src/page/store/preferences.ts';
-import { getRunStops } from '../../src/page/store/scene-stops.ts';
+import { getRunStops } from '../../src/page/store/scene/scene-stops.ts';
+import { persistedPanes } from '../../src/page/store/view/pane-choice.ts';
+import { persistedPreferences } from '../../src/page/store/view/preferences.ts';
 import { app } from '../page/page.tsx';
 import STORED_BY_0_6 from './records/4b3821f9-storage.json' with { type: 'json' };
 import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };

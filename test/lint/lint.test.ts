@@ -47,7 +47,7 @@ const allowedImports: typeof forbiddenImports = [
   ['src/features/registry.ts', '../../plugins/class/src/a.ts'],
   ['src/page/main.tsx', '../features/a.ts'],
   ['src/page/component.ts', 'react'],
-  ['src/page/controls/zoom.ts', 'd3'],
+  ['src/page/input/zoom.ts', 'd3'],
   ['src/picture/layout/scale.ts', 'd3'],
   ['src/page/store/store.ts', 'zustand/vanilla'],
   ['src/package/cli/file.ts', 'node:fs'],

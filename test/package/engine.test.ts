@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openRun, parseScenario, type ServerState } from '../../src/package/index.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { lessonTexts } from '../../src/texts/en/lesson-texts.ts';
+import { lessonTexts } from '../../src/texts/en/protocols/index.ts';
 import { fillTemplate } from '../../src/texts/text.ts';
 
 const THREE = { raftlight: 1, servers: 3 };

@@ -3,7 +3,7 @@ import { NOTHING_HIDDEN } from '../../src/analysis/questions/hidden-values.ts';
 import { locateStops } from '../../src/analysis/questions/locate-stops.ts';
 import { getStops } from '../../src/scenario/types.ts';
 import { deriveMomentView } from '../../src/story/moment/moment-view.ts';
-import { describeDecision } from '../../src/texts/describe/decision-labels.ts';
+import { describeDecision } from '../../src/texts/describe/events/decision-labels.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { getHostNamer } from '../../src/texts/host-namer.ts';
 import { loadScene, simulateWholeScene } from './support.ts';

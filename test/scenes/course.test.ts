@@ -2,8 +2,8 @@ import { LIBRARY } from 'virtual:library';
 import { describe, expect, it } from 'vitest';
 import { NAMED_PLAYLISTS, restorePlaylist } from '../../src/scenario/library/playlist.ts';
 import { getChoiceText, type StopJson } from '../../src/scenario/types.ts';
-import { readScript } from '../../src/texts/describe/script.ts';
-import { listScriptStops } from '../../src/texts/describe/script-stops.ts';
+import { readScript } from '../../src/texts/describe/script/script.ts';
+import { listScriptStops } from '../../src/texts/describe/script/script-stops.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { loadScene } from './support.ts';
 

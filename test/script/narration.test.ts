@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest';
 import { formatScript } from '../../src/package/cli/script.ts';
 import { splitLines } from '../../src/script/source-lines.ts';
-import { readScript } from '../../src/texts/describe/script.ts';
+import { readScript } from '../../src/texts/describe/script/script.ts';
 import { en } from '../../src/texts/en/index.ts';
 
 test.each([

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { buildClusterFigure } from '../../src/picture/figure/cluster.ts';
-import { readScript } from '../../src/texts/describe/script.ts';
+import { buildClusterFigure } from '../../src/picture/cluster/cluster.ts';
+import { readScript } from '../../src/texts/describe/script/script.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { listMessageTransits } from '../../src/timeline/history/message-transits.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
-import { createFigureInputAt } from '../picture/figure/moments.ts';
+import { createFigureInputAt } from '../picture/moments.ts';
 
 const SCRIPT = `servers: A B C
 A becomes leader

@@ -4,7 +4,7 @@ import { listRaftStates } from '../../src/engine/cluster/hosts.ts';
 import { formatPlayedLines } from '../../src/package/cli/script.ts';
 import type { ScenarioProblem } from '../../src/scenario/problem.ts';
 import type { CompiledScript } from '../../src/script/compile.ts';
-import { readScript } from '../../src/texts/describe/script.ts';
+import { readScript } from '../../src/texts/describe/script/script.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { formatCase, readCases, TRANSCRIPT_FILES } from './transcripts.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toMermaidSequenceDiagram } from '../../src/picture/figure/sequence.ts';
+import { toMermaidSequenceDiagram } from '../../src/features/export/formats/sequence.ts';
 import { buildStory } from '../../src/story/story.ts';
 import { formatTranscript } from '../../src/texts/describe/story/transcript.ts';
 import { playScriptForStory } from './samples.ts';

@@ -4,7 +4,7 @@ import { getMainStep, listRowFacts } from '../../src/story/facts/row-facts.ts';
 import { listUnusualArrivalFacts } from '../../src/story/facts/step-facts.ts';
 import type { StoryFact } from '../../src/story/facts/types.ts';
 import { findStoryStep, listStoryRows } from '../../src/story/rows.ts';
-import { describeEvent } from '../../src/texts/describe/events.ts';
+import { describeEvent } from '../../src/texts/describe/events/events.ts';
 import { describeFact } from '../../src/texts/describe/story/facts.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { fillTemplate } from '../../src/texts/text.ts';

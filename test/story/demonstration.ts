@@ -2,7 +2,7 @@ import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { findCurrentLeader } from '../../src/engine/cluster/leader.ts';
 import { formatAddress } from '../../src/engine/cluster/names.ts';
 import { type ClusterAction, ELECTION_TIMER } from '../../src/engine/cluster/types.ts';
-import { toScenarioWithActions } from '../../src/page/store/scenario-actions.ts';
+import { toScenarioWithActions } from '../../src/page/store/branches/scenario-actions.ts';
 import { defaultScenario } from '../../src/scenario/defaults.ts';
 import type { Scenario } from '../../src/scenario/types.ts';
 import { findHeadline } from '../../src/story/headlines.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatCommandLabel } from '../../src/engine/cluster/command-text.ts';
 import { formatAddress } from '../../src/engine/cluster/names.ts';
-import type { FigureMark } from '../../src/picture/figure/mark.ts';
+import type { FigureMark } from '../../src/picture/marks/mark.ts';
 import { drawStory } from '../../src/picture/story/story-figure.ts';
 import { listStoryRows, type StoryRow } from '../../src/story/rows.ts';
 import { buildStory, listRowsOf, listStepNumbers, type Story } from '../../src/story/story.ts';

@@ -1,8 +1,8 @@
-import { createFigureInput, type FigureInput } from '../../src/picture/figure/subject.ts';
+import { createFigureInput, type FigureInput } from '../../src/picture/figure-input.ts';
 import { scenarioToSpec } from '../../src/scenario/spec.ts';
 import { compileScript } from '../../src/script/compile.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { createFigureInputAt } from '../picture/figure/moments.ts';
+import { createFigureInputAt } from '../picture/moments.ts';
 import { parseOrThrow, runTimeline } from '../run-timeline.ts';
 
 /** Builds a server from its log, written as `term:value` for writes to x. */

@@ -7,12 +7,12 @@ import { formatAddress } from '../../src/engine/cluster/names.ts';
 import type { ClusterAction } from '../../src/engine/cluster/types.ts';
 import { PRESETS } from '../../src/scenario/presets.ts';
 import { describeUserAction } from '../../src/texts/describe/actions.ts';
-import { describeEvent } from '../../src/texts/describe/events.ts';
+import { describeEvent } from '../../src/texts/describe/events/events.ts';
 import { describeSceneProblem } from '../../src/texts/describe/problems.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { getMessages, type Language, listLanguages, matchLanguageTag } from '../../src/texts/index.ts';
 import { LANGUAGE_NAMES } from '../../src/texts/languages.ts';
-import { loadLessonTexts } from '../../src/texts/lessons.ts';
+import { loadLessonTexts } from '../../src/texts/protocols/load.ts';
 import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
 

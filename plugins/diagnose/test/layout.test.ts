@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createSpaceTimeFrame, getLaneSegments } from '../../../src/picture/layout/space-time.ts';
+import { createSpaceTimeFrame, getLaneSegments } from '../../../src/picture/space-time/layout.ts';
 import type { LaneChange } from '../../../src/timeline/changes.ts';
 import {
   buildTimeRangeBarsPath,

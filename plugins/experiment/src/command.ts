@@ -3,7 +3,7 @@ import { joinLines } from '../../../src/base/escape-controls.ts';
 import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '../../../src/package/cli/io.ts';
 import { formatUnusedMembers, listUnusedMembers } from '../../../src/package/cli/source.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from '../../../src/package/cli/subcommand.ts';
-import { figureToSvg } from '../../../src/picture/figure/svg.ts';
+import { figureToSvg } from '../../../src/picture/svg/svg.ts';
 import type { Scenario } from '../../../src/scenario/types.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { describeExperimentError, describePreVoteComparison, describeTimeoutAdvice } from './describe.ts';

@@ -1,7 +1,7 @@
 import { clamp } from '../../../src/base/clamp.ts';
-import type { ColourToken, Figure, FigureMark, ShapeStyle, TextMark } from '../../../src/picture/figure/mark.ts';
 import type { Point, Size } from '../../../src/picture/layout/point.ts';
 import { estimateMaxTextWidth } from '../../../src/picture/layout/text-metrics.ts';
+import type { ColourToken, Figure, FigureMark, ShapeStyle, TextMark } from '../../../src/picture/marks/mark.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { createAxisWithTicksAt, createCategoryAxis, createNumericAxis, type PlotAxis } from './axes.ts';
 import { formatCurveLabel, formatLegendCaption, formatLongDuration, getSettingLabel } from './describe.ts';

@@ -26,7 +26,7 @@ import { needsRepairs } from './procedures/faults.ts';
 import { findOutlook } from './procedures/winners.ts';
 import { startDriver } from './start.ts';
 
-/** Adds evidence to the verdicts of `src/run/logs`, and settles by playing what reasoning has left unknown. */
+/** Adds evidence to the verdicts of `src/analysis/logs`, and settles by playing what reasoning has left unknown. */
 
 export function* findEntryFateAt(moment: LogMoment, id: EntryId, isViolated: boolean): Work<EntryFate> {
   return yield* findEntryFate(startDriver(moment), yield* surveyLogs(moment, isViolated || hasLostDisk(moment)), id);

@@ -1,4 +1,4 @@
-import { lazyComponent, preload } from '../../page/controls/lazy-component.ts';
+import { lazyComponent, preload } from '../../page/loading/lazy-component.ts';
 import type { ToolPlugin } from '../../page/store/tool.ts';
 
 /** The debugger: the story, the details of events and servers, breakpoints, watches and what-ifs. */

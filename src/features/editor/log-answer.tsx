@@ -1,5 +1,5 @@
 import { listCounted } from '../../analysis/tallies/tally.ts';
-import { openClickedMark } from '../../page/controls/pointing.ts';
+import { openClickedMark } from '../../page/input/pointing.ts';
 import './log-answer.css';
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { findEntryFateAt } from '../../analysis/driver/entry-fate.ts';
@@ -9,30 +9,30 @@ import type { EntryVerdict } from '../../analysis/logs/entry-verdict.ts';
 import { observeMoment } from '../../analysis/logs/observed-moment.ts';
 import { findLatestConfiguration } from '../../analysis/preconditions/stall.ts';
 import { Button } from '../../page/controls/button.tsx';
-import { useElementSize } from '../../page/controls/use-size.ts';
-import { useWork } from '../../page/controls/use-work.ts';
+import { useElementSize } from '../../page/hooks/use-size.ts';
 import { useLayout } from '../../page/layout/use-layout.ts';
+import { useWork } from '../../page/loading/use-work.ts';
 import { insertAtCurrentLine } from '../../page/script/inserting.ts';
 import { getRunScript, hasUnreadLogs, isLogAnswerHidden, revealAnswers } from '../../page/script/log-answer-state.ts';
 import { hasStops } from '../../page/store/current-run.ts';
 import { useAppState, useCurrentTimeline } from '../../page/store/hooks.ts';
-import { getScriptLine } from '../../page/store/script.ts';
+import { getScriptLine } from '../../page/store/script/script.ts';
 import { appStore } from '../../page/store/store.ts';
 import { useHostNamer, useText } from '../../page/store/text.ts';
 import type { AppState } from '../../page/store/types.ts';
-import { buildVerdictTable } from '../../picture/figure/verdict-table.ts';
-import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { buildVerdictTable } from '../../picture/logs/verdict-table.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
 import { isQuorum } from '../../raft/configuration.ts';
 import { buildAskedTable } from '../../script/asked-table.ts';
 import type { PlayedLine } from '../../script/compile.ts';
-import { describeEntryFate, formatEnding } from '../../texts/describe/entry-fate.ts';
-import { formatListWithAnd } from '../../texts/describe/event-context.ts';
+import { formatListWithAnd } from '../../texts/describe/events/event-context.ts';
+import { describeEntryFate, formatEnding } from '../../texts/describe/script/entry-fate.ts';
 import {
   describeOutlook,
   describeTableVerdicts,
   describeTableWinners,
   getOutlookHeading,
-} from '../../texts/describe/log-table.ts';
+} from '../../texts/describe/script/log-table.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { ClusterView } from '../../timeline/cluster-view.ts';

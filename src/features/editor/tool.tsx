@@ -1,5 +1,5 @@
-import { LoadingPlaceholder } from '../../page/controls/error-boundary.tsx';
-import { lazyComponent } from '../../page/controls/lazy-component.ts';
+import { LoadingPlaceholder } from '../../page/loading/error-boundary.tsx';
+import { lazyComponent } from '../../page/loading/lazy-component.ts';
 import type { ToolPlugin } from '../../page/store/tool.ts';
 
 function ScriptPlaceholder() {

@@ -31,7 +31,7 @@ import type { LinkToolRequest } from '../../scenario/links/handwritten-link.ts';
 import { scenarioToSpec } from '../../scenario/spec.ts';
 import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '../../scenario/types.ts';
 import { startJob } from '../../scheduler/background-job.ts';
-import { describeEvent } from '../../texts/describe/events.ts';
+import { describeEvent } from '../../texts/describe/events/events.ts';
 import { describeQueryError, describeUnusedInput } from '../../texts/describe/problems.ts';
 import { describeBrokenRuleCost } from '../../texts/describe/violations.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';

@@ -7,7 +7,7 @@ import { formatUnusedMembers, listUnusedMembers } from '../../package/cli/source
 import { formatScenario } from '../../scenario/format.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import type { RuleSources } from '../../story/custom-rules.ts';
-import { formatListWithAnd } from '../../texts/describe/event-context.ts';
+import { formatListWithAnd } from '../../texts/describe/events/event-context.ts';
 import { describeViolationDetails } from '../../texts/describe/violations.ts';
 import { isGuaranteeViolation } from '../../timeline/guarantees.ts';
 import { formatCounterexample } from './describe/counterexample-transcript.ts';

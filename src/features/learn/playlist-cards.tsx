@@ -12,7 +12,7 @@ import {
 import { buildPlaylistHash, downloadFile, getPageBaseUrl, OpenFileButton } from '../../page/api/sharing.ts';
 import { appStore, openDialog, useAppState, useToolTexts } from '../../page/api/state.ts';
 import { Button, copyLinkToClipboard, LazySceneThumbnail, RouteLink, ToolSlot } from '../../page/api/ui.ts';
-import { Icon } from '../../picture/marks/icons.tsx';
+import { Icon } from '../../picture/svg/icons.tsx';
 import { isCoursePlaylist } from '../../scenario/library/course.ts';
 import {
   formatPlaylist,

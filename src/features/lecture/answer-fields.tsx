@@ -3,7 +3,7 @@ import { omit } from '../../base/omit.ts';
 import { computeCorrectAnswer } from '../../page/api/scene.ts';
 import { appStore, useCurrentTimeline, useHostNamer, useText, useToolTexts } from '../../page/api/state.ts';
 import { Button, SelectField } from '../../page/api/ui.ts';
-import { Icon } from '../../picture/marks/icons.tsx';
+import { Icon } from '../../picture/svg/icons.tsx';
 import { parseQuestionQuery } from '../../scenario/question.ts';
 import {
   type AnswerChoiceJson,

@@ -1,12 +1,12 @@
-import '../../page/controls/controls.css';
-import '../../page/controls/side-pane.css';
+import '../../page/styles/controls.css';
+import '../../page/styles/side-pane.css';
 import './author.css';
 import { useState, useSyncExternalStore } from 'react';
 import { persistedUserPlaylist, seekToStop } from '../../page/api/scene.ts';
 import { downloadScenario } from '../../page/api/sharing.ts';
 import { appStore, getScenarioTitle, useAppState, useSceneTextLocalizer, useToolTexts } from '../../page/api/state.ts';
 import { Button, CheckboxField, ValidationErrorList } from '../../page/api/ui.ts';
-import { Icon } from '../../picture/marks/icons.tsx';
+import { Icon } from '../../picture/svg/icons.tsx';
 import { getStops, type Scenario, type StopJson } from '../../scenario/types.ts';
 import { addStopAtCursor, changeScene, checkScene, findSaveTarget, saveToPlaylist, toRunStopIndex } from './editing.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';

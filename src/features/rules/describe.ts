@@ -1,6 +1,6 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { RuleInputs } from '../../engine/custom-rules/definitions.ts';
-import { formatListWithAnd } from '../../texts/describe/event-context.ts';
+import { formatListWithAnd } from '../../texts/describe/events/event-context.ts';
 import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '../find-run/model/rule-difference.ts';
 import type { RuleVerdict } from '../find-run/model/rule-verdict.ts';
 import type { RuleTrial } from './state/editor-store.ts';

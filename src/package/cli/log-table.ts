@@ -6,7 +6,7 @@ import {
   describeTableVerdicts,
   describeTableWinners,
   getOutlookHeading,
-} from '../../texts/describe/log-table.ts';
+} from '../../texts/describe/script/log-table.ts';
 import { texts } from '../../texts/en/texts.ts';
 import type { HostNamer } from '../../texts/types.ts';
 

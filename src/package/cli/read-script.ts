@@ -1,5 +1,5 @@
 import { normalizeScriptText } from '../../script/source-lines.ts';
-import { readScript } from '../../texts/describe/script.ts';
+import { readScript } from '../../texts/describe/script/script.ts';
 import { texts } from '../../texts/en/texts.ts';
 
 let latest: { readonly text: string; readonly read: ReturnType<typeof readScript> } | null = null;

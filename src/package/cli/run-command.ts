@@ -22,8 +22,8 @@ import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '.
 import { SCENARIO_DEFAULTS } from '../../scenario/schema/published.ts';
 import { scenarioToSpec } from '../../scenario/spec.ts';
 import { getHostLabel, getStops, type Scenario } from '../../scenario/types.ts';
-import { describeEvent } from '../../texts/describe/events.ts';
-import type { DescribedLine } from '../../texts/describe/script.ts';
+import { describeEvent } from '../../texts/describe/events/events.ts';
+import type { DescribedLine } from '../../texts/describe/script/script.ts';
 import { describeViolationDetails } from '../../texts/describe/violations.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { getNamerAt } from '../../texts/host-namer.ts';

@@ -8,9 +8,9 @@ import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Durable, Server } from '../../raft/server.ts';
 import { formatAddressOrNull, machineContentsToJson, roleStateToJson } from '../../scenario/json/state-json.ts';
 import { getHostLabel, type Scenario } from '../../scenario/types.ts';
-import { formatProcessFields } from '../../texts/describe/lessons.ts';
-import { lessonTexts } from '../../texts/en/lesson-texts.ts';
+import { lessonTexts } from '../../texts/en/protocols/index.ts';
 import { texts } from '../../texts/en/texts.ts';
+import { formatProcessFields } from '../../texts/protocols/describe.ts';
 
 /** Formats a message's fields, such as `term 1, prevLogIndex 0`. */
 function messageFields(envelope: ClusterEnvelope): string {

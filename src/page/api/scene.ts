@@ -44,5 +44,5 @@ export {
 export { withScriptRuntime } from '../script/open.ts';
 export { useLibrarySearch } from '../search/use-search.ts';
 export { findLatestViolation } from '../store/hooks.ts';
-export { leavePlaylist } from '../store/page-actions.ts';
-export { showScriptDraft } from '../store/script.ts';
+export { showScriptDraft } from '../store/script/script.ts';
+export { leavePlaylist } from '../store/view/page-actions.ts';

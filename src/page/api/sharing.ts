@@ -1,6 +1,5 @@
 /** What tools may import from the page. Links, files and QR codes. */
 
-export { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../controls/page-url.ts';
 export { OpenFileButton } from '../sharing/open-file-button.tsx';
 export { PrintedAnswer, PrintedQuestion } from '../sharing/printed-question.tsx';
 export { fitsInQrCode, QrCode } from '../sharing/qr-code.tsx';
@@ -15,3 +14,4 @@ export {
   waitForSeekToFinish,
 } from '../sharing/share.ts';
 export { UnknownPageNotice } from '../sharing/unknown-page-notice.tsx';
+export { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../store/view/page-url.ts';

@@ -6,7 +6,9 @@ export { listServerAddresses } from '../commands/topology.ts';
 export { openPane, openQueryList, showRuleInSummary, showStoryAbout, toggleDebugger } from '../layout/panes.ts';
 export { getLayout, useLayout } from '../layout/use-layout.ts';
 export { startScriptFromLogs, startTypingLogs } from '../script/open.ts';
-export { getBranchScenario } from '../store/branching.ts';
+export { getBranchScenario } from '../store/branches/branching.ts';
+export { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
+export { openBesideVariant, openVariant, withRaftRules } from '../store/branches/variants.ts';
 export {
   type CommandContext,
   createCommand,
@@ -17,31 +19,26 @@ export {
 export { getCurrentRun, hasStops, isOwnRun } from '../store/current-run.ts';
 export { getWorldAtCursor, useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 export { beginNavigation } from '../store/navigation.ts';
-export { closeDialog, openDialog } from '../store/open-dialog.ts';
-export { openScriptInEditor } from '../store/open-script.ts';
-export { endFirstVisit } from '../store/page-actions.ts';
 export { getStorageKey, persistedValue } from '../store/persisted.ts';
-export { clearPenStrokes, toggleAnnotationTool, updateOverlay } from '../store/presentation-overlay.ts';
 export { loadWithRetry, withLoadError } from '../store/resource-loading.ts';
-export { closeRoute, openRoute, setRouteQuery, toDemonstrationRoute, useRoute } from '../store/route.ts';
-export { toScenarioWithActions } from '../store/scenario-actions.ts';
 export {
   changeOrigin,
   continueOnNewBranch,
   replaceBranchTimeline,
   schedulePause,
-} from '../store/scene-actions.ts';
+} from '../store/scene/scene-actions.ts';
 export {
   findStopByIndex,
   getRunStops,
   getStopAtCursor,
   getStopFinder,
   sceneHasQuestions,
-} from '../store/scene-stops.ts';
-export { closeScriptEditor } from '../store/script.ts';
+} from '../store/scene/scene-stops.ts';
+export { withStopsOrNone } from '../store/scene/stop-list.ts';
+export { openScriptInEditor } from '../store/script/open-script.ts';
+export { closeScriptEditor } from '../store/script/script.ts';
 export type { QueryRating, SearchEntry } from '../store/search-entry.ts';
 export { restoreSession, serializeSession } from '../store/session.ts';
-export { withStopsOrNone } from '../store/stop-list.ts';
 export {
   appStore,
   currentBranch,
@@ -64,9 +61,12 @@ export {
 export { getTools, notifyToolsChanged, type ToolPlugin, type ToolSlotProps } from '../store/tool.ts';
 /** @public Tools add their kinds of run to `ScenarioOriginParams`. */
 export type { AppState, RunCursor, ScenarioOrigin, ScenarioOriginParams } from '../store/types.ts';
-export { openBesideVariant, openVariant, withRaftRules } from '../store/variants.ts';
+export { closeDialog, openDialog } from '../store/view/open-dialog.ts';
+export { endFirstVisit } from '../store/view/page-actions.ts';
+export { clearPenStrokes, toggleAnnotationTool, updateOverlay } from '../store/view/presentation-overlay.ts';
+export { closeRoute, openRoute, setRouteQuery, toDemonstrationRoute, useRoute } from '../store/view/route.ts';
 /** @public Tools add their own view fields. */
-export type { ViewState } from '../store/view.ts';
-export { createToolFieldAction } from '../store/view-actions.ts';
+export type { ViewState } from '../store/view/view.ts';
+export { createToolFieldAction } from '../store/view/view-actions.ts';
 /** @public Tools add their dialogs to `DialogParams`, and what both windows of a lecture show to `OverlayState`. */
-export type { DialogParams, DialogRequest, MenuTarget, OverlayState, ToolQuestion } from '../store/view-types.ts';
+export type { DialogParams, DialogRequest, MenuTarget, OverlayState, ToolQuestion } from '../store/view/view-types.ts';

@@ -2,19 +2,19 @@
 
 export { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '../commands/settings-form.ts';
 export { Button } from '../controls/button.tsx';
-export { useDisplayedStep } from '../controls/displayed-step.ts';
 export { CheckboxField, SelectField, TextField } from '../controls/fields.tsx';
 export { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '../controls/form.ts';
-export { lazyComponent, preload } from '../controls/lazy-component.ts';
-export { lazyModule } from '../controls/lazy-module.ts';
 export { ModalDialog, SandboxWarning, ValidationErrorList } from '../controls/modal-dialog.tsx';
-export { ariaRoleProps } from '../controls/pointing.ts';
 export { PopoverMenu } from '../controls/popover-menu.tsx';
 export { openPrintDialog, PrintOnlyContent } from '../controls/print-layout.tsx';
 export { QueryEditor } from '../controls/query-editor.tsx';
-export { type TimeZoomController, watchTimeZoom } from '../controls/time-window.ts';
-export { ToolSlot } from '../controls/tool-slot.tsx';
-export { useElementSize } from '../controls/use-size.ts';
+export { useDisplayedStep } from '../hooks/displayed-step.ts';
+export { type TimeZoomController, watchTimeZoom } from '../hooks/time-window.ts';
+export { useElementSize } from '../hooks/use-size.ts';
+export { ariaRoleProps } from '../input/pointing.ts';
+export { lazyComponent, preload } from '../loading/lazy-component.ts';
+export { lazyModule } from '../loading/lazy-module.ts';
+export { ToolSlot } from '../loading/tool-slot.tsx';
 export { PresentationPicture } from '../shell/presentation-view.tsx';
 export { RouteCard } from '../shell/route-card.tsx';
 export { copyLinkToClipboard, LazySceneThumbnail, RoutePageHeader } from '../shell/route-page.tsx';

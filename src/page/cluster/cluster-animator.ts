@@ -1,7 +1,9 @@
 import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import { isSameMessage } from '../../engine/simulation/choice.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '../../picture/figure/hosts.ts';
+import { getAreasOccupiedByHosts, type OccupiedAreas } from '../../picture/cluster/cluster-layout.ts';
+import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '../../picture/cluster/hosts.ts';
+import { boxesOverlap } from '../../picture/layout/point.ts';
 import {
   getGlyphBox,
   isFlood,
@@ -10,21 +12,19 @@ import {
   type MessageEmphasis,
   type MessageMoment,
   type PlacedMessage,
-} from '../../picture/figure/message-layout.ts';
+} from '../../picture/messages/message-layout.ts';
 import {
   MIN_NAME_MS,
   type NameInput,
   nameMovingMessages,
   nameRestingMessages,
-} from '../../picture/figure/message-names.ts';
-import { getAreasOccupiedByHosts, type OccupiedAreas } from '../../picture/layout/cluster-layout.ts';
-import { boxesOverlap } from '../../picture/layout/point.ts';
-import { shouldEase } from '../controls/motion.ts';
+} from '../../picture/messages/message-names.ts';
+import { shouldEase } from '../hooks/motion.ts';
 import type { StopFocus } from '../scene/focus.ts';
-import { subscribeFrame } from '../store/frame.ts';
+import { subscribeFrame } from '../store/playback/frame.ts';
 import { appStore } from '../store/store.ts';
 import type { AnimationFrameState } from '../store/types.ts';
-import type { Selection } from '../store/view-types.ts';
+import type { Selection } from '../store/view/view-types.ts';
 import { getHitBox, getMessageId, MessageNode } from './message-node.ts';
 import { NameLayer } from './name-layer.ts';
 

@@ -6,19 +6,19 @@ import {
   buildProcessFigure,
   type ClusterOverlay,
   listViolatingServers,
-} from '../../picture/figure/cluster.ts';
-import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '../../picture/figure/connections.ts';
-import type { ClusterDrawContext } from '../../picture/figure/hosts.ts';
-import { SvgMarks } from '../../picture/marks/drawing.tsx';
-import type { RenderedStep } from '../controls/displayed-step.ts';
-import { useSelectableProps } from '../controls/pointing.ts';
+} from '../../picture/cluster/cluster.ts';
+import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '../../picture/cluster/connections.ts';
+import type { ClusterDrawContext } from '../../picture/cluster/hosts.ts';
+import { SvgMarks } from '../../picture/svg/drawing.tsx';
+import type { RenderedStep } from '../hooks/displayed-step.ts';
+import { useSelectableProps } from '../input/pointing.ts';
+import { showsVotersAsSeats } from '../logs/table-layers.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { getTopic, narrator } from '../scene/narration.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useSceneTextLocalizer } from '../store/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { GaugeNode, HostNode } from './host-node.tsx';
-import { showsVotersAsSeats } from './table-layers.ts';
 
 interface Props {
   readonly drawn: RenderedStep;

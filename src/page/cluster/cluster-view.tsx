@@ -1,18 +1,19 @@
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import { toMessageRef } from '../../engine/simulation/world.ts';
-import type { MarkKind } from '../../picture/figure/meaning.ts';
-import type { ClusterLayout } from '../../picture/layout/cluster-layout.ts';
+import type { ClusterLayout } from '../../picture/cluster/cluster-layout.ts';
 import type { Size } from '../../picture/layout/point.ts';
-import { SvgCanvas } from '../../picture/marks/drawing.tsx';
 import { findMarkAt } from '../../picture/marks/drawn-marks.ts';
-import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+import type { MarkKind } from '../../picture/marks/meaning.ts';
+import { SvgCanvas } from '../../picture/svg/drawing.tsx';
+import { useSvgPatterns } from '../../picture/svg/patterns.ts';
+import { previewMessage } from '../cards/message-preview.ts';
 import { performActions } from '../commands/action-command.ts';
-import { previewMessage } from '../commands/message-preview.ts';
 import { Button } from '../controls/button.tsx';
-import { useDisplayedStep } from '../controls/displayed-step.ts';
-import type { ServerDrag } from '../controls/drag-server.ts';
-import { watchLongPress } from '../controls/long-press.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
+import { useElementSize } from '../hooks/use-size.ts';
+import type { ServerDrag } from '../input/drag-server.ts';
+import { watchLongPress } from '../input/long-press.ts';
 import {
   ariaRoleProps,
   findSelectionForElement,
@@ -20,17 +21,16 @@ import {
   isContextMenuKey,
   openMenuAtPointer,
   selectAndOpenMenu,
-} from '../controls/pointing.ts';
-import { useElementSize } from '../controls/use-size.ts';
-import type { ZoomController } from '../controls/zoom.ts';
+} from '../input/pointing.ts';
+import type { ZoomController } from '../input/zoom.ts';
 import { getStopFocus } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
-import { openMenu } from '../store/open-menu.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { useHasStarted } from '../store/tool.ts';
-import type { MenuTarget, Selection } from '../store/view-types.ts';
+import { openMenu } from '../store/view/open-menu.ts';
+import type { MenuTarget, Selection } from '../store/view/view-types.ts';
 import { ClusterAnimator } from './cluster-animator.ts';
 import ServerDragLayer from './dragging.tsx';
 import { ClusterRing, useClusterLayout } from './ring.tsx';
@@ -108,7 +108,7 @@ function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: R
   useEffect(() => {
     if (!hasStarted) return;
     let isUnmounted = false;
-    void loadWithRetry('picture', () => import('../controls/zoom.ts')).then(({ watchZoom }) => {
+    void loadWithRetry('picture', () => import('../input/zoom.ts')).then(({ watchZoom }) => {
       if (isUnmounted || svg.current === null) return;
       zooming.current = watchZoom(svg.current, (transform, zoomed) => {
         drawing.current?.setAttribute('transform', transform);

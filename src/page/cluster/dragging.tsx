@@ -1,15 +1,15 @@
 import { type RefObject, useEffect } from 'react';
 import type { Address } from '../../engine/simulation/types.ts';
-import { drawPartitionRegion } from '../../picture/figure/connections.ts';
-import { labelAt } from '../../picture/figure/mark.ts';
-import { type ClusterLayout, getHostPosition } from '../../picture/layout/cluster-layout.ts';
-import { findGroupAtPoint } from '../../picture/layout/partition-shapes.ts';
+import { type ClusterLayout, getHostPosition } from '../../picture/cluster/cluster-layout.ts';
+import { drawPartitionRegion } from '../../picture/cluster/connections.ts';
+import { findGroupAtPoint } from '../../picture/cluster/partition-shapes.ts';
+import { OUTER_RADIUS } from '../../picture/cluster/ring.ts';
 import { clampInsideBounds, type Point } from '../../picture/layout/point.ts';
-import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
 import { estimateTextWidth } from '../../picture/layout/text-metrics.ts';
-import { SvgMarks } from '../../picture/marks/drawing.tsx';
+import { labelAt } from '../../picture/marks/mark.ts';
+import { SvgMarks } from '../../picture/svg/drawing.tsx';
 import { performActions } from '../commands/action-command.ts';
-import { type ServerDrag, watchServerDrag } from '../controls/drag-server.ts';
+import { type ServerDrag, watchServerDrag } from '../input/drag-server.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 
 type Groups = readonly (readonly Address[])[];

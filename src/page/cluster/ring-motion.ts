@@ -1,7 +1,7 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import type { ClusterLayout } from '../../picture/layout/cluster-layout.ts';
+import type { ClusterLayout } from '../../picture/cluster/cluster-layout.ts';
 import { distance } from '../../picture/layout/point.ts';
-import { shouldEase, useEaser } from '../controls/motion.ts';
+import { shouldEase, useEaser } from '../hooks/motion.ts';
 import { appStore } from '../store/store.ts';
 
 /**

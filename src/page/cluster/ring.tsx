@@ -1,16 +1,16 @@
 import './cluster.css';
 import { useLayoutEffect, useMemo, useState } from 'react';
-import { buildHostFigure, type ClusterDrawContext } from '../../picture/figure/hosts.ts';
 import {
   type ClusterLayout,
   findHostByAddress,
   layOutCluster,
   simplifyForScene,
-} from '../../picture/layout/cluster-layout.ts';
+} from '../../picture/cluster/cluster-layout.ts';
+import { buildHostFigure, type ClusterDrawContext } from '../../picture/cluster/hosts.ts';
 import type { Size } from '../../picture/layout/point.ts';
-import type { RenderedStep } from '../controls/displayed-step.ts';
-import { lazyComponent } from '../controls/lazy-component.ts';
-import { findSelectionForElement } from '../controls/pointing.ts';
+import type { RenderedStep } from '../hooks/displayed-step.ts';
+import { findSelectionForElement } from '../input/pointing.ts';
+import { lazyComponent } from '../loading/lazy-component.ts';
 import { getHiddenValues, type StopFocus } from '../scene/focus.ts';
 import { getSceneSurvey, listIdleClients } from '../scene/survey.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
@@ -21,7 +21,7 @@ import ClusterAnnotations from './cluster-annotations.tsx';
 import { HostNode } from './host-node.tsx';
 import { useRegroupingMotion } from './ring-motion.ts';
 
-const LessonAnnotations = lazyComponent(() => import('./lesson-annotations.tsx'));
+const LessonAnnotations = lazyComponent(() => import('./protocol-annotations.tsx'));
 
 export function useClusterLayout({ world, timeline }: RenderedStep, { width, height }: Size): ClusterLayout {
   const addresses = world.hosts.map((host) => host.address).join();

@@ -2,11 +2,11 @@ import { SWITCHES } from '../../raft/switches.ts';
 import type { ScenarioProblem } from '../../scenario/problem.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import { withScriptRuntime } from '../script/open.ts';
+import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
+import { openVariant } from '../store/branches/variants.ts';
 import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
-import { toScenarioWithActions } from '../store/scenario-actions.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
-import { openVariant } from '../store/variants.ts';
 import { listChangedSettings } from './settings-form.ts';
 
 /** They do so from a script's what-if too, which stays in the list of what-ifs. */

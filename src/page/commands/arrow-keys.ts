@@ -1,12 +1,12 @@
-import { lazyModule } from '../controls/lazy-module.ts';
+import { lazyModule } from '../loading/lazy-module.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findStopAtOrBeforeCursor, stepByStop } from '../scene/presenting.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
-import { updateOverlay } from '../store/presentation-overlay.ts';
-import { getSteppedLine } from '../store/script.ts';
+import { getSteppedLine } from '../store/script/script.ts';
 import { appStore, seekToCursor } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
+import { updateOverlay } from '../store/view/presentation-overlay.ts';
 
 /** The keys that move through a run: the arrows, R, and the playback bar's buttons. */
 

@@ -5,8 +5,8 @@ import type { Operation } from '../../raft/command.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
-import { openDialog } from '../store/open-dialog.ts';
 import { currentTimeline } from '../store/store.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
 import { createActionCommand, findActionRefusal } from './action-command.ts';
 import { createSendCommand, listLeaders, pickLeader } from './client-commands.ts';
 

@@ -2,10 +2,10 @@ import type { ClusterHost } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { ClusterView } from '../../timeline/cluster-view.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
-import { openDialog } from '../store/open-dialog.ts';
 import { currentTimeline } from '../store/store.ts';
-import { clearCommandDraft } from '../store/view-actions.ts';
-import type { ActionMenuName } from '../store/view-types.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
+import { clearCommandDraft } from '../store/view/view-actions.ts';
+import type { ActionMenuName } from '../store/view/view-types.ts';
 import { createActionCommand } from './action-command.ts';
 import { createCrashOrRestart, createPartitionCommand, findSelectedServer, listServers } from './bar-commands.ts';
 import {

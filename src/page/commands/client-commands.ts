@@ -14,7 +14,7 @@ import type { Scenario } from '../../scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import type { Selection } from '../store/view-types.ts';
+import type { Selection } from '../store/view/view-types.ts';
 import { createActionCommand } from './action-command.ts';
 
 /** Returns the first client that waits for no reply or, if all are busy, the first client. */

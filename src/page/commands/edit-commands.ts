@@ -21,10 +21,10 @@ import {
 import { getRunAhead } from '../../timeline/playback/look-ahead.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
 import { withScriptRuntime } from '../script/open.ts';
-import { editActions } from '../store/action-edit.ts';
-import { listStopsKept } from '../store/branching.ts';
+import { editActions } from '../store/branches/action-edit.ts';
+import { listStopsKept } from '../store/branches/branching.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
-import { findMovableLine } from '../store/script.ts';
+import { findMovableLine } from '../store/script/script.ts';
 import { appStore, currentTimeline, pointAtStep } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
 import { findActionRefusal } from './action-command.ts';

@@ -8,10 +8,10 @@ import { formatScenarioProblem } from '../../scenario/problem.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import { createVariant } from '../../timeline/editing/variant.ts';
 import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '../store/command.ts';
-import { openMenu } from '../store/open-menu.ts';
-import { extendTimeline } from '../store/playhead.ts';
+import { extendTimeline } from '../store/playback/playhead.ts';
 import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
-import type { ActionMenuName } from '../store/view-types.ts';
+import { openMenu } from '../store/view/open-menu.ts';
+import type { ActionMenuName } from '../store/view/view-types.ts';
 import { createActionCommand, findActionRefusal, performActions } from './action-command.ts';
 import {
   createSnapshotCommand,

@@ -1,6 +1,6 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
-import type { MarkKind } from '../../picture/figure/meaning.ts';
 import type { DrawnMark } from '../../picture/marks/drawn-marks.ts';
+import type { MarkKind } from '../../picture/marks/meaning.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { EntryCopy, HistoryField, ServerField } from '../../timeline/history/value-history.ts';
 import { getHiddenValues } from '../scene/focus.ts';

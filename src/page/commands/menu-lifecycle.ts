@@ -1,7 +1,7 @@
 import { type RefObject, useEffect } from 'react';
-import { cancelMenu, closeMenu, dismissMenu } from '../store/open-menu.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import type { MenuRequest } from '../store/view-types.ts';
+import { cancelMenu, closeMenu, dismissMenu } from '../store/view/open-menu.ts';
+import type { MenuRequest } from '../store/view/view-types.ts';
 
 /**
  * Runs a command. If opening the menu paused playback and the command changes the run or opens a dialog, resumes it.

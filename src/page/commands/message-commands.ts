@@ -3,8 +3,8 @@ import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import type { MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName, messagesInFlight } from '../../engine/simulation/world.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
-import { openDialog } from '../store/open-dialog.ts';
-import { findEditableLine } from '../store/script.ts';
+import { findEditableLine } from '../store/script/script.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
 import { createActionCommand, findActionRefusal } from './action-command.ts';
 
 /** Returns the in-flight message with this reference, or null if it has been delivered or lost. */

@@ -2,8 +2,8 @@ import { encodeWorld } from '../../engine/cluster/encode.ts';
 import { defaultScenario } from '../../scenario/defaults.ts';
 import { type Language, listLanguages } from '../../texts/index.ts';
 import { LANGUAGE_NAMES } from '../../texts/languages.ts';
-import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { loadTextsForLanguage } from '../../texts/protocols/load.ts';
 import { DEBUGGER_PANES } from '../layout/layout.ts';
 import {
   closePane,
@@ -23,7 +23,7 @@ import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { getAdjacentScene, getPlaylistPosition, openSceneByRef } from '../scene/playlist.ts';
 import { exitPresentationMode, isAtSceneEnd, togglePresentationMode } from '../scene/presenting.ts';
 import { startScriptFromLogs, toggleScriptEditor } from '../script/open.ts';
-import { findOtherVersion } from '../store/branching.ts';
+import { findOtherVersion } from '../store/branches/branching.ts';
 import {
   type CommandContext,
   createCommand,
@@ -32,17 +32,17 @@ import {
   withOptions,
 } from '../store/command.ts';
 import { hasStops } from '../store/current-run.ts';
-import { openDialog } from '../store/open-dialog.ts';
-import { leavePlaylist } from '../store/page-actions.ts';
-import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
-import { toggleAnnotationTool, updateOverlay } from '../store/presentation-overlay.ts';
+import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
 import { withLoadError } from '../store/resource-loading.ts';
-import { closeRoute } from '../store/route.ts';
 import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppStore } from '../store/types.ts';
-import { chooseTimestamps } from '../store/view-actions.ts';
-import type { QueryKind } from '../store/view-types.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
+import { leavePlaylist } from '../store/view/page-actions.ts';
+import { toggleAnnotationTool, updateOverlay } from '../store/view/presentation-overlay.ts';
+import { closeRoute } from '../store/view/route.ts';
+import { chooseTimestamps } from '../store/view/view-actions.ts';
+import type { QueryKind } from '../store/view/view-types.ts';
 import { navigateByArrowKey, returnToOriginal } from './arrow-keys.ts';
 import { createHealAllCommand, createPartitionCommand } from './bar-commands.ts';
 import {

@@ -11,7 +11,7 @@ import {
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { type Address, type DiskSpeed, isClient } from '../../engine/simulation/types.ts';
 import { type ConfigurationChange, isVoter } from '../../raft/configuration.ts';
-import { getLessonFormatters } from '../../texts/describe/lesson-formatters.ts';
+import { getLessonFormatters } from '../../texts/protocols/formatters.ts';
 import {
   type CommandContext,
   createCommand,
@@ -21,8 +21,8 @@ import {
   type UiCommand,
   withOptions,
 } from '../store/command.ts';
-import { openDialog } from '../store/open-dialog.ts';
 import { currentTimeline } from '../store/store.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
 import { createActionCommand, performActions } from './action-command.ts';
 import { listProcessCommands } from './bar-commands.ts';
 import { createSendCommand, findLastWrittenKey, listLeaders, pickClient, suggestOperation } from './client-commands.ts';

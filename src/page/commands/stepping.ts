@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { parseCondition } from '../../scenario/conditions/compile.ts';
 import { findLogDivergence } from '../../scenario/conditions/values.ts';
-import { describeEvent } from '../../texts/describe/events.ts';
+import { describeEvent } from '../../texts/describe/events/events.ts';
 import { getHostNamer } from '../../texts/host-namer.ts';
 import { getMessages } from '../../texts/index.ts';
 import { findFirstCausalReply } from '../../timeline/causality/cones.ts';
@@ -12,8 +12,12 @@ import type { StepIndex } from '../../timeline/step-index.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
 import { openPane } from '../layout/panes.ts';
 import { playStep } from '../scene/played-step.ts';
-import { createBreakpoint, findNextBreakpointHit, findPreviousBreakpointHit } from '../store/breakpoints.ts';
-import { pauseWithNotice } from '../store/scene-actions.ts';
+import {
+  createBreakpoint,
+  findNextBreakpointHit,
+  findPreviousBreakpointHit,
+} from '../store/breakpoints/breakpoints.ts';
+import { pauseWithNotice } from '../store/scene/scene-actions.ts';
 import { appStore, currentTimeline, findSteppingLimit, findVisibleStep, searchRunAhead } from '../store/store.ts';
 import { getCurrentNamer } from '../store/text.ts';
 

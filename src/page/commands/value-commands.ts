@@ -5,10 +5,10 @@ import { listServerNames } from '../../scenario/conditions/server-names.ts';
 import { formatServerField } from '../../timeline/history/value-history.ts';
 import { openQueryList } from '../layout/panes.ts';
 import { getLayout } from '../layout/use-layout.ts';
-import { createBreakpoint } from '../store/breakpoints.ts';
+import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';
+import { setWatches } from '../store/breakpoints/debug-queries.ts';
+import { getQueryServers } from '../store/breakpoints/query-servers.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
-import { setWatches } from '../store/debug-queries.ts';
-import { getQueryServers } from '../store/query-servers.ts';
 import { currentTimeline } from '../store/store.ts';
 import { findHistorySubject } from './mark-subject.ts';
 

@@ -13,7 +13,7 @@ import { getHiddenValues } from '../scene/focus.ts';
 import { type CommandContext, createCommandContext } from '../store/command.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppStore } from '../store/types.ts';
-import type { MenuTarget } from '../store/view-types.ts';
+import type { MenuTarget } from '../store/view/view-types.ts';
 
 /** Asks the first applicable "why not?" question about the selection or, without one, about the cluster. */
 export function askWhyNotAboutSelection(store: AppStore): void {

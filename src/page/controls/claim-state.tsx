@@ -3,11 +3,11 @@ import { getTruthIntervals } from '../../picture/layout/truth-strip.ts';
 import type { Query } from '../../scenario/conditions/compile.ts';
 import { describeClaimVerdict } from '../../texts/describe/problems.ts';
 import { type ClaimScan, getClaimScan } from '../../timeline/query-scan.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';
-import { useDisplayedStep } from './displayed-step.ts';
 import { ScanProgressBar, useScans } from './scan-progress.tsx';
 
 const STRIP_SIZE = { width: 240, height: 14 };

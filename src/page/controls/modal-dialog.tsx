@@ -1,10 +1,10 @@
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
-import { Icon } from '../../picture/marks/icons.tsx';
+import { Icon } from '../../picture/svg/icons.tsx';
 import { useText } from '../store/text.ts';
-import { isSandboxed } from './page-url.ts';
-import './controls.css';
-import './dialogs.css';
-import { closeDialog } from '../store/open-dialog.ts';
+import { isSandboxed } from '../store/view/page-url.ts';
+import '../styles/controls.css';
+import '../styles/dialogs.css';
+import { closeDialog } from '../store/view/open-dialog.ts';
 import { Button } from './button.tsx';
 
 /** A native modal dialog. The browser traps and restores the focus. Esc or a click on the backdrop closes it. */

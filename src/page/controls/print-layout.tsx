@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from 'react';
 import { createPortal } from 'react-dom';
-import './paper.css';
+import '../styles/paper.css';
 
 /**
  * Prints only the mounted `PrintOnlyContent`. Phones render the printout after `print` returns, so `data-print` stays

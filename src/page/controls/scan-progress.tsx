@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import type { IncrementalScan } from '../../timeline/query-scan.ts';
+import { useWork } from '../loading/use-work.ts';
 import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';
-import { useWork } from './use-work.ts';
 
 /** Shows the progress of a scan over the run, with a stop/resume button. Renders nothing once it is complete. */
 export function ScanProgressBar({ scanning }: { readonly scanning: ScanProgress }) {

@@ -10,12 +10,12 @@ import {
   type ElectionTrialResult,
   electionTimeLimitUs,
 } from '../../engine/safety/elections.ts';
-import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/term-pattern.ts';
 import { layOutElectionHistogram } from '../../picture/layout/elections.ts';
-import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+import { getTermCssVariables, getTermPatternFill } from '../../picture/marks/term-pattern.ts';
+import { useSvgPatterns } from '../../picture/svg/patterns.ts';
 import { Button } from '../controls/button.tsx';
-import { useElementSize } from '../controls/use-size.ts';
-import { useWork } from '../controls/use-work.ts';
+import { useElementSize } from '../hooks/use-size.ts';
+import { useWork } from '../loading/use-work.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { getWorldAtCursor, useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { useText } from '../store/text.ts';

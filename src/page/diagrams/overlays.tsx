@@ -1,7 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { clamp } from '../../base/clamp.ts';
-import type { SpaceTimeDrawing } from '../../picture/figure/diagram.ts';
-import { captionAt } from '../../picture/figure/subject.ts';
+import { captionAt } from '../../picture/figure-input.ts';
+import { getTruthIntervals } from '../../picture/layout/truth-strip.ts';
+import type { SpaceTimeDrawing } from '../../picture/space-time/diagram.ts';
 import {
   buildCausalConePath,
   CLAIM_ROW_HEIGHT,
@@ -9,18 +10,17 @@ import {
   getLaneY,
   type SpaceTimeFrame,
   timeToX,
-} from '../../picture/layout/space-time.ts';
-import { getTruthIntervals } from '../../picture/layout/truth-strip.ts';
-import { meaningProps, SvgMarks } from '../../picture/marks/drawing.tsx';
+} from '../../picture/space-time/layout.ts';
+import { meaningProps, SvgMarks } from '../../picture/svg/drawing.tsx';
 import type { CausalCones } from '../../timeline/causality/cones.ts';
 import type { MessageTransit } from '../../timeline/history/message-transits.ts';
 import { getClaimScan } from '../../timeline/query-scan.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
 import { highlightsWhereClaimHolds } from '../controls/claim-state.tsx';
-import type { TimelineStep } from '../controls/displayed-step.ts';
 import { useScans } from '../controls/scan-progress.tsx';
-import { subscribeFrame } from '../store/frame.ts';
+import type { TimelineStep } from '../hooks/displayed-step.ts';
 import { useAppState } from '../store/hooks.ts';
+import { subscribeFrame } from '../store/playback/frame.ts';
 import { isSameSelection } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { useAccentedStep } from './accented-step.ts';

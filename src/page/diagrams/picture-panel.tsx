@@ -1,10 +1,10 @@
 import './pictures.css';
 import { type ComponentType, type ReactNode, useEffect, useRef } from 'react';
-import { listLogRows } from '../../picture/figure/log-facts.ts';
+import { listLogRows } from '../../picture/logs/log-facts.ts';
 import type { PictureName } from '../../scenario/types.ts';
-import { lazyComponent } from '../controls/lazy-component.ts';
-import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../controls/pointing.ts';
+import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../input/pointing.ts';
 import { useLayout } from '../layout/use-layout.ts';
+import { lazyComponent } from '../loading/lazy-component.ts';
 import { getSceneDiagram, type SceneDiagramProps } from '../scene/diagram-options.ts';
 import { wouldDiagramSpoilQuestion } from '../scene/spoiler-guards.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';

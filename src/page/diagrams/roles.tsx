@@ -1,9 +1,9 @@
-import { type FigureMark, groupAt, labelAt, strokedPathMark, withMeaning } from '../../picture/figure/mark.ts';
 import { angleTo, boxAround } from '../../picture/layout/point.ts';
-import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { type FigureMark, groupAt, labelAt, strokedPathMark, withMeaning } from '../../picture/marks/mark.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
 import type { RoleTransition } from '../../raft/notes.ts';
 import type { Role } from '../../raft/server.ts';
-import { ariaRoleProps } from '../controls/pointing.ts';
+import { ariaRoleProps } from '../input/pointing.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { useAccentedStep } from './accented-step.ts';

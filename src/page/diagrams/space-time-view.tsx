@@ -14,19 +14,18 @@ import { clamp } from '../../base/clamp.ts';
 import { formatMs } from '../../base/time.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
+import { listLaneAddresses } from '../../picture/figure-input.ts';
+import { distance, type Point, type Size } from '../../picture/layout/point.ts';
+import { findMarkAt } from '../../picture/marks/drawn-marks.ts';
+import type { MarkKind } from '../../picture/marks/meaning.ts';
 import {
   chooseTimeScale,
   computeLaneStartX,
   drawLaneLabel,
   drawSpaceTimeDiagram,
   type SpaceTimeDrawing,
-} from '../../picture/figure/diagram.ts';
-import { withoutIdleMessages } from '../../picture/figure/idle-messages.ts';
-import type { MarkKind } from '../../picture/figure/meaning.ts';
-import { drawInitialStamp } from '../../picture/figure/stamps.ts';
-import { listLaneAddresses } from '../../picture/figure/subject.ts';
-import { findBarsEndUs } from '../../picture/figure/time-bars.ts';
-import { distance, type Point, type Size } from '../../picture/layout/point.ts';
+} from '../../picture/space-time/diagram.ts';
+import { withoutIdleMessages } from '../../picture/space-time/idle-messages.ts';
 import {
   createSpaceTimeFrame,
   findNearestMessageLine,
@@ -34,10 +33,11 @@ import {
   type SpaceTimeFrame,
   type TimeWindow,
   xToTime,
-} from '../../picture/layout/space-time.ts';
-import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
-import { findMarkAt } from '../../picture/marks/drawn-marks.ts';
-import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+} from '../../picture/space-time/layout.ts';
+import { drawInitialStamp } from '../../picture/space-time/stamps.ts';
+import { findBarsEndUs } from '../../picture/space-time/time-bars.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
+import { useSvgPatterns } from '../../picture/svg/patterns.ts';
 import type { LogicalClockKind } from '../../scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
@@ -45,9 +45,10 @@ import { listOperationPeriods } from '../../timeline/history/operation-periods.t
 import { dependsOnDurations } from '../../timeline/history/periods.ts';
 import { findLastScriptedStep } from '../../timeline/source-map.ts';
 import { Button } from '../controls/button.tsx';
-import { getCausalCones, useSelectedCausalCones } from '../controls/cones.ts';
-import { type TimelineStep, useDeferredIfRunIsLong, useDisplayedStep } from '../controls/displayed-step.ts';
-import { lazyComponent } from '../controls/lazy-component.ts';
+import { getCausalCones, useSelectedCausalCones } from '../hooks/cones.ts';
+import { type TimelineStep, useDeferredIfRunIsLong, useDisplayedStep } from '../hooks/displayed-step.ts';
+import { findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../hooks/time-window.ts';
+import { useElementSize } from '../hooks/use-size.ts';
 import {
   ariaRoleProps,
   findSelectionForElement,
@@ -56,19 +57,18 @@ import {
   openMenuAtPointer,
   selectAndOpenMenu,
   useSelectableProps,
-} from '../controls/pointing.ts';
-import { findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../controls/time-window.ts';
-import { useElementSize } from '../controls/use-size.ts';
+} from '../input/pointing.ts';
 import { getLayout, useLayout } from '../layout/use-layout.ts';
+import { lazyComponent } from '../loading/lazy-component.ts';
 import { getTimestampMode } from '../scene/diagram-options.ts';
 import { getHiddenValues, getRequestedView, getStopFocus } from '../scene/focus.ts';
 import { getDisplayedQuestion, isAwaitingAnswer, isQuestionAhead } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { openMarkCard, openMenu } from '../store/open-menu.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { getCurrentNamer, useHostNamer, useText } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
-import { chooseTimestamps } from '../store/view-actions.ts';
+import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
+import { chooseTimestamps } from '../store/view/view-actions.ts';
 import { CausalConeArea, ClaimRows, DiagramHighlights, TimeCursor } from './overlays.tsx';
 
 /** A click within this many px of a message or event hits it. */
@@ -76,7 +76,7 @@ const HIT_RADIUS = 9;
 const ZOOM_STEP = 1.6;
 const MemoizedMarks = memo(SvgMarks);
 const LessonAccents = lazyComponent(
-  () => import('./lesson-accents.tsx'),
+  () => import('./protocols/accents.tsx'),
   'part',
   () => null,
 );

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { getTermCssVariables } from '../../picture/figure/term-pattern.ts';
-import { describeEvent } from '../../texts/describe/events.ts';
+import { getTermCssVariables } from '../../picture/marks/term-pattern.ts';
+import { describeEvent } from '../../texts/describe/events/events.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { type LamportAndTermRow, listLamportAndTermRows } from '../../timeline/causality/two-clocks.ts';
 import { Button } from '../controls/button.tsx';
-import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';

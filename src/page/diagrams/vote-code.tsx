@@ -13,7 +13,7 @@ import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { findLastVoteDecision, type VoteDecisionStep } from '../../timeline/history/vote-step.ts';
-import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 

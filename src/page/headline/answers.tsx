@@ -1,11 +1,11 @@
 import { type MouseEvent, useEffect, useState } from 'react';
 import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '../../analysis/questions/answer.ts';
 import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import { getTermCssVariables } from '../../picture/figure/term-pattern.ts';
+import { getTermCssVariables } from '../../picture/marks/term-pattern.ts';
 import { getChoiceText, isClaimChoice } from '../../scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { Button } from '../controls/button.tsx';
-import { interceptSelectionClicks } from '../controls/pointing.ts';
+import { interceptSelectionClicks } from '../input/pointing.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { advanceScene } from '../scene/presenting.ts';
 import {

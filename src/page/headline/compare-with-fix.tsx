@@ -1,9 +1,9 @@
 import type { Scenario } from '../../scenario/types.ts';
 import { Button } from '../controls/button.tsx';
-import { compareWith } from '../store/comparison.ts';
+import { compareWith } from '../store/branches/comparison.ts';
+import { openVariant } from '../store/branches/variants.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
-import { openVariant } from '../store/variants.ts';
 
 /** The no-op gives a new leader the entry from its own term that the fix waits for. */
 function withMembershipFix(scenario: Scenario): Scenario {

@@ -4,13 +4,13 @@ import type { Address } from '../../engine/simulation/types.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { performActions } from '../commands/action-command.ts';
 import { Button } from '../controls/button.tsx';
-import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { openPane } from '../layout/panes.ts';
 import { getPredictedLeader, isLeaderBetOpen, placeBet, reopenBet } from '../scene/bet.ts';
 import { useAppState } from '../store/hooks.ts';
-import { openRoute } from '../store/route.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
+import { openRoute } from '../store/view/route.ts';
 import {
   chooseInvitation,
   findFirstElection,

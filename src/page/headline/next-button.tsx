@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
-import { lazyComponent, preload } from '../controls/lazy-component.ts';
 import { getLayout } from '../layout/use-layout.ts';
+import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { useFollowUp } from '../scene/follow-up.ts';
 import { getNextSceneForReader, openSceneByRef } from '../scene/playlist.ts';
 import { advanceScene, isAtSceneEnd } from '../scene/presenting.ts';

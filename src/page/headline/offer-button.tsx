@@ -1,7 +1,7 @@
 import { createHealAllCommand, getRestartCommand, getSendCommand } from '../commands/bar-commands.ts';
 import { suggestOperation } from '../commands/client-commands.ts';
 import { Button } from '../controls/button.tsx';
-import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '../store/command.ts';
 import { appStore } from '../store/store.ts';
 import type { Offer } from './situation.ts';

@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { INVARIANTS, type InvariantName, type Violation } from '../../engine/safety/invariants.ts';
 import { Button } from '../controls/button.tsx';
-import { ToolSlot } from '../controls/tool-slot.tsx';
+import { ToolSlot } from '../loading/tool-slot.tsx';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useText } from '../store/text.ts';

@@ -1,12 +1,12 @@
 import './sentence.css';
-import { getTermCssVariables, isPaleTerm } from '../../picture/figure/term-pattern.ts';
 import { listMentions, type Mention, splitMentions } from '../../picture/layout/mentions.ts';
-import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { getTermCssVariables, isPaleTerm } from '../../picture/marks/term-pattern.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer } from '../store/text.ts';
-import type { Selection } from '../store/view-types.ts';
+import type { Selection } from '../store/view/view-types.ts';
 
 /**
  * A text in which servers and entries look as they do in the picture. They are plain spans, so screen readers and the

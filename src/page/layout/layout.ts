@@ -1,7 +1,7 @@
-import type { PaneChoice, PaneId } from '../store/pane-choice.ts';
-import { LIST_PANES, PLAIN_PICTURE } from '../store/pane-choice.ts';
-import type { ViewState } from '../store/view.ts';
-import type { ScreenSize, Viewport } from '../store/view-types.ts';
+import type { PaneChoice, PaneId } from '../store/view/pane-choice.ts';
+import { LIST_PANES, PLAIN_PICTURE } from '../store/view/pane-choice.ts';
+import type { ViewState } from '../store/view/view.ts';
+import type { ScreenSize, Viewport } from '../store/view/view-types.ts';
 import { arrangeStage, type Stage, type StageNeeds } from './stage.ts';
 
 /** What the layout depends on in the scene, at the cursor. */

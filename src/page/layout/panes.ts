@@ -1,12 +1,12 @@
 import type { PanelQuestion } from '../../analysis/preconditions/question.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { PictureName } from '../../scenario/types.ts';
-import { openDialog } from '../store/open-dialog.ts';
-import { restoreFocusTo } from '../store/open-menu.ts';
-import type { PaneChoice, PaneId } from '../store/pane-choice.ts';
-import { LIST_PANES, PICTURE_PANES, SIDE_PANES } from '../store/pane-choice.ts';
 import { appStore, isPresentationMode, updateStoredField } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
+import { restoreFocusTo } from '../store/view/open-menu.ts';
+import type { PaneChoice, PaneId } from '../store/view/pane-choice.ts';
+import { LIST_PANES, PICTURE_PANES, SIDE_PANES } from '../store/view/pane-choice.ts';
 import {
   chooseDiagram,
   choosePanes,
@@ -19,8 +19,8 @@ import {
   showWhyNotAnswer,
   startChoosingEvents,
   stopChoosingEvents,
-} from '../store/view-actions.ts';
-import type { QueryKind } from '../store/view-types.ts';
+} from '../store/view/view-actions.ts';
+import type { QueryKind } from '../store/view/view-types.ts';
 import { DEBUGGER_PANES, getPaneChoice } from './layout.ts';
 import { getLayout } from './use-layout.ts';
 

@@ -1,6 +1,6 @@
 import type { SceneSubject } from '../scene/survey.ts';
-import type { PaneId } from '../store/pane-choice.ts';
-import type { ScreenSize } from '../store/view-types.ts';
+import type { PaneId } from '../store/view/pane-choice.ts';
+import type { ScreenSize } from '../store/view/view-types.ts';
 
 /** What a scene needs from its first stop to its last. Nothing in here depends on the cursor. */
 export interface StageNeeds {

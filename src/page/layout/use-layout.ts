@@ -11,19 +11,19 @@ import { narrator } from '../scene/narration.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getSceneSurvey, type SceneSurvey } from '../scene/survey.ts';
-import { getBesideBranch } from '../store/comparison.ts';
+import { getBesideBranch } from '../store/branches/comparison.ts';
 import { hasStops, isOwnRun } from '../store/current-run.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
-import { resizeViewport } from '../store/page-actions.ts';
-import type { PaneId } from '../store/pane-choice.ts';
-import { isScriptPresented } from '../store/script.ts';
+import { isScriptPresented } from '../store/script/script.ts';
 import { appStore } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
-import type { ScreenSize } from '../store/view-types.ts';
+import { resizeViewport } from '../store/view/page-actions.ts';
+import type { PaneId } from '../store/view/pane-choice.ts';
+import type { ScreenSize } from '../store/view/view-types.ts';
 import type { Layout, SceneFacts } from './layout.ts';
 import { computeLayout, PANES_BY_LINK_NAME } from './layout.ts';
-import { getLessonPanes } from './lesson-panes.ts';
+import { getLessonPanes } from './protocol-panes.ts';
 import type { StageNeeds } from './stage.ts';
 
 /** Connects the pure layout function to the store and the window. */

@@ -1,11 +1,11 @@
 import { compareCursors } from '../../timeline/stop-finder.ts';
 import { getStorageKey } from '../store/persisted.ts';
-import { updateOverlay } from '../store/presentation-overlay.ts';
-import { followOtherWindow } from '../store/scene-actions.ts';
+import { followOtherWindow } from '../store/scene/scene-actions.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
 import { appStore, currentTimeline, isAudienceWindow, seekToCursor } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
-import type { OverlayState } from '../store/view-types.ts';
+import { updateOverlay } from '../store/view/presentation-overlay.ts';
+import type { OverlayState } from '../store/view/view-types.ts';
 
 /**
  * Syncs the speaker's window and the audience's window within one browser, without a server. The window used last

@@ -5,7 +5,7 @@ import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import type { FocusJson, TableColumn, TranslatedTextJson } from '../../scenario/types.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
-import { getLastReachedStop, getRunStops, getStopAtCursor } from '../store/scene-stops.ts';
+import { getLastReachedStop, getRunStops, getStopAtCursor } from '../store/scene/scene-stops.ts';
 import type { AppState } from '../store/types.ts';
 import { findOpenQuestion, getDisplayedQuestion } from './quiz.ts';
 import { withoutWhatIf } from './survey.ts';

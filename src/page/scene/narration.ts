@@ -1,10 +1,10 @@
 import type { Topic } from '../../story/moment/subject.ts';
 import { loadMessages } from '../../texts/index.ts';
-import { lazyModule } from '../controls/lazy-module.ts';
+import { lazyModule } from '../loading/lazy-module.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
-import { isPictureMoving } from '../store/drawn-moment.ts';
-import { getFixedSpeed } from '../store/playback-speed.ts';
-import { getStopAtCursor } from '../store/scene-stops.ts';
+import { isPictureMoving } from '../store/playback/drawn-moment.ts';
+import { getFixedSpeed } from '../store/playback/playback-speed.ts';
+import { getStopAtCursor } from '../store/scene/scene-stops.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { FIRST_MOMENT_US } from './first-run.ts';

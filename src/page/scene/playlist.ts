@@ -12,12 +12,12 @@ import {
 import type { LinkViewOptions } from '../../scenario/links/scene-link.ts';
 import { formatScenarioProblem } from '../../scenario/problem.ts';
 import { beginNavigation } from '../store/navigation.ts';
-import { enterPlaylist, leavePlaylist } from '../store/page-actions.ts';
 import { persistedValue } from '../store/persisted.ts';
 import { withLoadError } from '../store/resource-loading.ts';
-import { closeRoute } from '../store/route.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
+import { enterPlaylist, leavePlaylist } from '../store/view/page-actions.ts';
+import { closeRoute } from '../store/view/route.ts';
 
 /** A position within a playlist. */
 interface PlaylistPosition {

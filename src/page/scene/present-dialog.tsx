@@ -3,10 +3,10 @@ import { Button } from '../controls/button.tsx';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
-import { closeDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { useTools } from '../store/tool.ts';
+import { closeDialog } from '../store/view/open-dialog.ts';
 import { openAudienceWindow } from './audience.ts';
 import { startPresenting } from './presenting.ts';
 

@@ -3,11 +3,9 @@ import { getMessages } from '../../texts/index.ts';
 import type { SceneStop } from '../../timeline/stop-finder.ts';
 import { compareCursors } from '../../timeline/stop-finder.ts';
 import { getCurrentRun } from '../store/current-run.ts';
-import { enterViewMode, leaveViewMode } from '../store/page-actions.ts';
-import { updateOverlay } from '../store/presentation-overlay.ts';
 import { withLoadError } from '../store/resource-loading.ts';
-import { dismissAnswer, showAnswerAgain, withdrawGuess } from '../store/scene-actions.ts';
-import { getRunStops, getStopFinder } from '../store/scene-stops.ts';
+import { dismissAnswer, showAnswerAgain, withdrawGuess } from '../store/scene/scene-actions.ts';
+import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import {
   appStore,
   currentTimeline,
@@ -20,6 +18,8 @@ import {
 } from '../store/store.ts';
 import { findNextSceneGenerator } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
+import { enterViewMode, leaveViewMode } from '../store/view/page-actions.ts';
+import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import { playStep } from './played-step.ts';
 import { getAdjacentScene, openSceneByRef } from './playlist.ts';
 import { type ActiveQuestion, getActiveQuestion, REVEALED_WITHOUT_GUESS, revealAnswerWithoutGuess } from './quiz.ts';

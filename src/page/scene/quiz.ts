@@ -5,12 +5,12 @@ import { scenarioToSpec } from '../../scenario/spec.ts';
 import { type Scenario, type StopJson, withStops } from '../../scenario/types.ts';
 import { compareCursors, type SceneStop } from '../../timeline/stop-finder.ts';
 import { Timeline } from '../../timeline/timeline.ts';
-import { getBranchScenario } from '../store/branching.ts';
+import { getBranchScenario } from '../store/branches/branching.ts';
+import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
-import { toScenarioWithActions } from '../store/scenario-actions.ts';
-import { schedulePause, storeGuess, withdrawGuess } from '../store/scene-actions.ts';
-import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene-stops.ts';
-import { findStopList } from '../store/stop-list.ts';
+import { schedulePause, storeGuess, withdrawGuess } from '../store/scene/scene-actions.ts';
+import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
+import { findStopList } from '../store/scene/stop-list.ts';
 import {
   appStore,
   currentBranch,

@@ -1,5 +1,5 @@
 import { compareCursors } from '../../timeline/stop-finder.ts';
-import { findStopByIndex, getRunStops, getStopFinder } from '../store/scene-stops.ts';
+import { findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import type { AppState } from '../store/types.ts';
 import { getSceneDiagram } from './diagram-options.ts';
 

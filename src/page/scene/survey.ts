@@ -6,9 +6,9 @@ import { listRaftStates } from '../../engine/cluster/hosts.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
-import { getBranchScenario } from '../store/branching.ts';
+import { getBranchScenario } from '../store/branches/branching.ts';
 import { getCurrentRun, hasStops } from '../store/current-run.ts';
-import { getRunStops } from '../store/scene-stops.ts';
+import { getRunStops } from '../store/scene/scene-stops.ts';
 import { currentTimeline, STOP_SEARCH_LIMIT } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 

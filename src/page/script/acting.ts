@@ -11,8 +11,8 @@ import { resizeCluster, rewriteRuleLines } from '../../script/writing/rule-lines
 import type { StepDecision } from '../../timeline/decisions.ts';
 import { findReceivedAt } from '../../timeline/editing/move.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
-import { findEditableLine, findMovableLine } from '../store/script.ts';
-import { getDraft } from '../store/script-drafts.ts';
+import { findEditableLine, findMovableLine } from '../store/script/script.ts';
+import { getDraft } from '../store/script/script-drafts.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { editLines, editScript, getScriptText } from './editing.ts';

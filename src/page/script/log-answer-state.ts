@@ -4,10 +4,10 @@ import { splitLines } from '../../script/source-lines.ts';
 import { isAnsweredByVerdicts } from '../../script/verdict-questions.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { hasStops } from '../store/current-run.ts';
-import { refreshViews } from '../store/page-actions.ts';
-import { getScriptLine, getStepAfterLine } from '../store/script.ts';
-import { getDraft } from '../store/script-drafts.ts';
+import { getScriptLine, getStepAfterLine } from '../store/script/script.ts';
+import { getDraft } from '../store/script/script-drafts.ts';
 import type { AppState } from '../store/types.ts';
+import { refreshViews } from '../store/view/page-actions.ts';
 
 /** Decides when the table of logs takes the place of the picture, and whether it shows its answers. */
 

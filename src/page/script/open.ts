@@ -1,13 +1,13 @@
 import type { Scenario } from '../../scenario/types.ts';
 import type { ExampleName } from '../../script/writing/examples.ts';
 import { loadMessages } from '../../texts/index.ts';
-import { lazyModule } from '../controls/lazy-module.ts';
+import { lazyModule } from '../loading/lazy-module.ts';
 import { beginNavigation } from '../store/navigation.ts';
-import { updateOverlay } from '../store/presentation-overlay.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
-import { setScriptStopSource } from '../store/scene-stops.ts';
-import { closeScriptEditor, isEditorShown } from '../store/script.ts';
+import { setScriptStopSource } from '../store/scene/scene-stops.ts';
+import { closeScriptEditor, isEditorShown } from '../store/script/script.ts';
 import { appStore, isPresentationMode, seekToCursor } from '../store/store.ts';
+import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import { followPlayback } from './playback.ts';
 
 /** The ways into the script editor. The rest of this folder, which needs the parser, loads later. */

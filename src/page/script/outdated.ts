@@ -1,7 +1,7 @@
 import { getMessages, loadMessages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { findFirstOutdatedLine } from '../../timeline/source-map.ts';
-import { getDraft, prepareDraft } from '../store/script-drafts.ts';
+import { getDraft, prepareDraft } from '../store/script/script-drafts.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 

@@ -1,7 +1,7 @@
 import { getMessages } from '../../texts/index.ts';
 import { hasStops } from '../store/current-run.ts';
-import { continueOnNewBranch, schedulePause } from '../store/scene-actions.ts';
-import { getScriptLine, getStepAfterLine } from '../store/script.ts';
+import { continueOnNewBranch, schedulePause } from '../store/scene/scene-actions.ts';
+import { getScriptLine, getStepAfterLine } from '../store/script/script.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 

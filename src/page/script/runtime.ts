@@ -1,6 +1,6 @@
 /** What a script needs in the page apart from the editor's pane, as one chunk. */
 
-export { prepareDraft } from '../store/script-drafts.ts';
+export { prepareDraft } from '../store/script/script-drafts.ts';
 export { rearrangeLine, writeActionsAsLines, writeOverrideAsLine, writeSettingsAsLines } from './acting.ts';
 export { editScript, openEditorWithLogs, returnToScript } from './editing.ts';
 export { addQuestionLine, listLineCommands } from './inserting.ts';

@@ -1,6 +1,6 @@
 import { playStep } from '../scene/played-step.ts';
-import { findStopByIndex, getRunStops, getStopFinder } from '../store/scene-stops.ts';
-import { chooseScriptLine, getStepAfterLine, getSteppedLine } from '../store/script.ts';
+import { findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
+import { chooseScriptLine, getStepAfterLine, getSteppedLine } from '../store/script/script.ts';
 import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
 
 /** Moves through a script by its lines while it is edited. */

@@ -1,6 +1,6 @@
 import { delay } from '../../scheduler/run-work.ts';
 import { playStep } from '../scene/played-step.ts';
-import { prepareDraft, tryGetDraft } from '../store/script-drafts.ts';
+import { prepareDraft, tryGetDraft } from '../store/script/script-drafts.ts';
 import { appStore } from '../store/store.ts';
 import { applyEdit, moveToLine, type ScriptEdit } from './editing.ts';
 import { isNeighbouringLine } from './stepping.ts';

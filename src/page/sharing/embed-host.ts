@@ -6,7 +6,7 @@ import { parseScenario } from '../../scenario/parse.ts';
 import { formatScenarioProblem } from '../../scenario/problem.ts';
 import type { ScheduledActionJson } from '../../scenario/types.ts';
 import { isScript } from '../../script/detect.ts';
-import { describeEvent } from '../../texts/describe/events.ts';
+import { describeEvent } from '../../texts/describe/events/events.ts';
 import { getHostNamer } from '../../texts/host-namer.ts';
 import { getMessages, loadMessages } from '../../texts/index.ts';
 import { isActionRefusal } from '../../timeline/changes.ts';

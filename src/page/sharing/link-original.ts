@@ -10,11 +10,11 @@ import { getStops, type Scenario } from '../../scenario/types.ts';
 import { getMessages } from '../../texts/index.ts';
 import { shareActions } from '../../timeline/editing/lapsed-actions.ts';
 import { Timeline } from '../../timeline/timeline.ts';
-import { getBranchScenario, withNewBranch } from '../store/branching.ts';
+import { getBranchScenario, withNewBranch } from '../store/branches/branching.ts';
+import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { getCurrentRun, getSnapshotBranch, listLineage } from '../store/current-run.ts';
-import { clampCursorToRun, STEPS_PER_BUDGET_CHECK } from '../store/playhead.ts';
-import { hasOnlyOwnActions, toScenarioWithActions } from '../store/scenario-actions.ts';
-import { withStopsOrNone } from '../store/stop-list.ts';
+import { clampCursorToRun, STEPS_PER_BUDGET_CHECK } from '../store/playback/playhead.ts';
+import { withStopsOrNone } from '../store/scene/stop-list.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
 

@@ -12,16 +12,16 @@ import { findMatchingStep } from '../../timeline/editing/comparison.ts';
 import { shareActions } from '../../timeline/editing/lapsed-actions.ts';
 import { Timeline } from '../../timeline/timeline.ts';
 import { getPaneChoice } from '../layout/layout.ts';
-import { getBranchScenario } from '../store/branching.ts';
-import { switchSides } from '../store/comparison.ts';
+import { getBranchScenario } from '../store/branches/branching.ts';
+import { switchSides } from '../store/branches/comparison.ts';
+import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
-import { type DebuggerArea, SIDE_PANES } from '../store/pane-choice.ts';
-import { toScenarioWithActions } from '../store/scenario-actions.ts';
-import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script.ts';
+import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
 import { appStore, chooseTiedStop, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import type { AppState, Branch, RunCursor } from '../store/types.ts';
-import type { ViewFieldIn, ViewState } from '../store/view.ts';
-import { showLinkedPanes, showWhyNotAnswer } from '../store/view-actions.ts';
+import { type DebuggerArea, SIDE_PANES } from '../store/view/pane-choice.ts';
+import type { ViewFieldIn, ViewState } from '../store/view/view.ts';
+import { showLinkedPanes, showWhyNotAnswer } from '../store/view/view-actions.ts';
 
 /** Converts between the page's state and what a link says about the screen. */
 

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import { Button } from '../controls/button.tsx';
-import { closeDialog } from '../store/open-dialog.ts';
 import { useText } from '../store/text.ts';
+import { closeDialog } from '../store/view/open-dialog.ts';
 import { openScenarioFile } from './share.ts';
 
 /** Opens a scenario or playlist file that the user chooses. */

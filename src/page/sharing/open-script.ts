@@ -2,8 +2,8 @@ import { formatScenarioProblem } from '../../scenario/problem.ts';
 import { normalizeScriptText } from '../../script/source-lines.ts';
 import { getMessages, loadMessages } from '../../texts/index.ts';
 import type { Navigation } from '../store/navigation.ts';
-import { chooseScriptLine, showScriptDraft } from '../store/script.ts';
-import { getDraft, prepareDraft } from '../store/script-drafts.ts';
+import { chooseScriptLine, showScriptDraft } from '../store/script/script.ts';
+import { getDraft, prepareDraft } from '../store/script/script-drafts.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
 import type { ScenarioOrigin } from '../store/types.ts';
 

@@ -1,8 +1,8 @@
 import type { HiddenValues, ServerValue } from '../../analysis/questions/hidden-values.ts';
 import type { Premise } from '../../analysis/questions/quiz-item.ts';
-import { formatEntryLabel } from '../../picture/figure/entry-label.ts';
-import { describeRole } from '../../picture/figure/hosts.ts';
-import { formatStateMachine, type LogRowData, listLogRows } from '../../picture/figure/log-facts.ts';
+import { describeRole } from '../../picture/cluster/hosts.ts';
+import { formatEntryLabel } from '../../picture/logs/entry-label.ts';
+import { formatStateMachine, type LogRowData, listLogRows } from '../../picture/logs/log-facts.ts';
 import type { Configuration } from '../../raft/configuration.ts';
 import { entriesOf, type Log } from '../../raft/log.ts';
 import type { TableColumn } from '../../scenario/types.ts';

@@ -1,8 +1,8 @@
 import './printed-question.css';
 import { Children, type ReactNode } from 'react';
 import type { Premise, QuizItem } from '../../analysis/questions/quiz-item.ts';
-import { isLocalUrl } from '../controls/page-url.ts';
 import { useText } from '../store/text.ts';
+import { isLocalUrl } from '../store/view/page-url.ts';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 
 /** A question and its answer on paper, for handouts, worksheets and their keys. */

@@ -1,8 +1,8 @@
 import { encode } from 'uqr';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
-import { isLocalUrl } from '../controls/page-url.ts';
 import { useText } from '../store/text.ts';
-import type { DialogRequest } from '../store/view-types.ts';
+import { isLocalUrl } from '../store/view/page-url.ts';
+import type { DialogRequest } from '../store/view/view-types.ts';
 
 /** Maximum URL length in characters. Longer URLs give a code too dense to scan from a seat in the audience. */
 const MAX_LENGTH = 300;

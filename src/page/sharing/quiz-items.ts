@@ -8,13 +8,13 @@ import { getChoiceText } from '../../scenario/types.ts';
 import { deflateCompression } from '../../scheduler/compression.ts';
 import { withoutNotes } from '../../script/writing/student-copy.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
-import { getPageBaseUrl } from '../controls/page-url.ts';
 import { computeCorrectAnswer, findAllSceneStops, withUnmodifiedScene } from '../scene/quiz.ts';
 import { loadScriptStops } from '../script/open.ts';
-import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene-stops.ts';
+import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
+import { getPageBaseUrl } from '../store/view/page-url.ts';
 import { buildPremises } from './premises.ts';
 
 interface SceneQuestion extends QuizItem {

@@ -1,7 +1,7 @@
 import { parseClaim, parseCondition, parseQuery, type Query } from '../../scenario/conditions/compile.ts';
-import { createBreakpoint } from '../store/breakpoints.ts';
-import { type SerializedDebugQueries, setClaims, setWatches } from '../store/debug-queries.ts';
-import { getQueryServers } from '../store/query-servers.ts';
+import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';
+import { type SerializedDebugQueries, setClaims, setWatches } from '../store/breakpoints/debug-queries.ts';
+import { getQueryServers } from '../store/breakpoints/query-servers.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { getCurrentNamer } from '../store/text.ts';
 

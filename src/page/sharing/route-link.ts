@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { formatRouteHash, offerResultLink, parseRouteHash, parseRouteParams } from '../store/route.ts';
-import type { RouteLocation } from '../store/view-types.ts';
+import { formatRouteHash, offerResultLink, parseRouteHash, parseRouteParams } from '../store/view/route.ts';
+import type { RouteLocation } from '../store/view/view-types.ts';
 
 /** The links of the pages that are shown instead of the picture. */
 

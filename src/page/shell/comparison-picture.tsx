@@ -1,7 +1,7 @@
-import { ActionBar } from '../commands/action-bar.tsx';
-import { ErrorBoundary } from '../controls/error-boundary.tsx';
-import { ToolPane } from '../controls/tool-slot.tsx';
 import type { Layout } from '../layout/layout.ts';
+import { ErrorBoundary } from '../loading/error-boundary.tsx';
+import { ToolPane } from '../loading/tool-slot.tsx';
+import { ActionBar } from '../menus/action-bar.tsx';
 import { createFixedSlot, DebuggerButton, DebuggerPanes, PaneRegion } from './panels.tsx';
 
 /** Takes the place of the live picture while two what-ifs are compared. */

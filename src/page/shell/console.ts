@@ -1,6 +1,6 @@
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
 import { traceEventToJson } from '../../scenario/json/trace-json.ts';
-import { toScenarioWithActions } from '../store/scenario-actions.ts';
+import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 
 /** Read-only API for the browser console that returns plain data about the current moment. */

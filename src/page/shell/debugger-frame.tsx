@@ -1,16 +1,16 @@
 import './debugger-frame.css';
 import { type ReactNode, useCallback } from 'react';
 import { Group, type Layout, Panel, Separator } from 'react-resizable-panels';
-import { Icon } from '../../picture/marks/icons.tsx';
+import { Icon } from '../../picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { TabList } from '../controls/tab-list.tsx';
 import type { PaneSlot } from '../layout/layout.ts';
 import { bringTabToFront } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
-import type { DebuggerArea } from '../store/pane-choice.ts';
 import { persistedValue } from '../store/persisted.ts';
 import { useText } from '../store/text.ts';
-import { maximiseArea } from '../store/view-actions.ts';
+import type { DebuggerArea } from '../store/view/pane-choice.ts';
+import { maximiseArea } from '../store/view/view-actions.ts';
 import { useGrowingEventPane } from './use-growing-event-pane.ts';
 
 /** The share of each split's first part, in percent. */

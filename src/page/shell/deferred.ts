@@ -1,10 +1,10 @@
 import { getMessages } from '../../texts/index.ts';
-import { loadTextsForLanguage } from '../../texts/lessons.ts';
+import { loadTextsForLanguage } from '../../texts/protocols/load.ts';
 import { openScenarioFile } from '../sharing/share.ts';
-import { reloadStoredView, showInLanguage } from '../store/page-actions.ts';
 import { type LoadableResource, loadWithRetry, ResourceLoadError } from '../store/resource-loading.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
+import { reloadStoredView, showInLanguage } from '../store/view/page-actions.ts';
 
 /** The code that is loaded as one chunk after the first render. */
 

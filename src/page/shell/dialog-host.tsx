@@ -1,24 +1,24 @@
 import { type ComponentType, useEffect } from 'react';
-import { lazyComponent, preload } from '../controls/lazy-component.ts';
+import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { getTools, type ToolPlugin } from '../store/tool.ts';
-import type { DialogParams, DialogRequest } from '../store/view-types.ts';
+import type { DialogParams, DialogRequest } from '../store/view/view-types.ts';
 
 const lazyDialog = <P extends object>(load: Parameters<typeof lazyComponent<P>>[0]) => lazyComponent(load, 'window');
 
 /** The built-in dialogs. Each is loaded on first use. */
 const windows: ToolPlugin['windows'] = {
-  command: lazyDialog(() => import('../commands/command-dialog.tsx')),
-  link: lazyDialog(() => import('../commands/network-dialogs.tsx')),
-  delay: lazyDialog(async () => ({ default: (await import('../commands/network-dialogs.tsx')).DelayMessageDialog })),
-  partition: lazyDialog(async () => ({ default: (await import('../commands/network-dialogs.tsx')).PartitionDialog })),
-  settings: lazyDialog(() => import('../commands/settings-dialog.tsx')),
+  command: lazyDialog(() => import('../dialogs/command-dialog.tsx')),
+  link: lazyDialog(() => import('../dialogs/network-dialogs.tsx')),
+  delay: lazyDialog(async () => ({ default: (await import('../dialogs/network-dialogs.tsx')).DelayMessageDialog })),
+  partition: lazyDialog(async () => ({ default: (await import('../dialogs/network-dialogs.tsx')).PartitionDialog })),
+  settings: lazyDialog(() => import('../dialogs/settings-dialog.tsx')),
   share: lazyDialog(() => import('../sharing/share-dialog.tsx')),
   present: lazyDialog(() => import('../scene/present-dialog.tsx')),
   code: lazyDialog(() => import('../sharing/qr-code.tsx')),
-  help: lazyDialog(() => import('../commands/help-dialog.tsx')),
-  palette: preload(lazyDialog(() => import('../commands/palette-dialog.tsx'))),
+  help: lazyDialog(() => import('../dialogs/help-dialog.tsx')),
+  palette: preload(lazyDialog(() => import('../dialogs/palette-dialog.tsx'))),
 };
 
 /** Dialogs that act on the current moment and therefore pause playback. */

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useAppState } from '../store/hooks.ts';
-import { useRoute } from '../store/route.ts';
 import { useScenarioTitle, useText } from '../store/text.ts';
+import { useRoute } from '../store/view/route.ts';
 
 /** The title of index.html. */
 const APP_NAME = document.title;

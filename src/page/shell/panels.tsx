@@ -1,27 +1,27 @@
 import { type CSSProperties, type ReactNode, useDeferredValue } from 'react';
-import { listLogRows } from '../../picture/figure/log-facts.ts';
-import { Icon } from '../../picture/marks/icons.tsx';
+import { listLogRows } from '../../picture/logs/log-facts.ts';
+import { Icon } from '../../picture/svg/icons.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
-import { LogsView } from '../cluster/logs-view.tsx';
 import { Button } from '../controls/button.tsx';
-import { ErrorBoundary } from '../controls/error-boundary.tsx';
-import { lazyComponent, preload } from '../controls/lazy-component.ts';
-import { slideInFromRight, useEnterAnimation } from '../controls/motion.ts';
 import { TabList } from '../controls/tab-list.tsx';
-import { ToolPane } from '../controls/tool-slot.tsx';
+import { slideInFromRight, useEnterAnimation } from '../hooks/motion.ts';
 import type { Layout, PaneSlot } from '../layout/layout.ts';
-import { getLessonPanes } from '../layout/lesson-panes.ts';
 import { bringTabToFront, closePane, toggleDebugger } from '../layout/panes.ts';
+import { getLessonPanes } from '../layout/protocol-panes.ts';
 import { useLayout } from '../layout/use-layout.ts';
+import { ErrorBoundary } from '../loading/error-boundary.tsx';
+import { lazyComponent, preload } from '../loading/lazy-component.ts';
+import { ToolPane } from '../loading/tool-slot.tsx';
+import { LogsView } from '../logs/logs-view.tsx';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { toggleScriptEditor } from '../script/open.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
-import type { PaneId } from '../store/pane-choice.ts';
 import { appStore, isRunLong } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import type { AppStore } from '../store/types.ts';
+import type { PaneId } from '../store/view/pane-choice.ts';
 
-const ProcessesView = lazyComponent(() => import('../diagrams/processes-view.tsx'));
+const ProcessesView = lazyComponent(() => import('../diagrams/protocols/processes-view.tsx'));
 
 const isLesson = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;
 
@@ -31,7 +31,7 @@ function LogsOrProcesses() {
 }
 
 const SceneDiagram = lazyComponent(() => import('../diagrams/picture-panel.tsx'));
-const LessonPicture = lazyComponent(() => import('../diagrams/lesson-picture.tsx'));
+const LessonPicture = lazyComponent(() => import('../diagrams/protocols/protocol-picture.tsx'));
 
 function ScenePicture() {
   return useAppState(isLesson) ? <LessonPicture /> : <SceneDiagram />;

@@ -1,5 +1,5 @@
 import { findPremises, listShownLeaders } from '../../story/moment/premises.ts';
-import { formatHostList } from '../../texts/describe/event-context.ts';
+import { formatHostList } from '../../texts/describe/events/event-context.ts';
 import { describePremises } from '../../texts/describe/premises.ts';
 import { ClusterView } from '../../timeline/cluster-view.ts';
 import { useLayout } from '../layout/use-layout.ts';

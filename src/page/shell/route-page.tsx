@@ -1,17 +1,17 @@
-import { isLocalUrl } from '../controls/page-url.ts';
-import '../controls/controls.css';
-import '../controls/dialogs.css';
+import { isLocalUrl } from '../store/view/page-url.ts';
+import '../styles/controls.css';
+import '../styles/dialogs.css';
 import './places.css';
 import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react';
 import { getMessages } from '../../texts/index.ts';
-import { lazyComponent } from '../controls/lazy-component.ts';
-import { getPageBaseUrl } from '../controls/page-url.ts';
-import { ToolSlot } from '../controls/tool-slot.tsx';
+import { lazyComponent } from '../loading/lazy-component.ts';
+import { ToolSlot } from '../loading/tool-slot.tsx';
 import { useAppState } from '../store/hooks.ts';
-import { formatRouteHash, useRoute } from '../store/route.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
-import type { RouteLocation } from '../store/view-types.ts';
+import { getPageBaseUrl } from '../store/view/page-url.ts';
+import { formatRouteHash, useRoute } from '../store/view/route.ts';
+import type { RouteLocation } from '../store/view/view-types.ts';
 
 /** Renders the open route, whose content comes from the tools, in place of the picture and the timeline. */
 export default function RoutePage() {

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
-import type { FigureMark } from '../../picture/figure/mark.ts';
-import { drawThumbnail } from '../../picture/figure/thumbnail.ts';
-import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
-import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+import { drawThumbnail } from '../../picture/cluster/thumbnail.ts';
+import type { FigureMark } from '../../picture/marks/mark.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
+import { useSvgPatterns } from '../../picture/svg/patterns.ts';
 import { loadSceneScenario } from '../../scenario/library/scene.ts';
 import { markBusy } from '../../scheduler/busy.ts';
 import type { Messages } from '../../texts/index.ts';

@@ -1,19 +1,19 @@
 import './shell.css';
 import type { MouseEvent } from 'react';
 import { Button } from '../controls/button.tsx';
-import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, NOTICE_AREA_ID } from '../controls/error-boundary.tsx';
-import { lazyComponent, preload } from '../controls/lazy-component.ts';
-import { ToolSlot } from '../controls/tool-slot.tsx';
 import { useLayout } from '../layout/use-layout.ts';
+import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, NOTICE_AREA_ID } from '../loading/error-boundary.tsx';
+import { lazyComponent, preload } from '../loading/lazy-component.ts';
+import { ToolSlot } from '../loading/tool-slot.tsx';
 import { useAppState } from '../store/hooks.ts';
-import { closeDialog } from '../store/open-dialog.ts';
-import { closeMenu } from '../store/open-menu.ts';
-import { rememberClickedCard } from '../store/page-actions.ts';
-import { updateOverlay } from '../store/presentation-overlay.ts';
 import { type LoadableResource, useLoadFailures } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { useHasStarted } from '../store/tool.ts';
+import { closeDialog } from '../store/view/open-dialog.ts';
+import { closeMenu } from '../store/view/open-menu.ts';
+import { rememberClickedCard } from '../store/view/page-actions.ts';
+import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import { PlaybackBar } from '../timeline/timeline-bar.tsx';
 import { useDocumentTitle } from './document-title.ts';
 import LivePicture from './live-picture.tsx';
@@ -21,12 +21,12 @@ import { SidePanes } from './side-panes.tsx';
 import { TopBar } from './top-bar.tsx';
 
 const ContextMenu = lazyComponent(
-  async () => ({ default: (await import('../commands/context-menu.tsx')).ContextMenu }),
+  async () => ({ default: (await import('../menus/context-menu.tsx')).ContextMenu }),
   'menu',
 );
 const Dialogs = lazyComponent(async () => ({ default: (await import('./dialog-host.tsx')).DialogHost }), 'window');
 const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
-const Legend = lazyComponent(() => import('../cluster/legend.tsx'));
+const Legend = lazyComponent(() => import('../legend/legend.tsx'));
 const EmbedBar = lazyComponent(() => import('./embed-bar.tsx'));
 const PresentationView = lazyComponent(() => import('./presentation-view.tsx'));
 

@@ -1,6 +1,6 @@
-import { ToolPane, ToolSlot } from '../controls/tool-slot.tsx';
+import { ToolPane, ToolSlot } from '../loading/tool-slot.tsx';
 import { useAppState } from '../store/hooks.ts';
-import { isEditorShown } from '../store/script.ts';
+import { isEditorShown } from '../store/script/script.ts';
 
 /** The panes beside the whole picture: the script editor, and those of the tools. */
 export function SidePanes() {

@@ -2,10 +2,10 @@ import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { getCurrentRun } from './current-run.ts';
-import { openRoute } from './route.ts';
 import { getCurrentNamer } from './text.ts';
 import type { AppStore } from './types.ts';
-import type { RouteName } from './view-types.ts';
+import { openRoute } from './view/route.ts';
+import type { RouteName } from './view/view-types.ts';
 
 /**
  * Something that the user can do at the cursor. Keys, menus, the palette, the action bar and the help are views of these

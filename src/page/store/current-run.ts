@@ -1,6 +1,6 @@
 import { at } from '../../base/assert.ts';
 import { findScriptEnd } from '../../timeline/source-map.ts';
-import { hasStopList } from './stop-list.ts';
+import { hasStopList } from './scene/stop-list.ts';
 import type { AppState, Branch, UndoSnapshot } from './types.ts';
 
 /** The one place that works out what kind of run is open, and what the user's input means in it. */

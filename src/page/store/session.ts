@@ -6,7 +6,7 @@ import { scenarioToSpec } from '../../scenario/spec.ts';
 import type { Scenario, ScheduledActionJson, StopJson } from '../../scenario/types.ts';
 import { shareActions } from '../../timeline/editing/lapsed-actions.ts';
 import { Timeline } from '../../timeline/timeline.ts';
-import { serializeActions } from './scenario-actions.ts';
+import { serializeActions } from './branches/scenario-actions.ts';
 import type { AppState, Branch, GuessesByStop, RestoredSession, RunCursor, ScenarioOrigin } from './types.ts';
 
 /** The plain data stored in a history entry: everything that reload, back and forward must preserve. */

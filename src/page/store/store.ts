@@ -8,7 +8,7 @@ import { setLessonTextsLoader } from '../../scenario/protocols.ts';
 import { scenarioToSpec } from '../../scenario/spec.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
-import { loadLessonTexts } from '../../texts/lessons.ts';
+import { loadLessonTexts } from '../../texts/protocols/load.ts';
 import { isStepAmong } from '../../timeline/playback/following.ts';
 import { findLastScriptedStep, skipScaffolding } from '../../timeline/source-map.ts';
 import { type SceneStop, toCursor } from '../../timeline/stop-finder.ts';
@@ -20,16 +20,16 @@ import {
   withNewBranch,
   withoutBranch,
   withVariantBranch,
-} from './branching.ts';
+} from './branches/branching.ts';
 import { getCurrentRun, getRunRules, getSnapshotBranch } from './current-run.ts';
-import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playhead.ts';
-import { getInitialLanguage } from './preferences.ts';
-import { getStopFinder } from './scene-stops.ts';
-import { precomputeStepData } from './step-data.ts';
+import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
+import { precomputeStepData } from './playback/step-data.ts';
+import { getStopFinder } from './scene/scene-stops.ts';
 import type { AppActions, AppState, AppStore, Branch, RunCursor, ScenarioOrigin, UndoSnapshot } from './types.ts';
-import type { ViewFieldIn, ViewState } from './view.ts';
-import { createViewState, getViewStorage, PER_SCENE_DEFAULTS } from './view.ts';
-import type { Selection } from './view-types.ts';
+import { getInitialLanguage } from './view/preferences.ts';
+import type { ViewFieldIn, ViewState } from './view/view.ts';
+import { createViewState, getViewStorage, PER_SCENE_DEFAULTS } from './view/view.ts';
+import type { Selection } from './view/view-types.ts';
 
 /**
  * Limits of a forward search: the virtual time after which it gives up, and the steps that it runs without yielding.

@@ -14,11 +14,11 @@ import type { Language } from '../../texts/index.ts';
 import type { StepDecision } from '../../timeline/decisions.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
 import type { CommandContext, UiCommand } from './command.ts';
-import type { PaneId } from './pane-choice.ts';
 import type { Persisted } from './persisted.ts';
 import type { SearchEntry } from './search-entry.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
-import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view-types.ts';
+import type { PaneId } from './view/pane-choice.ts';
+import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view/view-types.ts';
 
 /**
  * The extension points through which a tool plugs into the page. The page knows tools only through this interface, so

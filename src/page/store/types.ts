@@ -9,9 +9,9 @@ import type { DrawnMoment } from '../../timeline/playback/message-progress.ts';
 import type { StepMarkName } from '../../timeline/step-index.ts';
 import type { RunCursor } from '../../timeline/stop-finder.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
-import type { Preferences } from './preferences.ts';
-import type { ViewState } from './view.ts';
-import type { Notice, Selection } from './view-types.ts';
+import type { Preferences } from './view/preferences.ts';
+import type { ViewState } from './view/view.ts';
+import type { Notice, Selection } from './view/view-types.ts';
 
 export type { RunCursor };
 

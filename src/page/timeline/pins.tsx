@@ -3,16 +3,16 @@ import { type CSSProperties, Fragment, useId, useMemo, useState } from 'react';
 import { usToMs } from '../../base/time.ts';
 import { layOutPins, type PinExtent } from '../../picture/layout/pins.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../../picture/layout/text-metrics.ts';
-import { Icon } from '../../picture/marks/icons.tsx';
+import { Icon } from '../../picture/svg/icons.tsx';
 import { describeLapsedAction, describeUserAction, getShortActionLabel } from '../../texts/describe/actions.ts';
 import { isEditable } from '../../timeline/editing/move.ts';
 import { Button } from '../controls/button.tsx';
-import { useLapsedActions } from '../controls/use-lapsed-actions.ts';
 import { openWhatIfs } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentBranch } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { Pin } from './pin-list.ts';
+import { useLapsedActions } from './use-lapsed-actions.ts';
 import { goToPin, usePinEditing } from './use-pin-editing.ts';
 
 /** Sizes of a label in px. */

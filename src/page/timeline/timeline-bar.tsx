@@ -1,18 +1,18 @@
 import './timeline-bar.css';
 import { useEffect, useRef, useState } from 'react';
 import { US_PER_MS } from '../../base/time.ts';
-import { Icon } from '../../picture/marks/icons.tsx';
+import { Icon } from '../../picture/svg/icons.tsx';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
-import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useLayout } from '../layout/use-layout.ts';
-import { subscribeFrame } from '../store/frame.ts';
 import { useAppState } from '../store/hooks.ts';
-import { openMenu } from '../store/open-menu.ts';
-import { formatPlaybackSpeed, getFixedSpeed } from '../store/playback-speed.ts';
-import { countScriptLines, getReachedLine } from '../store/script.ts';
+import { subscribeFrame } from '../store/playback/frame.ts';
+import { formatPlaybackSpeed, getFixedSpeed } from '../store/playback/playback-speed.ts';
+import { countScriptLines, getReachedLine } from '../store/script/script.ts';
 import { appStore, currentBranch, findVisibleStep } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
+import { openMenu } from '../store/view/open-menu.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
 
 /** Wall-clock ms between clock updates during playback. Faster would be unreadable, and each update forces a layout. */

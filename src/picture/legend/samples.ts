@@ -1,12 +1,15 @@
-import { DISK_ICON_PATH, drawConfigurationBadge, VIOLATION_OCTAGON } from '../figure/annotations.ts';
-import { type BarKind, getBarStyle } from '../figure/bar-style.ts';
-import { drawCellSign } from '../figure/cell-sign.ts';
-import { AWAITED_SERVER_STYLE, drawCutSign, PARTITION_LINE_STYLE } from '../figure/connections.ts';
-import { LINE_STYLES } from '../figure/diagram.ts';
-import { drawEntryCell, type EntryCell, type EntryLook } from '../figure/entry-cell.ts';
-import { drawServerDisc, getTimerArcStyle, type ServerDiscStyle } from '../figure/hosts.ts';
-import { drawLock } from '../figure/log-counts.ts';
-import { drawCommitBarSymbol, drawEmptyLogCell, drawFoldedEntries, drawSnapshotSymbol } from '../figure/log-row.ts';
+import { AWAITED_SERVER_STYLE, drawCutSign, PARTITION_LINE_STYLE } from '../cluster/connections.ts';
+import { drawServerDisc, getTimerArcStyle, type ServerDiscStyle } from '../cluster/hosts.ts';
+import { drawTimerTick } from '../cluster/ring-trail.ts';
+import { drawSeat, type SeatState } from '../cluster/seat.ts';
+import { horizontalLine, verticalLine } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { boxAround, expandBox, ORIGIN } from '../layout/point.ts';
+import { drawCellSign } from '../logs/cell-sign.ts';
+import { drawEntryCell, type EntryCell, type EntryLook } from '../logs/entry-cell.ts';
+import { drawLock } from '../logs/log-counts.ts';
+import { drawCommitBarSymbol, drawEmptyLogCell, drawFoldedEntries, drawSnapshotSymbol } from '../logs/log-row.ts';
+import { DISK_ICON_PATH, drawConfigurationBadge, VIOLATION_OCTAGON } from '../marks/annotations.ts';
 import {
   circleMark,
   type FigureMark,
@@ -15,15 +18,12 @@ import {
   type ShapeStyle,
   strokedPathMark,
   type TextMark,
-} from '../figure/mark.ts';
-import type { MarkKind } from '../figure/meaning.ts';
-import { DEFAULT_MESSAGE_APPEARANCE, type MessageAppearance } from '../figure/message-appearance.ts';
-import { drawMessageGlyph, drawMessagePointer, type MessagePointerKind } from '../figure/message-glyph.ts';
-import { drawTimerTick } from '../figure/ring-trail.ts';
-import { drawSeat, type SeatState } from '../figure/seat.ts';
-import { horizontalLine, verticalLine } from '../figure/subject.ts';
-import { FontSize } from '../layout/font-size.ts';
-import { boxAround, expandBox, ORIGIN } from '../layout/point.ts';
+} from '../marks/mark.ts';
+import type { MarkKind } from '../marks/meaning.ts';
+import { DEFAULT_MESSAGE_APPEARANCE, type MessageAppearance } from '../messages/message-appearance.ts';
+import { drawMessageGlyph, drawMessagePointer, type MessagePointerKind } from '../messages/message-glyph.ts';
+import { type BarKind, getBarStyle } from '../space-time/bar-style.ts';
+import { LINE_STYLES } from '../space-time/diagram.ts';
 import {
   drawElectionDiamond,
   drawLateMessagePath,

@@ -1,5 +1,5 @@
-import type { Meaning } from '../figure/meaning.ts';
 import { type Box, boxAround, distanceToBox, type Point } from '../layout/point.ts';
+import type { Meaning } from './meaning.ts';
 
 /** Finds marks and their meanings in the document. */
 

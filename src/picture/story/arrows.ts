@@ -7,6 +7,8 @@ import { isRefusal } from '../../story/reasons.ts';
 import type { StoryRow } from '../../story/rows.ts';
 import { isSignificant } from '../../story/significance.ts';
 import { getReceived, getSenderChange, type StoryStep, startsElection, startsPreVote } from '../../story/story-step.ts';
+import { FontSize } from '../layout/font-size.ts';
+import type { Box, Point } from '../layout/point.ts';
 import {
   type ColourToken,
   circleMark,
@@ -16,10 +18,8 @@ import {
   roundToTenth,
   strokedPathMark,
   withMeaning,
-} from '../figure/mark.ts';
-import type { Meaning } from '../figure/meaning.ts';
-import { FontSize } from '../layout/font-size.ts';
-import type { Box, Point } from '../layout/point.ts';
+} from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
 import { getLaneX, type Handled, type StoryHandle, type StoryLayout } from './layout.ts';
 
 /** A request between two servers, or a lost message. Replies are not drawn. */

@@ -3,9 +3,9 @@ import { getFirstStep } from '../../story/rows.ts';
 import { buildStory, listRowsOf, type Story, sliceStory } from '../../story/story.ts';
 import { formatRoughDuration } from '../../texts/describe/story/story.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import type { Figure } from '../figure/mark.ts';
-import { formatNotRaftWarning } from '../figure/not-raft.ts';
-import type { FigureInput } from '../figure/subject.ts';
+import type { FigureInput } from '../figure-input.ts';
+import type { Figure } from '../marks/mark.ts';
+import { formatNotRaftWarning } from '../not-raft.ts';
 import type { StoryHeading } from './painter.ts';
 import { drawStory } from './story-figure.ts';
 

@@ -2,9 +2,9 @@ import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { findPartition } from '../../story/network.ts';
 import { getLaneState, type LaneChange } from '../../timeline/changes.ts';
-import { getLaneMeaning } from '../figure/lane-meaning.ts';
-import { type ColourToken, type FigureMark, withMeaning } from '../figure/mark.ts';
-import { verticalLine } from '../figure/subject.ts';
+import { verticalLine } from '../figure-input.ts';
+import { type ColourToken, type FigureMark, withMeaning } from '../marks/mark.ts';
+import { getLaneMeaning } from '../space-time/lane-meaning.ts';
 import { getLaneX, type StoryLayout } from './layout.ts';
 
 type Partition = ReturnType<typeof findPartition>;

@@ -3,10 +3,10 @@ import { getRaftState } from '../../engine/cluster/hosts.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Log } from '../../raft/log.ts';
 import { listRowsOf, type Story } from '../../story/story.ts';
-import type { FigureMark } from '../figure/mark.ts';
-import { MONO_LETTER_WIDTH } from '../layout/log-grid.ts';
 import type { Box } from '../layout/point.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
+import { MONO_LETTER_WIDTH } from '../logs/log-grid.ts';
+import type { FigureMark } from '../marks/mark.ts';
 
 const MIN_TIME_DIGITS = 3;
 const TIME_DIGIT_WIDTH = 7.4;

@@ -13,12 +13,12 @@ import {
   type StoryStep,
 } from '../../story/story-step.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
-import { drawEntryCell } from '../figure/entry-cell.ts';
-import { drawLock } from '../figure/log-counts.ts';
-import { type FigureMark, type GroupMark, groupAt, withMeaning } from '../figure/mark.ts';
-import type { Meaning } from '../figure/meaning.ts';
-import { captionAt } from '../figure/subject.ts';
+import { captionAt } from '../figure-input.ts';
 import type { Point } from '../layout/point.ts';
+import { drawEntryCell } from '../logs/entry-cell.ts';
+import { drawLock } from '../logs/log-counts.ts';
+import { type FigureMark, type GroupMark, groupAt, withMeaning } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
 import { getLaneX, type StoryLayout } from './layout.ts';
 
 /** A server's log as a row shows it. */

@@ -1,11 +1,11 @@
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import type { StoryTextContext } from '../../texts/describe/story/context.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import { drawEntryCell } from '../figure/entry-cell.ts';
-import { type FigureMark, groupAt, labelAt } from '../figure/mark.ts';
-import type { Meaning } from '../figure/meaning.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { drawEntryCell } from '../logs/entry-cell.ts';
+import { type FigureMark, groupAt, labelAt } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
 import { getLaneX, type StoryLayout } from './layout.ts';
 import type { Block } from './logs.ts';
 

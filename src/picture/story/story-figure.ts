@@ -1,6 +1,6 @@
 import type { Story } from '../../story/story.ts';
-import { type Figure, groupAt } from '../figure/mark.ts';
 import { FontSize } from '../layout/font-size.ts';
+import { type Figure, groupAt } from '../marks/mark.ts';
 import { computeStoryLayout, MARGIN } from './layout.ts';
 import { drawParagraph, listHeadings, paintStory, type StoryPaintOptions } from './painter.ts';
 

@@ -9,10 +9,10 @@ import { isUserAction } from '../../story/significance.ts';
 import { findFact, findFault, getReceived, type StoryStep } from '../../story/story-step.ts';
 import type { StoryTextContext } from '../../texts/describe/story/context.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import { type FigureMark, labelAt, withMeaning } from '../figure/mark.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box } from '../layout/point.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { type FigureMark, labelAt, withMeaning } from '../marks/mark.ts';
 import { getLaneX, type Handled, MARGIN, type StoryLayout } from './layout.ts';
 
 const TAG_PADDING = 12;

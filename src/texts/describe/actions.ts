@@ -8,7 +8,7 @@ import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { describeManualEdit } from './edits.ts';
-import { formatPartitionGroups } from './event-context.ts';
+import { formatPartitionGroups } from './events/event-context.ts';
 import {
   describeClockRate,
   describeServerOrder,

@@ -1,7 +1,7 @@
 import { formatCommand } from '../../engine/cluster/command-text.ts';
 import type { EditProblem, ServerEdit } from '../../engine/cluster/edit.ts';
 import { fillTemplate } from '../text.ts';
-import { chooseEventText, type EventDescriberMap, type EventTextContext } from './event-context.ts';
+import { chooseEventText, type EventDescriberMap, type EventTextContext } from './events/event-context.ts';
 
 /** Describes a manual edit, such as `nextIndex[S2] = 3`. */
 export function describeManualEdit(edit: ServerEdit, context: Pick<EventTextContext, 'name' | 'texts'>): string {

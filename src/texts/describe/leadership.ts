@@ -8,7 +8,7 @@ import { groupBy } from '../../base/arrays.ts';
 import { assertNever } from '../../base/assert.ts';
 import { majorityOf, type ServerId } from '../../raft/configuration.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
-import { type EventTextContext, formatHostList } from './event-context.ts';
+import { type EventTextContext, formatHostList } from './events/event-context.ts';
 
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 

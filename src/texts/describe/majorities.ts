@@ -4,7 +4,7 @@ import { at } from '../../base/assert.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
-import { type EventTextContext, formatHostList } from './event-context.ts';
+import { type EventTextContext, formatHostList } from './events/event-context.ts';
 import { formatTally } from './tally.ts';
 
 type Context = Pick<EventTextContext, 'name' | 'texts'>;

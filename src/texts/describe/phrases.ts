@@ -8,7 +8,7 @@ import type { Command, Order } from '../../raft/command.ts';
 import type { Configuration } from '../../raft/configuration.ts';
 import { fillTemplate } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
-import { type EventTextContext, formatHostList } from './event-context.ts';
+import { type EventTextContext, formatHostList } from './events/event-context.ts';
 
 /** Returns a noun for a message, without an article: `heartbeat`, `RequestVote` or `vote`. */
 export function getMessageNoun(message: WireMessage, { nouns }: TextTemplates): string {

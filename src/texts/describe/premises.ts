@@ -3,7 +3,7 @@ import type { Premises } from '../../story/moment/premises.ts';
 import type { Messages } from '../index.ts';
 import { fillTemplateUnchecked } from '../text.ts';
 import type { HostNamer } from '../types.ts';
-import { formatHostList, formatPartitionGroups } from './event-context.ts';
+import { formatHostList, formatPartitionGroups } from './events/event-context.ts';
 
 interface Context {
   readonly name: HostNamer;

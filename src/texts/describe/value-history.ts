@@ -7,8 +7,8 @@ import type { Timeline } from '../../timeline/timeline.ts';
 import type { Messages } from '../index.ts';
 import { pickPrincipalEvent } from '../principal.ts';
 import type { HostNamer } from '../types.ts';
-import { formatHostList } from './event-context.ts';
-import { describeEvent } from './events.ts';
+import { formatHostList } from './events/event-context.ts';
+import { describeEvent } from './events/events.ts';
 
 /** Puts the steps of a history into words, with the titles of their events. */
 

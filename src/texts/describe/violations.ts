@@ -3,7 +3,7 @@ import type { Violation } from '../../engine/safety/invariants.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
-import { type EventTextContext, formatListWithAnd } from './event-context.ts';
+import { type EventTextContext, formatListWithAnd } from './events/event-context.ts';
 import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from './template-values.ts';
 
 /** Describes an invariant violation, with the order of its events where their times are equal. */

@@ -2,7 +2,7 @@ import type { ConditionClaim, WhyNotCondition } from '../../analysis/preconditio
 import type { WhyNotQuestion } from '../../analysis/preconditions/question.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
-import { type EventTextContext, formatHostList } from './event-context.ts';
+import { type EventTextContext, formatHostList } from './events/event-context.ts';
 import { getTallyValues } from './tally.ts';
 import { toTemplateValues } from './template-values.ts';
 

@@ -4,7 +4,7 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { ClusterSpec, TraceEvent } from '../../../src/engine/cluster/types.ts';
 import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 import { compileScript } from '../../../src/script/compile.ts';
-import { describeRemark } from '../../../src/texts/describe/script.ts';
+import { describeRemark } from '../../../src/texts/describe/script/script.ts';
 import { describeViolationDetails } from '../../../src/texts/describe/violations.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { Timeline } from '../../../src/timeline/timeline.ts';

@@ -16,7 +16,7 @@ import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts'
 import { CLIENT_ADDRESS_BASE, LEADER_PLACEHOLDER } from '../../../src/engine/simulation/types.ts';
 import { createEndingTimeline } from '../../../src/features/why-not/model/ending-timeline.ts';
 import { parseLine } from '../../../src/script/parse.ts';
-import { formatEnding } from '../../../src/texts/describe/entry-fate.ts';
+import { formatEnding } from '../../../src/texts/describe/script/entry-fate.ts';
 import type { Timeline } from '../../../src/timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';

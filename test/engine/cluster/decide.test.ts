@@ -4,7 +4,7 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '../../../src/scenario/types.ts';
-import { describeEvent } from '../../../src/texts/describe/events.ts';
+import { describeEvent } from '../../../src/texts/describe/events/events.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { listOverruledSteps } from '../../../src/timeline/editing/edit.ts';
 import { Timeline } from '../../../src/timeline/timeline.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Fact, World } from '../../../src/engine/cluster/types.ts';
-import { toScenarioWithActions } from '../../../src/page/store/scenario-actions.ts';
+import { toScenarioWithActions } from '../../../src/page/store/branches/scenario-actions.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';
 import type { Timeline } from '../../../src/timeline/timeline.ts';

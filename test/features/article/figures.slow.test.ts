@@ -3,7 +3,7 @@ import { loadFigure } from '../../../src/features/article/figure-run.ts';
 import { findDrag, getCaption } from '../../../src/features/article/model/figure.ts';
 import { drawPanels } from '../../../src/features/article/pictures/draw.ts';
 import { tellStory } from '../../../src/features/article/pictures/story.ts';
-import { figureToSvg } from '../../../src/picture/figure/svg.ts';
+import { figureToSvg } from '../../../src/picture/svg/svg.ts';
 import { listRowFacts } from '../../../src/story/facts/row-facts.ts';
 import { FIGURE_NAMES, listRuns } from './figures.ts';
 

@@ -1,7 +1,7 @@
 import { act, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { editActions } from '../../../src/page/store/action-edit.ts';
+import { editActions } from '../../../src/page/store/branches/action-edit.ts';
 import { currentBranch } from '../../../src/page/store/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, applyActions, openDefaultRun, renderDialog, seekToMs, timeline } from '../../page/page.tsx';

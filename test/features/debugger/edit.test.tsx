@@ -4,7 +4,7 @@ import { beforeAll, beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
 import { DialogHost } from '../../../src/page/shell/dialog-host.tsx';
 import { NotRaftWarning } from '../../../src/page/shell/not-raft.tsx';
-import { openDialog } from '../../../src/page/store/open-dialog.ts';
+import { openDialog } from '../../../src/page/store/view/open-dialog.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
 import { app, applyActions, currentLeaderId, getRaftState, openDefaultRun, select } from '../../page/page.tsx';

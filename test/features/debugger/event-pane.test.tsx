@@ -6,7 +6,7 @@ import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
 import { toggleDebugger } from '../../../src/page/layout/panes.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { getTools, registerTools, type ToolPlugin } from '../../../src/page/store/tool.ts';
-import { withoutIdleMessages } from '../../../src/picture/figure/idle-messages.ts';
+import { withoutIdleMessages } from '../../../src/picture/space-time/idle-messages.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { findReceivedAt } from '../../../src/timeline/editing/move.ts';
 import { listMessageTransits } from '../../../src/timeline/history/message-transits.ts';

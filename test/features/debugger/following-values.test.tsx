@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import BreakpointsPane from '../../../src/features/debugger/breakpoints/breakpoints-pane.tsx';
 import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
 import { goToStep } from '../../../src/features/debugger/story/story-controls.tsx';
-import { HistoryList } from '../../../src/page/commands/history-list.tsx';
+import { HistoryList } from '../../../src/page/cards/history-list.tsx';
 import { stepOut } from '../../../src/page/commands/stepping.ts';
 import { openText } from '../../../src/page/script/editing.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';

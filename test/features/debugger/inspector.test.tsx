@@ -5,7 +5,7 @@ import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
 import { describeMenuTarget } from '../../../src/page/commands/commands.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
-import { getElectionTimerRemainingUs } from '../../../src/picture/figure/hosts.ts';
+import { getElectionTimerRemainingUs } from '../../../src/picture/cluster/hosts.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { ANY, anyOf, consecutive, exactly, inOrder, patternOf } from '../../message-patterns.ts';

@@ -6,7 +6,7 @@ import { useNotes } from '../../../src/features/editor/use-notes.ts';
 import { openText } from '../../../src/page/script/editing.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';
 import { finishPendingEdit } from '../../../src/page/script/typing.ts';
-import { getDraft } from '../../../src/page/store/script-drafts.ts';
+import { getDraft } from '../../../src/page/store/script/script-drafts.ts';
 import { app } from '../../page/page.tsx';
 
 beforeEach(async () => {

@@ -6,8 +6,8 @@ import { playDemonstration } from '../../../src/features/find-run/demonstration.
 import type { ComparedRuns } from '../../../src/features/find-run/describe/compared-runs.ts';
 import { drawComparison, layOutComparison } from '../../../src/features/find-run/picture/draw-counterexample.ts';
 import { buildHarmFigure } from '../../../src/features/find-run/picture/harm.ts';
-import type { FigureMark } from '../../../src/picture/figure/mark.ts';
-import { createFigureInput } from '../../../src/picture/figure/subject.ts';
+import { createFigureInput } from '../../../src/picture/figure-input.ts';
+import type { FigureMark } from '../../../src/picture/marks/mark.ts';
 import { DEMONSTRATIONS } from '../../../src/scenario/library/demonstrations.ts';
 import { describeStoryItem } from '../../../src/texts/describe/story/story.ts';
 import { en } from '../../../src/texts/en/index.ts';

@@ -5,7 +5,7 @@ import { createSearchTask } from '../../../src/features/find-run/state/search-st
 import type { FoundScenario, SearchTask } from '../../../src/features/find-run/state/task.ts';
 import { describeNonDefaultSettings, openFoundRun } from '../../../src/features/find-run/view/found-run.tsx';
 import { buildScenarioFile } from '../../../src/page/sharing/share.ts';
-import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
+import { getStopAtCursor } from '../../../src/page/store/scene/scene-stops.ts';
 import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
 import { emptyClusterScenario } from '../../../src/scenario/defaults.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';

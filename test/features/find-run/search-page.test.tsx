@@ -14,7 +14,7 @@ import { persistedUserPlaylist } from '../../../src/page/scene/playlist.ts';
 import { openUrlHash } from '../../../src/page/sharing/share.ts';
 import { hasStops } from '../../../src/page/store/current-run.ts';
 import { currentBranch } from '../../../src/page/store/store.ts';
-import { getKeptToolFields, restoreToolFields } from '../../../src/page/store/view-actions.ts';
+import { getKeptToolFields, restoreToolFields } from '../../../src/page/store/view/view-actions.ts';
 import { patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,

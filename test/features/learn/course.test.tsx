@@ -8,7 +8,7 @@ import { findTaskByNameOrNumber } from '../../../src/features/practise/model/tas
 import { messages as practiseTexts } from '../../../src/features/practise/texts/en/index.ts';
 import { getPlaylistLinkView, openPlaylist } from '../../../src/page/scene/playlist.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { leavePlaylist } from '../../../src/page/store/page-actions.ts';
+import { leavePlaylist } from '../../../src/page/store/view/page-actions.ts';
 import { COURSE_CHAPTERS, COURSE_PARTS } from '../../../src/scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '../../../src/scenario/library/playlist.ts';
 import { app, renderRoute } from '../../page/page.tsx';

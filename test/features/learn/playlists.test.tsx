@@ -5,7 +5,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import PlaylistWay from '../../../src/features/learn/playlists.tsx';
 import { getPlaylistPosition, openPlaylist, persistedUserPlaylist } from '../../../src/page/scene/playlist.ts';
 import { buildLinkHash, openScenarioFile, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { leavePlaylist } from '../../../src/page/store/page-actions.ts';
+import { leavePlaylist } from '../../../src/page/store/view/page-actions.ts';
 import { NAMED_PLAYLISTS } from '../../../src/scenario/library/playlist.ts';
 import { formatPlaylistFile } from '../../../src/scenario/library/playlist-file.ts';
 import { ANY, startingWith } from '../../message-patterns.ts';

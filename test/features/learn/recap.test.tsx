@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { CLAUSES, type ClauseId } from '../../../src/engine/cluster/clauses.ts';
 import { RECAP_MOMENTS } from '../../../src/features/learn/recap-moments.ts';
-import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
+import { getStopAtCursor } from '../../../src/page/store/scene/scene-stops.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { triggerFromJson } from '../../../src/scenario/json/action-json.ts';
 import { StopFinder } from '../../../src/timeline/stop-finder.ts';

@@ -9,7 +9,7 @@ import {
 } from '../../../src/features/lecture/editing.ts';
 import { labels } from '../../../src/features/lecture/texts/en/labels.ts';
 import { findUnsavedEdit } from '../../../src/features/lecture/unsaved-edits.ts';
-import { ToolSlot } from '../../../src/page/controls/tool-slot.tsx';
+import { ToolSlot } from '../../../src/page/loading/tool-slot.tsx';
 import { persistedUserPlaylist } from '../../../src/page/scene/playlist.ts';
 import { editScript, openText } from '../../../src/page/script/editing.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';

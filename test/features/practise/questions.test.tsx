@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import BreakpointsPane from '../../../src/features/debugger/breakpoints/breakpoints-pane.tsx';
 import WatchesPane from '../../../src/features/debugger/breakpoints/watches-pane.tsx';
-import { setClaims } from '../../../src/page/store/debug-queries.ts';
+import { setClaims } from '../../../src/page/store/breakpoints/debug-queries.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { fillTemplate } from '../../../src/texts/text.ts';
 import { ANY, inOrder, patternOf, startingWith } from '../../message-patterns.ts';

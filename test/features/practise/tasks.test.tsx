@@ -14,12 +14,12 @@ import { bestMoveCountByTask } from '../../../src/features/practise/state/solved
 import { getCurrentTaskAttempt, openTask, openTaskLink } from '../../../src/features/practise/state/task-attempt.ts';
 import { createTaskLocalizer, getPractiseTexts } from '../../../src/features/practise/texts/index.ts';
 import { practiseTool } from '../../../src/features/practise/tool.tsx';
-import { ActionBar } from '../../../src/page/commands/action-bar.tsx';
 import { performActions } from '../../../src/page/commands/action-command.ts';
 import { Headline } from '../../../src/page/headline/headline.tsx';
+import { ActionBar } from '../../../src/page/menus/action-bar.tsx';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { countStoredEntries } from '../../../src/picture/figure/log-counts.ts';
+import { countStoredEntries } from '../../../src/picture/logs/log-counts.ts';
 import type { LinkParamWarning } from '../../../src/scenario/links/handwritten-link.ts';
 import { parseScenario } from '../../../src/scenario/parse.ts';
 import { listLanguages } from '../../../src/texts/languages.ts';

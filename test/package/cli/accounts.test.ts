@@ -7,7 +7,7 @@ import { describeWhyNotAnswer } from '../../../src/features/why-not/describe/why
 import { diagnoseWhyNotAt } from '../../../src/features/why-not/model/finding.ts';
 import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 import { compileScript } from '../../../src/script/compile.ts';
-import { describeLineViolations } from '../../../src/texts/describe/script-draft.ts';
+import { describeLineViolations } from '../../../src/texts/describe/script/script-draft.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getNamerAt } from '../../../src/texts/host-namer.ts';
 import { findScriptLine } from '../../../src/timeline/source-map.ts';

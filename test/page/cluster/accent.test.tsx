@@ -6,12 +6,12 @@ import { simulateToLastStop } from '../../../src/analysis/questions/locate-stops
 import { findRaftState } from '../../../src/engine/cluster/hosts.ts';
 import { parseAddressOrThrow } from '../../../src/engine/cluster/names.ts';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
+import { LogsView } from '../../../src/page/logs/logs-view.tsx';
 import { findAllSceneStops, getActiveQuestion } from '../../../src/page/scene/quiz.ts';
 import { openText } from '../../../src/page/script/editing.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';
-import { storeGuess, withdrawGuess } from '../../../src/page/store/scene-actions.ts';
-import { findRevealByIndex, getRunStops } from '../../../src/page/store/scene-stops.ts';
+import { storeGuess, withdrawGuess } from '../../../src/page/store/scene/scene-actions.ts';
+import { findRevealByIndex, getRunStops } from '../../../src/page/store/scene/scene-stops.ts';
 import { seekToCursor } from '../../../src/page/store/store.ts';
 import { getCurrentNamer } from '../../../src/page/store/text.ts';
 import { distance, minBy } from '../../../src/picture/layout/point.ts';

@@ -1,7 +1,7 @@
 import { render } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
+import { LogsView } from '../../../src/page/logs/logs-view.tsx';
 import { isAwaitingAnswer } from '../../../src/page/scene/quiz.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import {

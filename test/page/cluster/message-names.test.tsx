@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterEnvelope } from '../../../src/engine/cluster/types.ts';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { appStore } from '../../../src/page/store/store.ts';
-import { getMessageName } from '../../../src/picture/figure/message-appearance.ts';
+import { getMessageName } from '../../../src/picture/messages/message-appearance.ts';
 import { type Headline, listHeadlines } from '../../../src/story/headlines.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { firstSeed, sampleSize } from '../../level.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getElectionTimerRemainingUs } from '../../../src/picture/figure/hosts.ts';
+import { getElectionTimerRemainingUs } from '../../../src/picture/cluster/hosts.ts';
 import { defaultScenario } from '../../../src/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 import { Timeline } from '../../../src/timeline/timeline.ts';

@@ -6,9 +6,9 @@ import { describeMenuTarget, listCommands } from '../../../src/page/commands/com
 import { copyStateToClipboard } from '../../../src/page/commands/page-commands.ts';
 import type { UiCommand } from '../../../src/page/store/command.ts';
 import { createCommandContext, isEnabled } from '../../../src/page/store/command.ts';
-import { closeDialog } from '../../../src/page/store/open-dialog.ts';
 import { appStore } from '../../../src/page/store/store.ts';
-import type { MenuTarget } from '../../../src/page/store/view-types.ts';
+import { closeDialog } from '../../../src/page/store/view/open-dialog.ts';
+import type { MenuTarget } from '../../../src/page/store/view/view-types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { ANY, exactly } from '../../message-patterns.ts';
 import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToMs, world } from '../page.tsx';

@@ -5,12 +5,12 @@ import BreakpointsPane from '../../../src/features/debugger/breakpoints/breakpoi
 import { TOOLS } from '../../../src/features/list.ts';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
-import { buildMenuEntries } from '../../../src/page/commands/menu-entries.ts';
 import { listPageCommands } from '../../../src/page/commands/page-commands.ts';
+import { buildMenuEntries } from '../../../src/page/menus/menu-entries.ts';
 import { createCommand, createCommandContext } from '../../../src/page/store/command.ts';
-import { closeDialog } from '../../../src/page/store/open-dialog.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { registerTools } from '../../../src/page/store/tool.ts';
+import { closeDialog } from '../../../src/page/store/view/open-dialog.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import {
   app,

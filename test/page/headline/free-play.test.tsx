@@ -1,9 +1,9 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
 import { Headline } from '../../../src/page/headline/headline.tsx';
-import { getFixedSpeed } from '../../../src/page/store/playback-speed.ts';
+import { LogsView } from '../../../src/page/logs/logs-view.tsx';
+import { getFixedSpeed } from '../../../src/page/store/playback/playback-speed.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
 import type { Scenario } from '../../../src/scenario/types.ts';

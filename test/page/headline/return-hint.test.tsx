@@ -6,7 +6,7 @@ import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
 import { openText } from '../../../src/page/script/editing.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';
 import { getCurrentRun } from '../../../src/page/store/current-run.ts';
-import { enterViewMode } from '../../../src/page/store/page-actions.ts';
+import { enterViewMode } from '../../../src/page/store/view/page-actions.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, mountLazyComponents } from '../page.tsx';
 

@@ -4,7 +4,7 @@ import { advanceScene } from '../../../src/page/scene/presenting.ts';
 import { getActiveQuestion, revealAnswerWithoutGuess, submitGuess } from '../../../src/page/scene/quiz.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import Room from '../../../src/page/shell/presentation-view.tsx';
-import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
+import { getStopAtCursor } from '../../../src/page/store/scene/scene-stops.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import type { StopJson } from '../../../src/scenario/types.ts';
 import { getChoiceText } from '../../../src/scenario/types.ts';

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { getLayout } from '../../../src/page/layout/use-layout.ts';
 import { loadScriptStops } from '../../../src/page/script/open.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { resizeViewport } from '../../../src/page/store/page-actions.ts';
-import { getRunStops } from '../../../src/page/store/scene-stops.ts';
-import { getDraft } from '../../../src/page/store/script-drafts.ts';
-import type { ScreenSize } from '../../../src/page/store/view-types.ts';
+import { getRunStops } from '../../../src/page/store/scene/scene-stops.ts';
+import { getDraft } from '../../../src/page/store/script/script-drafts.ts';
+import { resizeViewport } from '../../../src/page/store/view/page-actions.ts';
+import type { ScreenSize } from '../../../src/page/store/view/view-types.ts';
 import { app, goToNextStop, mountLazyComponents } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

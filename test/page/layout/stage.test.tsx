@@ -5,7 +5,7 @@ import { arrangeStage } from '../../../src/page/layout/stage.ts';
 import { getLayout } from '../../../src/page/layout/use-layout.ts';
 import { loadScriptStops } from '../../../src/page/script/open.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { getDraft } from '../../../src/page/store/script-drafts.ts';
+import { getDraft } from '../../../src/page/store/script/script-drafts.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, applyActions, goToNextStop, mountLazyComponents, openSceneAt, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

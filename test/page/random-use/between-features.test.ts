@@ -4,7 +4,7 @@ import { seekToStop } from '../../../src/page/scene/presenting.ts';
 import { applyEdit } from '../../../src/page/script/editing.ts';
 import { scriptRuntime } from '../../../src/page/script/open.ts';
 import { getCurrentRun } from '../../../src/page/store/current-run.ts';
-import { getStepAfterLine } from '../../../src/page/store/script.ts';
+import { getStepAfterLine } from '../../../src/page/store/script/script.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { getStops } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';

@@ -9,16 +9,16 @@ import { exitPresentationMode, startPresenting } from '../../../src/page/scene/p
 import { getAnswerKeyHandler } from '../../../src/page/scene/quiz.ts';
 import { applyEdit, endTypedEdit } from '../../../src/page/script/editing.ts';
 import { followCaret } from '../../../src/page/script/typing.ts';
-import { ActionEdit } from '../../../src/page/store/action-edit.ts';
+import { ActionEdit } from '../../../src/page/store/branches/action-edit.ts';
 import {
   type CommandContext,
   createCommandContext,
   isEnabled,
   type UiCommand,
 } from '../../../src/page/store/command.ts';
-import { closeRoute, openRoute, parseRouteHash } from '../../../src/page/store/route.ts';
-import { findMovableLine, isEditorShown } from '../../../src/page/store/script.ts';
+import { findMovableLine, isEditorShown } from '../../../src/page/store/script/script.ts';
 import { appStore, isPresentationMode } from '../../../src/page/store/store.ts';
+import { closeRoute, openRoute, parseRouteHash } from '../../../src/page/store/view/route.ts';
 import { serverCount } from '../../../src/scenario/types.ts';
 import { listDecisionsAt } from '../../../src/timeline/decisions.ts';
 import { findMovable, planMove } from '../../../src/timeline/editing/move.ts';

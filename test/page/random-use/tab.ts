@@ -3,9 +3,9 @@ import { assert, vi } from 'vitest';
 import { ok } from '../../../src/base/result.ts';
 import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
 import { startUrlSync } from '../../../src/page/sharing/url-sync.ts';
-import { followUrlRoute } from '../../../src/page/store/page-actions.ts';
-import { parseRouteHash } from '../../../src/page/store/route.ts';
 import { appStore } from '../../../src/page/store/store.ts';
+import { followUrlRoute } from '../../../src/page/store/view/page-actions.ts';
+import { parseRouteHash } from '../../../src/page/store/view/route.ts';
 import { deflateCompression } from '../../../src/scheduler/compression.ts';
 
 interface Entry {

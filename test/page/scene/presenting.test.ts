@@ -3,10 +3,10 @@ import { getNextSceneForReader, openPlaylist, openSceneByRef } from '../../../sr
 import { advanceScene, rewindToPreviousStop } from '../../../src/page/scene/presenting.ts';
 import { getActiveQuestion } from '../../../src/page/scene/quiz.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { leavePlaylist } from '../../../src/page/store/page-actions.ts';
-import { getLastReachedStop, getStopFinder } from '../../../src/page/store/scene-stops.ts';
+import { getLastReachedStop, getStopFinder } from '../../../src/page/store/scene/scene-stops.ts';
 import { loadSessionDependencies, restoreSession, serializeSession } from '../../../src/page/store/session.ts';
 import { appStore } from '../../../src/page/store/store.ts';
+import { leavePlaylist } from '../../../src/page/store/view/page-actions.ts';
 import { LECTURE_PLAYLIST } from '../../../src/scenario/library/playlist.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { resetAppStore } from '../reset-store.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
+import { getStopAtCursor } from '../../../src/page/store/scene/scene-stops.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { resetAppStore } from '../reset-store.ts';
 

@@ -9,7 +9,7 @@ import { scriptRuntime } from '../../../src/page/script/open.ts';
 import { PrintedAnswer, PrintedQuestion } from '../../../src/page/sharing/printed-question.tsx';
 import { buildQuizItems } from '../../../src/page/sharing/quiz-items.ts';
 import { openUrlHash } from '../../../src/page/sharing/share.ts';
-import { getDraft } from '../../../src/page/store/script-drafts.ts';
+import { getDraft } from '../../../src/page/store/script/script-drafts.ts';
 import { createSceneTextLocalizer } from '../../../src/page/store/text.ts';
 import { withoutNotes } from '../../../src/script/writing/student-copy.ts';
 import { en } from '../../../src/texts/en/index.ts';

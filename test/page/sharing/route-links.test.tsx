@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { hash64 } from '../../../src/base/hash.ts';
 import { getCurrentAndNextStep, listCourseSteps, openCourseStep } from '../../../src/features/learn/course.ts';
 import { buildShareUrl, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { offerResultLink, openRoute, parseRouteHash, setRouteQuery } from '../../../src/page/store/route.ts';
+import { offerResultLink, openRoute, parseRouteHash, setRouteQuery } from '../../../src/page/store/view/route.ts';
 import { defaultScenario } from '../../../src/scenario/defaults.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openSceneAt, renderDialog, renderRoute } from '../page.tsx';

@@ -4,9 +4,9 @@ import { getBrokenRule } from '../../../src/engine/broken-rules/broken-rules.ts'
 import { changeScene } from '../../../src/features/lecture/editing.ts';
 import { Headline } from '../../../src/page/headline/headline.tsx';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { getBranchScenario } from '../../../src/page/store/branching.ts';
-import { compareWith } from '../../../src/page/store/comparison.ts';
-import { openVariant } from '../../../src/page/store/variants.ts';
+import { getBranchScenario } from '../../../src/page/store/branches/branching.ts';
+import { compareWith } from '../../../src/page/store/branches/comparison.ts';
+import { openVariant } from '../../../src/page/store/branches/variants.ts';
 import { getVisibleBrokenRules } from '../../../src/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun } from '../page.tsx';

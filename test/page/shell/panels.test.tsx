@@ -5,7 +5,7 @@ import { openPane } from '../../../src/page/layout/panes.ts';
 import { showScreen } from '../../../src/page/sharing/link-screen.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { appStore } from '../../../src/page/store/store.ts';
-import { readStoredView } from '../../../src/page/store/view.ts';
+import { readStoredView } from '../../../src/page/store/view/view.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { openDefaultRun, openSceneAt } from '../page.tsx';
 

@@ -3,7 +3,7 @@ import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
 import { createSceneTextLocalizer } from '../../../src/page/store/text.ts';
 import { listLanguages } from '../../../src/texts/languages.ts';
-import { loadLessonTexts } from '../../../src/texts/lessons.ts';
+import { loadLessonTexts } from '../../../src/texts/protocols/load.ts';
 
 interface SceneFile {
   readonly about?: string;

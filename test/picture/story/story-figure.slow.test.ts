@@ -1,20 +1,20 @@
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
 import { findSceneEnd, simulateToLastStop } from '../../../src/analysis/questions/locate-stops.ts';
-import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
-import { createFigureInput, type FigureInput } from '../../../src/picture/figure/subject.ts';
+import { FIGURE_EXPORTERS } from '../../../src/features/export/formats/picture.ts';
+import { createFigureInput, type FigureInput } from '../../../src/picture/figure-input.ts';
 import { buildStoryFigure, buildStoryPages } from '../../../src/picture/story/export.ts';
 import { computeStoryLayout } from '../../../src/picture/story/layout.ts';
 import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 import { buildStory } from '../../../src/story/story.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getMessages, listLanguages } from '../../../src/texts/index.ts';
-import { loadLessonTexts } from '../../../src/texts/lessons.ts';
+import { loadLessonTexts } from '../../../src/texts/protocols/load.ts';
 import { Timeline } from '../../../src/timeline/timeline.ts';
 import { sampleCases } from '../../level.ts';
 import { patternOf, startingWith } from '../../message-patterns.ts';
 import { playForStory, SAMPLE_RUNS } from '../../story/samples.ts';
-import { loadTestScene } from '../figure/moments.ts';
+import { loadTestScene } from '../moments.ts';
 import { findGroups, findOverlaps } from './marks.ts';
 
 await Promise.all(listLanguages().map(loadLessonTexts));

@@ -7,13 +7,13 @@ import { describeExperiment } from '../../../src/features/why-not/describe/repai
 import { describeWhyNotAnswer } from '../../../src/features/why-not/describe/why-answer.ts';
 import { diagnoseWhyNotAt } from '../../../src/features/why-not/model/finding.ts';
 import { WhyNotForecast } from '../../../src/features/why-not/model/forecast.ts';
-import { buildSpaceTimeFigure } from '../../../src/picture/figure/diagram.ts';
-import { createFigureInput } from '../../../src/picture/figure/subject.ts';
+import { createFigureInput } from '../../../src/picture/figure-input.ts';
+import { buildSpaceTimeFigure } from '../../../src/picture/space-time/diagram.ts';
 import { scenarioToSpec } from '../../../src/scenario/spec.ts';
 import { compileScript } from '../../../src/script/compile.ts';
 import { buildStory } from '../../../src/story/story.ts';
-import { describeEvent } from '../../../src/texts/describe/events.ts';
-import { describeScript } from '../../../src/texts/describe/script.ts';
+import { describeEvent } from '../../../src/texts/describe/events/events.ts';
+import { describeScript } from '../../../src/texts/describe/script/script.ts';
 import { formatTranscript } from '../../../src/texts/describe/story/transcript.ts';
 import { describeCondition } from '../../../src/texts/describe/why-not.ts';
 import { getNamerAt } from '../../../src/texts/host-namer.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { ColourToken, FigureTheme } from '../../../../src/picture/figure/mark.ts';
-import { resolveColour, TERM_COLOURS } from '../../../../src/picture/figure/svg.ts';
+import type { ColourToken, FigureTheme } from '../../../../src/picture/marks/mark.ts';
+import { resolveColour, TERM_COLOURS } from '../../../../src/picture/svg/svg.ts';
 import { type Language, listLanguages } from '../../../../src/texts/index.ts';
 import { JOIN_CODE_DIGITS, PHONE_POLL_INTERVAL_MS } from '../model/protocol.ts';
 import { getClassTexts } from '../texts/index.ts';

@@ -17,7 +17,7 @@ import {
   type ToolPlugin,
 } from '../../../../src/page/api/state.ts';
 import { entriesOf } from '../../../../src/raft/log.ts';
-import { formatListWithAnd } from '../../../../src/texts/describe/event-context.ts';
+import { formatListWithAnd } from '../../../../src/texts/describe/events/event-context.ts';
 import { describeViolationDetails } from '../../../../src/texts/describe/violations.ts';
 import { compareCursors } from '../../../../src/timeline/stop-finder.ts';
 import type { Timeline } from '../../../../src/timeline/timeline.ts';

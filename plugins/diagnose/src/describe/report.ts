@@ -1,6 +1,6 @@
 import { escapeControls, joinLines } from '../../../../src/base/escape-controls.ts';
 import { escapeMarkdown } from '../../../../src/base/markdown.ts';
-import { formatListWithAnd } from '../../../../src/texts/describe/event-context.ts';
+import { formatListWithAnd } from '../../../../src/texts/describe/events/event-context.ts';
 import { fillTemplate } from '../../../../src/texts/text.ts';
 import {
   type ClusterLogReport,

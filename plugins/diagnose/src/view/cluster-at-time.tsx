@@ -1,8 +1,8 @@
 import { useToolTexts } from '../../../../src/page/api/state.ts';
 import { ariaRoleProps, useElementSize } from '../../../../src/page/api/ui.ts';
-import { drawServerDisc } from '../../../../src/picture/figure/hosts.ts';
-import { SERVER_RADIUS } from '../../../../src/picture/layout/ring.ts';
-import { SvgCanvas, SvgMarks } from '../../../../src/picture/marks/drawing.tsx';
+import { drawServerDisc } from '../../../../src/picture/cluster/hosts.ts';
+import { SERVER_RADIUS } from '../../../../src/picture/cluster/ring.ts';
+import { SvgCanvas, SvgMarks } from '../../../../src/picture/svg/drawing.tsx';
 import type { LaneChange } from '../../../../src/timeline/changes.ts';
 import { type ClusterLogReport, listLeaderlessPeriods } from '../model/conclusions/report.ts';
 import { isFaultActiveAt } from '../model/conclusions/server-faults.ts';

@@ -18,8 +18,8 @@ import {
   useElementSize,
   watchTimeZoom,
 } from '../../../../src/page/api/ui.ts';
-import { drawLanes } from '../../../../src/picture/figure/lanes.ts';
 import type { Size } from '../../../../src/picture/layout/point.ts';
+import { drawLanes } from '../../../../src/picture/space-time/lanes.ts';
 import {
   createSpaceTimeFrame,
   getLaneY,
@@ -27,9 +27,9 @@ import {
   type TimeWindow,
   timeToX,
   xToTime,
-} from '../../../../src/picture/layout/space-time.ts';
-import { SvgCanvas, SvgMarks } from '../../../../src/picture/marks/drawing.tsx';
-import { useSvgPatterns } from '../../../../src/picture/marks/patterns.ts';
+} from '../../../../src/picture/space-time/layout.ts';
+import { SvgCanvas, SvgMarks } from '../../../../src/picture/svg/drawing.tsx';
+import { useSvgPatterns } from '../../../../src/picture/svg/patterns.ts';
 import { formatOutageDuration } from '../describe/findings.ts';
 import {
   type ClusterLogReport,

@@ -1,7 +1,7 @@
 import { utcTicks } from 'd3';
 import { clamp } from '../../../../src/base/clamp.ts';
 import type { Point, Size } from '../../../../src/picture/layout/point.ts';
-import { type SpaceTimeFrame, type TimeWindow, timeToX } from '../../../../src/picture/layout/space-time.ts';
+import { type SpaceTimeFrame, type TimeWindow, timeToX } from '../../../../src/picture/space-time/layout.ts';
 import { getServerPairKey } from '../../../../src/timeline/changes.ts';
 import type { LogTimeRange } from '../state/lanes.ts';
 

@@ -10,8 +10,8 @@ import {
   useToolTexts,
 } from '../../../../src/page/api/state.ts';
 import { Button } from '../../../../src/page/api/ui.ts';
-import { drawEntryCell } from '../../../../src/picture/figure/entry-cell.ts';
-import { SvgCanvas, SvgMarks } from '../../../../src/picture/marks/drawing.tsx';
+import { drawEntryCell } from '../../../../src/picture/logs/entry-cell.ts';
+import { SvgCanvas, SvgMarks } from '../../../../src/picture/svg/drawing.tsx';
 import { fillTemplate } from '../../../../src/texts/text.ts';
 import {
   describeEnding,

@@ -1,6 +1,6 @@
 import { Marked, type Token, type TokenizerAndRendererExtension, type Tokens } from 'marked';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { getTermCssVariables } from '../../../picture/figure/term-pattern.ts';
+import { getTermCssVariables } from '../../../picture/marks/term-pattern.ts';
 import { COURSE_PARTS, type CoursePart } from '../../../scenario/library/course.ts';
 import { toAnchor } from '../anchor.ts';
 import partOne from '../article.md?raw';

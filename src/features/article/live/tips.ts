@@ -1,5 +1,5 @@
 import { formatAddress } from '../../../engine/cluster/names.ts';
-import { describeMark } from '../../../picture/figure/describe-mark.ts';
+import { describeMark } from '../../../picture/legend/describe-mark.ts';
 import { placeCard } from '../../../picture/marks/card-placement.ts';
 import { findMarkAt, isStillDrawn, type PointedMark } from '../../../picture/marks/drawn-marks.ts';
 import { watchPointedMark } from '../../../picture/marks/pointed-mark.ts';

@@ -1,9 +1,9 @@
 import { getRaftState } from '../../../engine/cluster/hosts.ts';
 import type { Address } from '../../../engine/simulation/types.ts';
-import { drawEntryCell } from '../../../picture/figure/entry-cell.ts';
-import { drawServerDisc, getDiscStyle } from '../../../picture/figure/hosts.ts';
-import { type FigureMark, groupAt, labelAt } from '../../../picture/figure/mark.ts';
+import { drawServerDisc, getDiscStyle } from '../../../picture/cluster/hosts.ts';
 import type { Point } from '../../../picture/layout/point.ts';
+import { drawEntryCell } from '../../../picture/logs/entry-cell.ts';
+import { type FigureMark, groupAt, labelAt } from '../../../picture/marks/mark.ts';
 import { majorityOf } from '../../../raft/configuration.ts';
 import type { Server } from '../../../raft/server.ts';
 import { type FigureRun, GROUP_SERVERS, parseGroup } from '../model/figure.ts';

@@ -1,5 +1,5 @@
-import type { Figure, FigureMark } from '../../../picture/figure/mark.ts';
 import type { Point } from '../../../picture/layout/point.ts';
+import type { Figure, FigureMark } from '../../../picture/marks/mark.ts';
 import type { StoryStep } from '../../../story/story-step.ts';
 import type { DragControl } from '../model/figure-file.ts';
 

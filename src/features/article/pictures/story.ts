@@ -1,6 +1,6 @@
 import { clamp } from '../../../base/clamp.ts';
 import { getRaftState } from '../../../engine/cluster/hosts.ts';
-import { type FigureMark, omitMarks } from '../../../picture/figure/mark.ts';
+import { type FigureMark, omitMarks } from '../../../picture/marks/mark.ts';
 import { computeStoryLayout, MARGIN, type StoryLayout } from '../../../picture/story/layout.ts';
 import { paintStory } from '../../../picture/story/painter.ts';
 import { getFirstStep, type StoryRow } from '../../../story/rows.ts';

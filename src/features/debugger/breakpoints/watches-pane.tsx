@@ -1,9 +1,9 @@
 import { Button } from '../../../page/controls/button.tsx';
 import { ClaimStatus } from '../../../page/controls/claim-state.tsx';
-import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
 import { ScanProgressBar, useScans } from '../../../page/controls/scan-progress.tsx';
-import { ToolSlot } from '../../../page/controls/tool-slot.tsx';
-import { setClaims, setWatches } from '../../../page/store/debug-queries.ts';
+import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
+import { ToolSlot } from '../../../page/loading/tool-slot.tsx';
+import { setClaims, setWatches } from '../../../page/store/breakpoints/debug-queries.ts';
 import { useAppState } from '../../../page/store/hooks.ts';
 import { appStore } from '../../../page/store/store.ts';
 import { useText } from '../../../page/store/text.ts';

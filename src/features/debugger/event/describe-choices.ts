@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../../engine/cluster/types.ts';
-import { type EventTextContext, formatHostList } from '../../../texts/describe/event-context.ts';
-import { describeEvent } from '../../../texts/describe/events.ts';
+import { type EventTextContext, formatHostList } from '../../../texts/describe/events/event-context.ts';
+import { describeEvent } from '../../../texts/describe/events/events.ts';
 import { getMessageNoun } from '../../../texts/describe/phrases.ts';
 import { pickPrincipalEvent } from '../../../texts/principal.ts';
 import { fillTemplate } from '../../../texts/text.ts';

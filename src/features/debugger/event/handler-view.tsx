@@ -8,17 +8,17 @@ import {
   type WireMessage,
 } from '../../../engine/cluster/types.ts';
 import { isClient } from '../../../engine/simulation/types.ts';
+import { listMessageFields } from '../../../page/cards/message-fields.ts';
 import { describeOutcome, flipDecision } from '../../../page/commands/edit-commands.ts';
-import { listMessageFields } from '../../../page/commands/message-fields.ts';
 import { Button } from '../../../page/controls/button.tsx';
-import type { TimelineStep } from '../../../page/controls/displayed-step.ts';
-import { ToolSlot } from '../../../page/controls/tool-slot.tsx';
+import type { TimelineStep } from '../../../page/hooks/displayed-step.ts';
 import { showRuleInSummary } from '../../../page/layout/panes.ts';
+import { ToolSlot } from '../../../page/loading/tool-slot.tsx';
 import { getHiddenValues } from '../../../page/scene/focus.ts';
 import { isAwaitingAnswer } from '../../../page/scene/quiz.ts';
 import { useAppState } from '../../../page/store/hooks.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { getMessageName } from '../../../picture/figure/message-appearance.ts';
+import { getMessageName } from '../../../picture/messages/message-appearance.ts';
 import type { Messages } from '../../../texts/index.ts';
 import type { HostNamer } from '../../../texts/types.ts';
 import { isAgainstRaft, isRoutineDecision, type StepDecision } from '../../../timeline/decisions.ts';

@@ -18,7 +18,7 @@ import {
 import { useAppState, useWorldAtCursor } from '../../../page/store/hooks.ts';
 import { currentTimeline } from '../../../page/store/store.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { formatCommandResult } from '../../../texts/describe/message.ts';
+import { formatCommandResult } from '../../../texts/describe/events/message.ts';
 import { describeViolationDetails } from '../../../texts/describe/violations.ts';
 import { layOutOperationHistory, type OperationHistoryLayout } from '../breakpoints/plot.ts';
 

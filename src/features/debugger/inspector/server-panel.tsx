@@ -9,7 +9,6 @@ import { type SessionTable as Sessions, sortResponsesByLogIndex } from '../../..
 import { type ClusterHost, ELECTION_TIMER, HEARTBEAT_TIMER, type World } from '../../../engine/cluster/types.ts';
 import type { ProcessMember } from '../../../engine/protocols/process.ts';
 import { getClockRate, type HostClock, readClockAt } from '../../../engine/simulation/clock.ts';
-import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
 import type { ServerValueTable } from '../../../page/controls/inspector/inspector-components.tsx';
 import {
   DiskAndMemoryState,
@@ -21,21 +20,22 @@ import {
   NameValueSection,
   useShowMoreList,
 } from '../../../page/controls/inspector/inspector-components.tsx';
-import { subscribeFrame } from '../../../page/store/frame.ts';
+import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../../../page/store/hooks.ts';
+import { subscribeFrame } from '../../../page/store/playback/frame.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { getWriteProgress } from '../../../picture/figure/annotations.ts';
-import { getTimerRemainingUs } from '../../../picture/figure/hosts.ts';
-import { getReplicationFlow } from '../../../picture/figure/log-facts.ts';
+import { getTimerRemainingUs } from '../../../picture/cluster/hosts.ts';
+import { getReplicationFlow } from '../../../picture/logs/log-facts.ts';
+import { getWriteProgress } from '../../../picture/marks/annotations.ts';
 import { votersOf } from '../../../raft/configuration.ts';
 import type { WaitingRead } from '../../../raft/extensions/state.ts';
 import { mayBeReplacedByOrder } from '../../../raft/extensions/transfer.ts';
 import type { Leader } from '../../../raft/server.ts';
 import { type Durable, followersOf, peersOf, type Server } from '../../../raft/server.ts';
-import { getLessonFormatters } from '../../../texts/describe/lesson-formatters.ts';
-import { formatCommandResult } from '../../../texts/describe/message.ts';
+import { formatCommandResult } from '../../../texts/describe/events/message.ts';
 import { describeClockRate, getMessageNoun } from '../../../texts/describe/phrases.ts';
 import type { Messages } from '../../../texts/index.ts';
+import { getLessonFormatters } from '../../../texts/protocols/formatters.ts';
 import type { HostNamer } from '../../../texts/types.ts';
 import { ClusterView } from '../../../timeline/cluster-view.ts';
 import { formatPersistentState, formatSnapshotState, formatVolatileState } from './changes.ts';

@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import type { TimelineStep } from '../../../page/controls/displayed-step.ts';
+import type { TimelineStep } from '../../../page/hooks/displayed-step.ts';
 import { getLayout } from '../../../page/layout/use-layout.ts';
 import { getActiveQuestion, isQuestionAhead } from '../../../page/scene/quiz.ts';
 import { useAppState } from '../../../page/store/hooks.ts';
-import { getScriptLine } from '../../../page/store/script.ts';
+import { getScriptLine } from '../../../page/store/script/script.ts';
 import type { AppState } from '../../../page/store/types.ts';
 import { findEventfulStep } from '../../../story/navigation.ts';
 import { BLOCK_STEPS, listStoryRows } from '../../../story/rows.ts';

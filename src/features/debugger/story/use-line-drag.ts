@@ -1,6 +1,6 @@
 import { type PointerEvent, useCallback, useRef, useState } from 'react';
 import { moveScriptLine } from '../../../page/commands/edit-commands.ts';
-import { findMovableLine } from '../../../page/store/script.ts';
+import { findMovableLine } from '../../../page/store/script/script.ts';
 import { appStore } from '../../../page/store/store.ts';
 import { useText } from '../../../page/store/text.ts';
 import { toSheetPoint } from './story-canvas.tsx';

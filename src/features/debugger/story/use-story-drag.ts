@@ -1,8 +1,8 @@
 import { type HTMLAttributes, type PointerEvent, useCallback, useEffect, useRef, useState } from 'react';
 import { usToMs } from '../../../base/time.ts';
 import { describeMove } from '../../../page/commands/edit-commands.ts';
-import { ActionEdit } from '../../../page/store/action-edit.ts';
-import { findMovableLine } from '../../../page/store/script.ts';
+import { ActionEdit } from '../../../page/store/branches/action-edit.ts';
+import { findMovableLine } from '../../../page/store/script/script.ts';
 import { appStore, MAX_SYNC_SEEK_STEPS } from '../../../page/store/store.ts';
 import { useTextContext } from '../../../page/store/text.ts';
 import { findMovable, type Movable, planMove } from '../../../timeline/editing/move.ts';

@@ -1,4 +1,4 @@
-import { useWork } from '../../../page/controls/use-work.ts';
+import { useWork } from '../../../page/loading/use-work.ts';
 import './summary.css';
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { clamp } from '../../../base/clamp.ts';
@@ -14,16 +14,16 @@ import {
   listClauseBoxes,
 } from '../../../engine/cluster/clauses.ts';
 import { Button } from '../../../page/controls/button.tsx';
-import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
 import { EventLinkList } from '../../../page/controls/inspector/inspector-components.tsx';
-import { ToolSlot } from '../../../page/controls/tool-slot.tsx';
+import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
 import { openPane } from '../../../page/layout/panes.ts';
+import { ToolSlot } from '../../../page/loading/tool-slot.tsx';
 import { useAppState, useCurrentTimeline } from '../../../page/store/hooks.ts';
 import { appStore } from '../../../page/store/store.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
 import type { RuleName } from '../../../raft/rules/catalog.ts';
 import { getVisibleBrokenRules } from '../../../scenario/types.ts';
-import { describeEvent } from '../../../texts/describe/events.ts';
+import { describeEvent } from '../../../texts/describe/events/events.ts';
 import { pickPrincipalEvent } from '../../../texts/principal.ts';
 import type { Timeline } from '../../../timeline/timeline.ts';
 import { ClauseTally } from '../model/clause-tally.ts';

@@ -1,20 +1,20 @@
-import '../../../page/controls/controls.css';
+import '../../../page/styles/controls.css';
 import './comparison.css';
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { usToMs } from '../../../base/time.ts';
 import { Button } from '../../../page/controls/button.tsx';
-import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
-import { useElementSize } from '../../../page/controls/use-size.ts';
-import { getBranchScenario } from '../../../page/store/branching.ts';
-import { compareWith, getComparedBranches, switchSides } from '../../../page/store/comparison.ts';
+import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
+import { useElementSize } from '../../../page/hooks/use-size.ts';
+import { getBranchScenario } from '../../../page/store/branches/branching.ts';
+import { compareWith, getComparedBranches, switchSides } from '../../../page/store/branches/comparison.ts';
 import { useAppState, useAppStateShallow } from '../../../page/store/hooks.ts';
 import { appStore, currentTimeline } from '../../../page/store/store.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
 import type { Branch } from '../../../page/store/types.ts';
-import { formatNotRaftWarning, listNotRaftReasons } from '../../../picture/figure/not-raft.ts';
-import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
+import { formatNotRaftWarning, listNotRaftReasons } from '../../../picture/not-raft.ts';
 import { computeStoryLayout, type StoryLayout } from '../../../picture/story/layout.ts';
 import { drawLaneNames } from '../../../picture/story/painter.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/svg/drawing.tsx';
 import { findEventfulStep } from '../../../story/navigation.ts';
 import {
   buildStory,

@@ -1,7 +1,7 @@
 import { usToMs } from '../../../base/time.ts';
 import type { ClusterPlacedAction } from '../../../engine/cluster/types.ts';
 import { useShowMoreList } from '../../../page/controls/inspector/inspector-components.tsx';
-import { editActions } from '../../../page/store/action-edit.ts';
+import { editActions } from '../../../page/store/branches/action-edit.ts';
 import { useAppState } from '../../../page/store/hooks.ts';
 import { currentBranch } from '../../../page/store/store.ts';
 import { useTextContext } from '../../../page/store/text.ts';

@@ -1,7 +1,7 @@
 import { Button } from '../../../page/controls/button.tsx';
 import './branches.css';
-import '../../../page/controls/dialogs.css';
-import { compareWith } from '../../../page/store/comparison.ts';
+import '../../../page/styles/dialogs.css';
+import { compareWith } from '../../../page/store/branches/comparison.ts';
 import { useAppState } from '../../../page/store/hooks.ts';
 import { appStore } from '../../../page/store/store.ts';
 import { useText } from '../../../page/store/text.ts';

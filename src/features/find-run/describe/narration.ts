@@ -1,6 +1,6 @@
 import type { SearchGoal } from '../../../scenario/conditions/goal.ts';
 import { getFirstStep, getLastStep, listStoryRows, type StoryRow } from '../../../story/rows.ts';
-import { describeEvent } from '../../../texts/describe/events.ts';
+import { describeEvent } from '../../../texts/describe/events/events.ts';
 import { describeStoryItem } from '../../../texts/describe/story/story.ts';
 import { pickPrincipalEvent } from '../../../texts/principal.ts';
 import { fillTemplate } from '../../../texts/text.ts';

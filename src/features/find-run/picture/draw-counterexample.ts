@@ -1,7 +1,7 @@
 import { clamp } from '../../../base/clamp.ts';
-import { type FigureMark, labelAt, withMeaning } from '../../../picture/figure/mark.ts';
 import { FontSize } from '../../../picture/layout/font-size.ts';
 import { estimateTextWidth } from '../../../picture/layout/text-metrics.ts';
+import { type FigureMark, labelAt, withMeaning } from '../../../picture/marks/mark.ts';
 import { computeStoryLayout, getLaneX, type StoryLayout } from '../../../picture/story/layout.ts';
 import type { Block } from '../../../picture/story/logs.ts';
 import { PILL_HEIGHT, PILL_PADDING, StoryPainter } from '../../../picture/story/painter.ts';

@@ -1,12 +1,12 @@
 import { NO_MAJORITIES } from '../../../analysis/majorities/majorities.ts';
 import type { Majorities } from '../../../analysis/majorities/types.ts';
 import { listRaftStates } from '../../../engine/cluster/hosts.ts';
-import { buildSpaceTimeFigure } from '../../../picture/figure/diagram.ts';
-import { compareLastEntries, type LogComparison } from '../../../picture/figure/log-facts.ts';
-import { drawLogs, flattenLogsDrawing } from '../../../picture/figure/logs.ts';
-import type { Figure } from '../../../picture/figure/mark.ts';
-import { createTableLayers } from '../../../picture/figure/moment-layers.ts';
-import type { FigureInput } from '../../../picture/figure/subject.ts';
+import type { FigureInput } from '../../../picture/figure-input.ts';
+import { compareLastEntries, type LogComparison } from '../../../picture/logs/log-facts.ts';
+import { drawLogs, flattenLogsDrawing } from '../../../picture/logs/logs.ts';
+import type { Figure } from '../../../picture/marks/mark.ts';
+import { createTableLayers } from '../../../picture/moment-layers.ts';
+import { buildSpaceTimeFigure } from '../../../picture/space-time/diagram.ts';
 import { isAtLeastAsUpToDate } from '../../../raft/rules/votes.ts';
 import type { Server } from '../../../raft/server.ts';
 import { deriveMomentView } from '../../../story/moment/moment-view.ts';

@@ -1,5 +1,5 @@
-import '../../../page/controls/controls.css';
-import '../../../page/controls/dialogs.css';
+import '../../../page/styles/controls.css';
+import '../../../page/styles/dialogs.css';
 import { useState } from 'react';
 import { at } from '../../../base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';

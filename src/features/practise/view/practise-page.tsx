@@ -13,9 +13,9 @@ import {
   useToolTexts,
 } from '../../../page/api/state.ts';
 import { Button, RouteLink, RoutePageHeader, ToolSlot } from '../../../page/api/ui.ts';
-import { buildClusterFigure } from '../../../picture/figure/cluster.ts';
-import { createFigureInput } from '../../../picture/figure/subject.ts';
-import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
+import { buildClusterFigure } from '../../../picture/cluster/cluster.ts';
+import { createFigureInput } from '../../../picture/figure-input.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/svg/drawing.tsx';
 import { scenarioToSpec } from '../../../scenario/spec.ts';
 import { Timeline } from '../../../timeline/timeline.ts';
 import { LAB_BROKEN_RULES } from '../model/lab.ts';

@@ -1,4 +1,4 @@
-import '../../../page/controls/side-pane.css';
+import '../../../page/styles/side-pane.css';
 import './rules.css';
 import { type ReactNode, type SubmitEvent, useId, useMemo, useState } from 'react';
 import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';

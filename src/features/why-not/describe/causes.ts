@@ -2,7 +2,11 @@ import type { ClusterAction } from '../../../engine/cluster/types.ts';
 import { isClient } from '../../../engine/simulation/types.ts';
 import { ppmToPercent } from '../../../scenario/json/units.ts';
 import { describeUserAction } from '../../../texts/describe/actions.ts';
-import { type EventTextContext, formatHostList, formatListWithAnd } from '../../../texts/describe/event-context.ts';
+import {
+  type EventTextContext,
+  formatHostList,
+  formatListWithAnd,
+} from '../../../texts/describe/events/event-context.ts';
 import { describeStallCause } from '../../../texts/describe/leadership.ts';
 import { describeClockRate, formatSwitches, getTimerLabel } from '../../../texts/describe/phrases.ts';
 import { formatDurationMs, formatDurationRange, toTemplateValues } from '../../../texts/describe/template-values.ts';

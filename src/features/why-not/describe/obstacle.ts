@@ -1,5 +1,5 @@
 import type { WhyNotCondition } from '../../../analysis/preconditions/condition.ts';
-import { type EventTextContext, formatHostList } from '../../../texts/describe/event-context.ts';
+import { type EventTextContext, formatHostList } from '../../../texts/describe/events/event-context.ts';
 import { getTallyValues } from '../../../texts/describe/tally.ts';
 import { formatDurationMs, toTemplateValues } from '../../../texts/describe/template-values.ts';
 import { describeCondition } from '../../../texts/describe/why-not.ts';

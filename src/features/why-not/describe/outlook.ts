@@ -1,4 +1,8 @@
-import { type EventTextContext, formatHostList, formatListWithAnd } from '../../../texts/describe/event-context.ts';
+import {
+  type EventTextContext,
+  formatHostList,
+  formatListWithAnd,
+} from '../../../texts/describe/events/event-context.ts';
 import { describeLeaders, describeUnavailable } from '../../../texts/describe/leadership.ts';
 import {
   formatDurationMs,

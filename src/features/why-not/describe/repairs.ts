@@ -1,6 +1,10 @@
 import type { ClusterAction } from '../../../engine/cluster/types.ts';
 import { describeUserAction } from '../../../texts/describe/actions.ts';
-import { type EventTextContext, formatHostList, formatListWithAnd } from '../../../texts/describe/event-context.ts';
+import {
+  type EventTextContext,
+  formatHostList,
+  formatListWithAnd,
+} from '../../../texts/describe/events/event-context.ts';
 import { getTimerLabel } from '../../../texts/describe/phrases.ts';
 import { formatDurationMs, toTemplateValues } from '../../../texts/describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';

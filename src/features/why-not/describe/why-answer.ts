@@ -1,7 +1,7 @@
 import { formatOperation } from '../../../engine/cluster/command-text.ts';
-import { describeCopies, describeProspect, formatListWithOr } from '../../../texts/describe/entry-fate.ts';
-import type { EventTextContext } from '../../../texts/describe/event-context.ts';
+import type { EventTextContext } from '../../../texts/describe/events/event-context.ts';
 import { describeLeaders, describeUnavailable } from '../../../texts/describe/leadership.ts';
+import { describeCopies, describeProspect, formatListWithOr } from '../../../texts/describe/script/entry-fate.ts';
 import { toTemplateValues } from '../../../texts/describe/template-values.ts';
 import { describeFirstViolation } from '../../../texts/describe/violations.ts';
 import { describeWhyNotSubject } from '../../../texts/describe/why-not.ts';

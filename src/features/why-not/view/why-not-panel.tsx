@@ -3,7 +3,7 @@ import type { PanelQuestion, WhyNotQuestion } from '../../../analysis/preconditi
 import { formatMs } from '../../../base/time.ts';
 import { performActions } from '../../../page/commands/action-command.ts';
 import { Button } from '../../../page/controls/button.tsx';
-import { useDisplayedStep } from '../../../page/controls/displayed-step.ts';
+import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
 import { useHostNamer, useText } from '../../../page/store/text.ts';
 import { describeWhyNotDetails } from '../describe/outlook.ts';
 import { describeExperiment, type ExperimentReport } from '../describe/repairs.ts';

@@ -1,4 +1,4 @@
-import '../controls.css';
+import '../../styles/controls.css';
 import './inspector.css';
 import { type ReactNode, useState } from 'react';
 import { formatMs } from '../../../base/time.ts';

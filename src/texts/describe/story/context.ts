@@ -9,7 +9,7 @@ import type { Timeline } from '../../../timeline/timeline.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
 import type { TextTemplates } from '../../texts.ts';
 import type { HostNamer } from '../../types.ts';
-import { formatHostList, formatListWithAnd } from '../event-context.ts';
+import { formatHostList, formatListWithAnd } from '../events/event-context.ts';
 import { toTemplateValues } from '../template-values.ts';
 
 export interface StoryTextContext {

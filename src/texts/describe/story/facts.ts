@@ -3,9 +3,9 @@ import type { Fact } from '../../../engine/cluster/types.ts';
 import type { Statement, StatementOf, StoryFact } from '../../../story/facts/types.ts';
 import { fillTemplate } from '../../text.ts';
 import { describeManualEdit } from '../edits.ts';
-import { formatPartitionGroups } from '../event-context.ts';
-import { describeEvent } from '../events.ts';
-import { formatCommandResult } from '../message.ts';
+import { formatPartitionGroups } from '../events/event-context.ts';
+import { describeEvent } from '../events/events.ts';
+import { formatCommandResult } from '../events/message.ts';
 import { getMessageNoun } from '../phrases.ts';
 import {
   addObjection,

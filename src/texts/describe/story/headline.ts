@@ -4,7 +4,7 @@ import type { StoryFact } from '../../../story/facts/types.ts';
 import { getCopyReceivers } from '../../../story/headlines.ts';
 import type { Objection } from '../../../story/reasons.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
-import { describeEvent } from '../events.ts';
+import { describeEvent } from '../events/events.ts';
 import { toTemplateValues } from '../template-values.ts';
 import {
   countEntries,

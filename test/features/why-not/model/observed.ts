@@ -7,7 +7,7 @@ import type { Timeline } from '../../../../src/timeline/timeline.ts';
 
 /**
  * Observes how a run continues by reading the server states after every step. Deliberately independent of
- * src/run/why-not.
+ * src/features/why-not/model.
  */
 
 export interface RunMoment {

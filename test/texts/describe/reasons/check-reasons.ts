@@ -15,7 +15,7 @@ import type { Decision } from '../../../../src/raft/rules.ts';
 import { getValuesByName } from '../../../../src/raft/rules.ts';
 import type { Switches } from '../../../../src/raft/switches.ts';
 import { traceEventToJson } from '../../../../src/scenario/json/trace-json.ts';
-import { describeEvent } from '../../../../src/texts/describe/events.ts';
+import { describeEvent } from '../../../../src/texts/describe/events/events.ts';
 import { en } from '../../../../src/texts/en/index.ts';
 import type { Timeline } from '../../../../src/timeline/timeline.ts';
 import { evaluateReferenceRule } from '../../../engine/cluster/trace/reference-rules.ts';

@@ -3,7 +3,7 @@ import { getGuaranteeCaveatsAt } from '../../../../src/analysis/broken-rules/dev
 import { formatAddress } from '../../../../src/engine/cluster/names.ts';
 import type { Fact } from '../../../../src/engine/cluster/types.ts';
 import { listFaults } from '../../../../src/features/debugger/event/handler-steps.ts';
-import { describeEvent } from '../../../../src/texts/describe/events.ts';
+import { describeEvent } from '../../../../src/texts/describe/events/events.ts';
 import { en } from '../../../../src/texts/en/index.ts';
 import { anyOf, patternOf } from '../../../message-patterns.ts';
 import { runTimeline } from '../../../run-timeline.ts';

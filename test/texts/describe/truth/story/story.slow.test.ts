@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../../../src/base/assert.ts';
-import { listSequenceMessages } from '../../../../../src/picture/figure/sequence.ts';
+import { listSequenceMessages } from '../../../../../src/features/export/formats/sequence.ts';
 import { listArrows } from '../../../../../src/picture/story/arrows.ts';
 import { listShownLogs } from '../../../../../src/picture/story/logs.ts';
 import { listNotes } from '../../../../../src/story/facts/notes.ts';

@@ -1,0 +1,208 @@
+import './pictures.css';
+import { useEffect, useState } from 'react';
+import {
+  fitsInQrCode,
+  getPageBaseUrl,
+  isLocalUrl,
+  PrintedAnswer,
+  PrintedQuestion,
+  QrCode,
+} from '../../page/api/sharing.ts';
+import {
+  appStore,
+  sceneHasQuestions,
+  useAppState,
+  useScenarioTitle,
+  useTextContext,
+  useToolTexts,
+} from '../../page/api/state.ts';
+import { Button, openPrintDialog, PrintOnlyContent, SelectField } from '../../page/api/ui.ts';
+import { formatSceneLink } from '../../scenario/links/scene-link.ts';
+import type { FigureName } from './formats/picture.ts';
+import { getFigureDisplayNames } from './picture-settings.tsx';
+import {
+  buildPrintedStops,
+  buildPrintedStory,
+  type NumberedQuestion,
+  type PrintedScene,
+  type PrintedStop,
+  splitQuestionsIntoSheets,
+} from './printed-stops.ts';
+import { getPicturesTexts } from './texts/index.ts';
+
+/** What to print: a handout with questions, its answer key, all stops as a picture strip, or one picture as a slide. */
+export type PrintJob =
+  | {
+      readonly kind: 'handout' | 'key' | 'strip';
+      readonly title: string;
+      /** The URL fragment that links to the scenes, or null if there is no short link. */
+      readonly hash: string | null;
+      readonly scenes: readonly PrintedScene[];
+    }
+  | { readonly kind: 'slide'; readonly svg: string };
+
+/** The dialog section for printing the current scene's stops. */
+export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob) => void }) {
+  const words = useTextContext();
+  const title = useScenarioTitle();
+  const { handout } = useToolTexts(getPicturesTexts).figures;
+  const [view, setView] = useState<FigureName | null>(null);
+  const kinds = useAppState(sceneHasQuestions) ? (['handout', 'key', 'strip'] as const) : (['strip'] as const);
+  const names = getFigureDisplayNames(words.text, words.name.isLesson === true);
+
+  const print = async (kind: (typeof kinds)[number]): Promise<void> => {
+    const state = appStore.getState();
+    const { source } = state;
+    const hash =
+      source.kind === 'scene' ? formatSceneLink({ ...source, scene: source.id, position: null, view: {} }) : null;
+    onPrint({
+      kind,
+      title,
+      hash,
+      scenes: [
+        {
+          title,
+          stops: await buildPrintedStops(state, words, view, kind === 'strip'),
+          story: kind === 'key' ? buildPrintedStory(state, words) : [],
+        },
+      ],
+    });
+  };
+
+  return (
+    <>
+      <h3>{handout.heading}</h3>
+      <p className="window-note">{handout.about}</p>
+      <SelectField
+        label={handout.of}
+        value={view ?? ''}
+        options={[
+          { value: '', label: handout.fitting },
+          ...(Object.keys(names) as FigureName[]).map((value) => ({ value, label: names[value] })),
+        ]}
+        onChange={(value) => setView(value === '' ? null : (value as FigureName))}
+      />
+      <div className="share-row">
+        {kinds.map((kind) => (
+          <Button key={kind} className="button" onClick={() => void print(kind)}>
+            {handout.print[kind]}
+          </Button>
+        ))}
+      </div>
+    </>
+  );
+}
+
+/** Renders a print job, and opens the browser's print dialog whenever the job changes. */
+export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
+  useEffect(() => openPrintDialog(paper.kind), [paper]);
+  if (paper.kind === 'slide') {
+    return (
+      <PrintOnlyContent className="slide">
+        <InlineSvg className="slide-picture" svg={paper.svg} />
+      </PrintOnlyContent>
+    );
+  }
+
+  const parts = splitQuestionsIntoSheets(paper.scenes);
+  return (
+    <PrintOnlyContent className={paper.kind}>
+      <PrintHeader {...paper} />
+      {paper.kind === 'strip' && <StopStrip stops={paper.scenes.flatMap(({ stops }) => stops)} />}
+      {paper.kind === 'key' && parts.flat().map((question) => <PrintedAnswer key={question.number} {...question} />)}
+      {paper.kind === 'key' && paper.scenes.map((scene) => <SceneStory key={scene.title} {...scene} />)}
+      {paper.kind === 'handout' &&
+        parts.map((part, nth) => (
+          <QuestionSheet key={part[0]?.number} questions={part} nth={nth} hasOwnPage={paper.scenes.length > 1} />
+        ))}
+    </PrintOnlyContent>
+  );
+}
+
+/** The page header: the title, a line for the student's name, and a link to the scenes. */
+function PrintHeader({ kind, title, hash }: Exclude<PrintJob, { readonly kind: 'slide' }>) {
+  const { quiz, embed, figures, common } = useToolTexts(getPicturesTexts);
+  const { url } = getPageBaseUrl();
+  // Nobody types a link that is too long for a QR code, such as that of a playlist with own scenes.
+  const link = isLocalUrl(url) || hash === null || !fitsInQrCode(url + hash) ? null : url + hash;
+  return (
+    <header>
+      <div>
+        <h1>{kind === 'key' ? figures.handout.key + common.signs.colon + title : title}</h1>
+        {link !== null && <p>{link}</p>}
+        {kind === 'handout' && <p className="printed-name">{quiz.sheetHead}</p>}
+      </div>
+      {link !== null && <QrCode url={link} label={embed.qrImage(link)} />}
+    </header>
+  );
+}
+
+function InlineSvg({ svg, className }: { readonly svg: string; readonly className: string }) {
+  return (
+    <div
+      className={className}
+      ref={(node) => {
+        if (node !== null) node.innerHTML = svg;
+      }}
+    />
+  );
+}
+
+function Pictures({ pictures }: Pick<PrintedStop, 'pictures'>) {
+  return (
+    <div className="printed-pictures">
+      {pictures.map(({ view, svg }) => (
+        <InlineSvg key={view} className={`printed-${view}`} svg={svg} />
+      ))}
+    </div>
+  );
+}
+
+function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
+  const { spacetime } = useToolTexts(getPicturesTexts);
+  return (
+    <ol className="printed-stops">
+      {stops.map(({ stopIndex, time, text, pictures }, nth) => (
+        <li key={stopIndex}>
+          <p className="printed-text">
+            <b>{nth + 1}.</b> <small>{spacetime.now(time)}</small> {text}
+          </p>
+          <Pictures pictures={pictures} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+interface QuestionSheetProps {
+  readonly questions: readonly NumberedQuestion[];
+  readonly nth: number;
+  /** The parts of a single scene have one question each, which would leave their pages half empty. */
+  readonly hasOwnPage: boolean;
+}
+
+function QuestionSheet({ questions, nth, hasOwnPage }: QuestionSheetProps) {
+  const { figures } = useToolTexts(getPicturesTexts);
+  return (
+    <section className="printed-part" data-own-page={hasOwnPage}>
+      {nth > 0 && <h2>{figures.handout.part(nth + 1, nth)}</h2>}
+      <ol className="printed-stops">
+        {questions.map(({ number, pictures, item }) => (
+          <PrintedQuestion key={number} number={number} item={item}>
+            <Pictures pictures={pictures} />
+          </PrintedQuestion>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function SceneStory({ title, story: parts }: PrintedScene) {
+  const { story, common } = useToolTexts(getPicturesTexts);
+  return parts.map((svg, nth) => (
+    <section key={svg} className="printed-story">
+      {nth === 0 && <h2>{story.name + common.signs.colon + title}</h2>}
+      <InlineSvg className="printed-story-picture" svg={svg} />
+    </section>
+  ));
+}

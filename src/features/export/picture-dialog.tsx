@@ -1,0 +1,128 @@
+import './pictures.css';
+import { useState } from 'react';
+import { downloadFile } from '../../page/api/sharing.ts';
+import { appStore, useToolTexts } from '../../page/api/state.ts';
+import { Button, ModalDialog, SandboxWarning, SelectField, ValidationErrorList } from '../../page/api/ui.ts';
+import { svgTextToPng } from '../../picture/svg/svg-file.ts';
+import { getStops } from '../../scenario/types.ts';
+import { type ExportFormatName, FIGURE_EXPORTERS } from './formats/picture.ts';
+import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';
+import {
+  buildExportedSvg,
+  getCurrentFigureSubject,
+  getPictureFileName,
+  type PictureExportSettings,
+  usePictureExportSettings,
+} from './picture-settings.tsx';
+import { AnimationExportSection } from './recording-section.tsx';
+import { getPicturesTexts } from './texts/index.ts';
+
+/** The dialog for exporting a run as pictures, recordings or printed handouts. */
+export default function PictureExportDialog() {
+  const { figures } = useToolTexts(getPicturesTexts);
+  // Pause playback, so that the export matches the preview.
+  const [{ scenario, cursor }] = useState(() => {
+    appStore.getState().pause();
+    return appStore.getState();
+  });
+  const [problem, setProblem] = useState<string | null>(null);
+  const [settings, fields] = usePictureExportSettings();
+  const { source } = settings;
+  const svg = buildExportedSvg(settings);
+  const [paper, setPaper] = useState<PrintJob | null>(null);
+
+  return (
+    <ModalDialog title={figures.title} wide>
+      <SandboxWarning />
+      <div className="picture-sides" data-first="">
+        {svg === null ? (
+          <div className="picture-shown" />
+        ) : (
+          <img alt={settings.name} className="picture-shown" src={`data:image/svg+xml,${encodeURIComponent(svg)}`} />
+        )}
+        <div>
+          {fields}
+          <ValidationErrorList problems={problem === null ? [] : [problem]} />
+          {svg !== null && (
+            <StillPictureSection settings={settings} svg={svg} onProblem={setProblem} onPrint={setPaper} />
+          )}
+          {typeof source === 'string' && source !== 'story' && cursor.atUs > 0 && (
+            <AnimationExportSection settings={settings} view={source} onProblem={setProblem} />
+          )}
+          {getStops(scenario).length > 0 && <HandoutSection onPrint={setPaper} />}
+        </div>
+      </div>
+      {paper !== null && <PrintJobView paper={paper} />}
+    </ModalDialog>
+  );
+}
+
+const WIDTHS = [1280, 1920, 3840];
+const FORMAT_LABELS = { svg: 'SVG', tex: 'TikZ', mmd: 'Mermaid', md: 'Markdown' } satisfies {
+  readonly [F in ExportFormatName]: string;
+};
+
+/** The dialog section for saving the current moment as an image or in a text format. */
+function StillPictureSection({
+  settings,
+  svg,
+  onProblem,
+  onPrint,
+}: {
+  readonly settings: PictureExportSettings;
+  readonly svg: string;
+  readonly onPrint: (paper: PrintJob) => void;
+  readonly onProblem: (text: string | null) => void;
+}) {
+  const { picture } = useToolTexts(getPicturesTexts).figures;
+  const [width, setWidth] = useState(1920);
+  const { source, theme } = settings;
+  const isFigure = typeof source === 'string';
+
+  const renderAs = (format: ExportFormatName): string =>
+    isFigure && format !== 'svg'
+      ? FIGURE_EXPORTERS[format](getCurrentFigureSubject(settings), { view: source, theme })
+      : svg;
+  const saveText = (format: ExportFormatName): void =>
+    downloadFile(
+      `${getPictureFileName(settings)}.${format}`,
+      renderAs(format),
+      format === 'svg' ? 'image/svg+xml' : 'text/plain',
+    );
+  const savePng = async (): Promise<void> => {
+    onProblem(null);
+    try {
+      const png = await svgTextToPng(svg, width);
+      downloadFile(`${getPictureFileName(settings)}.png`, png, 'image/png');
+    } catch {
+      onProblem(picture.failed);
+    }
+  };
+
+  const formats = (Object.keys(FORMAT_LABELS) as ExportFormatName[]).filter((format) => isFigure || format === 'svg');
+  return (
+    <>
+      <h3>{picture.heading}</h3>
+      {isFigure && <p className="window-note">{picture.about}</p>}
+      <SelectField
+        label={picture.width}
+        value={String(width)}
+        options={WIDTHS.map((value) => ({ value: String(value), label: picture.pixels(value) }))}
+        onChange={(value) => setWidth(Number(value))}
+      />
+      <div className="share-row">
+        <Button className="button" onClick={() => void savePng()}>
+          PNG
+        </Button>
+        <Button className="button" onClick={() => onPrint({ kind: 'slide', svg })}>
+          PDF
+        </Button>
+        {formats.map((format) => (
+          <Button key={format} className="button" onClick={() => saveText(format)}>
+            {FORMAT_LABELS[format]}
+          </Button>
+        ))}
+      </div>
+    </>
+  );
+}

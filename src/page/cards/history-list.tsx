@@ -1,0 +1,122 @@
+import './history-list.css';
+import { type AriaRole, useMemo, useState } from 'react';
+import { usToMs } from '../../base/time.ts';
+import type { Work } from '../../base/work.ts';
+import { parseAddress } from '../../engine/cluster/names.ts';
+import type { QueryScalar } from '../../scenario/conditions/values.ts';
+import { describeMilestone, describeValueChange } from '../../texts/describe/value-history.ts';
+import type { Messages } from '../../texts/index.ts';
+import type { HostNamer } from '../../texts/types.ts';
+import {
+  type EntryCopy,
+  type EntryMilestone,
+  type ServerField,
+  searchEntryHistory,
+  searchValueHistory,
+} from '../../timeline/history/value-history.ts';
+import type { ValueChange } from '../../timeline/query-scan.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import { Button } from '../controls/button.tsx';
+import { useWork } from '../loading/use-work.ts';
+import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
+import { useTextContext } from '../store/text.ts';
+import { closeMenu } from '../store/view/open-menu.ts';
+import { jumpToStep } from '../store/view/view-actions.ts';
+
+const CHANGES_PER_PAGE = 3;
+
+interface Props {
+  readonly subject: ServerField | EntryCopy;
+  /** Shows only the last change, and nothing if there is none. */
+  readonly isBrief?: boolean;
+  readonly linkRole?: AriaRole;
+}
+
+type Found = ValueChange | EntryMilestone;
+
+/** Collects up to `limit` rows in time slices. `found` grows while the search goes on. */
+function useHistory(
+  subject: Props['subject'],
+  limit: number,
+): { readonly found: readonly Found[]; readonly isDone: boolean } {
+  const timeline = useCurrentTimeline();
+  const step = useAppState((state) => state.cursor.step);
+
+  const { found, collect } = useMemo(() => {
+    const rows: Found[] = [];
+    function* collectRows(): Work<true> {
+      rows.length = 0;
+      const search =
+        'field' in subject ? searchValueHistory(timeline, subject, step) : searchEntryHistory(timeline, subject, step);
+      for (const row of search) {
+        if (row !== null) rows.push(row);
+        if (rows.length >= limit) break;
+        yield;
+      }
+      return true;
+    }
+    return { found: rows, collect: collectRows };
+  }, [timeline, subject, step, limit]);
+
+  return { found, isDone: useWork(collect, { isUrgent: true }) === true };
+}
+
+/** Tells how a value or an entry came to be, oldest first. Each row leads to its event. `subject` must be memoized. */
+export function HistoryList({ subject, isBrief = false, linkRole }: Props) {
+  const { text, name } = useTextContext();
+  const timeline = useCurrentTimeline();
+  const [maxChanges, setMaxChanges] = useState(isBrief ? 1 : CHANGES_PER_PAGE);
+
+  const maxRows = 'field' in subject ? maxChanges : Infinity;
+  // One more row tells whether there are earlier ones.
+  const { found, isDone } = useHistory(subject, isBrief ? maxRows : maxRows + 1);
+  const rows = found.slice(0, maxRows).sort((a, b) => a.step - b.step);
+  if (rows.length === 0 && (isBrief || (isDone && !('field' in subject)))) return null;
+
+  const labels = text.markCard;
+  const formatValue = (value: QueryScalar): string => {
+    const address = typeof value === 'string' ? parseAddress(value) : null;
+    return address === null ? String(value ?? text.common.none) : name(address);
+  };
+  // A brief history stands in a server's card, whose title names its role, but not the value that has changed.
+  const describeValues = ({ before, after }: ValueChange): string => {
+    const change = `${formatValue(before)} → ${formatValue(after)}${text.fullStop}`;
+    if (!isBrief) return change;
+    return typeof after === 'number' ? `${text.table.columns.term} ${change}` : '';
+  };
+  const describe = (row: Found): string => {
+    if ('kind' in row) return describeMilestone(row, { timeline, name, text });
+    return 'field' in subject ? describeValueChange(row.step, subject.field, { timeline, name, text }) : '';
+  };
+
+  return (
+    <div className="history-list">
+      {found.length > maxRows && (
+        <Button role={linkRole} onClick={() => setMaxChanges(maxChanges + CHANGES_PER_PAGE)}>
+          <b>{labels.earlier}</b>
+        </Button>
+      )}
+      {rows.map((row) => (
+        <Button key={'kind' in row ? row.kind : row.step} role={linkRole} onClick={() => followHistoryLink(row.step)}>
+          <b>{formatRoundedPosition(timeline, row.step, name, text)}</b>{' '}
+          <span>
+            {'before' in row && <strong>{describeValues(row)}</strong>} {describe(row)}
+          </span>
+        </Button>
+      ))}
+      {!isDone && <p>{labels.searching}</p>}
+      {isDone && rows.length === 0 && <p>{labels.unchanged}</p>}
+    </div>
+  );
+}
+
+function formatRoundedPosition({ index }: Timeline, step: number, name: HostNamer, text: Messages): string {
+  const line = name.script?.findLine(step) ?? null;
+  if (line !== null) return text.transport.line(line);
+  return step === 0 ? text.markCard.start : `${Math.round(usToMs(index.atUs(step)))} ms`;
+}
+
+function followHistoryLink(step: number): void {
+  closeMenu();
+  jumpToStep(step);
+}

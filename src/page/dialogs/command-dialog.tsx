@@ -1,0 +1,125 @@
+import { type SubmitEvent, useState } from 'react';
+import { US_PER_SECOND } from '../../base/time.ts';
+import type { ClientOrder } from '../../engine/cluster/types.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import type { Operation, ReadMode } from '../../raft/command.ts';
+import { performActions } from '../commands/action-command.ts';
+import { parseTypedOperation } from '../commands/client-commands.ts';
+import { listClientAddresses, listServerAddresses } from '../commands/topology.ts';
+import { SelectField, TextField } from '../controls/fields.tsx';
+import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
+import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
+import { appStore } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import { closeDialog } from '../store/view/open-dialog.ts';
+import type { DialogRequest } from '../store/view/view-types.ts';
+
+const READ_MODES: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local'];
+
+/** Selectable rates in commands per second, and the duration of the load. 0 sends a single command. */
+const COMMAND_RATES: readonly number[] = [0, 5, 20, 50, 200];
+const LOAD_DURATION_US = 10 * US_PER_SECOND;
+
+type CommandRequest = Extract<DialogRequest, { readonly kind: 'command' }>;
+
+/** Dialog for sending a client command to a specific server or to any server. */
+export default function ClientCommandDialog({ request }: { readonly request: CommandRequest }) {
+  const texts = useText();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const clients = listClientAddresses(world);
+  const [client, setClient] = useState<Address | undefined>(request.client ?? clients[0]);
+  const [server, setServer] = useState<Address | null>(request.server);
+  const [draft, setDraft] = useState(request.written ?? 'x=1');
+  const [read, setRead] = useState<ReadMode | undefined>(undefined);
+  const [perSecond, setPerSecond] = useState(0);
+  const [problem, setProblem] = useState<string | null>(null);
+
+  const toOption = (id: Address) => ({ value: String(id), label: name(id) });
+  const labels = texts.dialogs.command;
+  const toOrder = (operation: Operation): ClientOrder =>
+    operation.kind === 'get' && read !== undefined ? { operation, server, read } : { operation, server };
+
+  const send = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const operation = parseTypedOperation(draft, texts);
+    if (!operation.ok) return setProblem(operation.error);
+    if (client === undefined) return;
+    closeDialog();
+    const action = { do: 'tell', address: client, order: toOrder(operation.value) } as const;
+    const store = appStore.getState();
+    if (perSecond === 0) performActions(action);
+    else store.repeat(action, { everyUs: US_PER_SECOND / perSecond, forUs: LOAD_DURATION_US });
+  };
+
+  return (
+    <ModalDialog title={labels.title}>
+      {client === undefined ? (
+        <p>{labels.noClient}</p>
+      ) : (
+        <form onSubmit={send}>
+          <TextField
+            label={labels.text}
+            about={labels.help}
+            className="mono long"
+            value={draft}
+            spellCheck={false}
+            autoCapitalize="off"
+            aria-invalid={problem !== null}
+            onChange={setDraft}
+          />
+          <SelectField
+            label={labels.to}
+            value={String(server ?? '')}
+            options={[{ value: '', label: labels.anyServer }, ...listServerAddresses(world).map(toOption)]}
+            onChange={(id) => setServer(id === '' ? null : Number(id))}
+          />
+          {isRead(draft) && <ReadField value={read} onChange={setRead} />}
+          {clients.length > 1 && (
+            <SelectField
+              label={labels.from}
+              value={String(client)}
+              options={clients.map(toOption)}
+              onChange={(id) => setClient(Number(id))}
+            />
+          )}
+          <SelectField
+            label={labels.often}
+            value={String(perSecond)}
+            options={COMMAND_RATES.map((count) => ({ value: String(count), label: labels.perSecond(count) }))}
+            onChange={(count) => setPerSecond(Number(count))}
+          />
+          <ValidationErrorList problems={problem === null ? [] : [problem]} />
+          <DialogFooter submitLabel={labels.send} />
+        </form>
+      )}
+    </ModalDialog>
+  );
+}
+
+function isRead(draft: string): boolean {
+  return /^\s*get\s/.test(draft);
+}
+
+/** Selects the read mode of a `get`. Lease reads are available only if they are the cluster's default. */
+function ReadField(props: {
+  readonly value: ReadMode | undefined;
+  readonly onChange: (mode: ReadMode | undefined) => void;
+}) {
+  const { command } = useText().dialogs;
+  const defaultMode = useAppState((state) => state.scenario.raft?.reads) ?? 'log';
+  const others = READ_MODES.filter((mode) => mode !== defaultMode && mode !== 'lease');
+
+  return (
+    <SelectField
+      label={command.read}
+      about={command.aboutModes[props.value ?? defaultMode]}
+      value={props.value ?? ''}
+      options={[
+        { value: '', label: command.asSet(defaultMode) },
+        ...others.map((mode) => ({ value: mode, label: command.modes[mode] })),
+      ]}
+      onChange={(chosen) => props.onChange(others.find((mode) => mode === chosen))}
+    />
+  );
+}

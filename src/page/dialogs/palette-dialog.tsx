@@ -1,0 +1,285 @@
+import { LIBRARY } from 'virtual:library';
+import { type KeyboardEvent, useId, useMemo, useState } from 'react';
+import { msToUs, parseDurationMs } from '../../base/time.ts';
+import type { World } from '../../engine/cluster/types.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import { messagesInFlight } from '../../engine/simulation/world.ts';
+import type { Messages } from '../../texts/index.ts';
+import { getMessages } from '../../texts/index.ts';
+import { describeMenuTarget, listCommands } from '../commands/commands.ts';
+import { ModalDialog } from '../controls/modal-dialog.tsx';
+import { openSceneByRef } from '../scene/playlist.ts';
+import { toSceneEntry } from '../search/scene-entries.ts';
+import { SearchIndex } from '../search/search-index.ts';
+import { useLibrarySearch } from '../search/use-search.ts';
+import type { CommandContext, UiCommand } from '../store/command.ts';
+import { createCommand, createCommandContext, isEnabled, withOptions } from '../store/command.ts';
+import { useWorldAtCursor } from '../store/hooks.ts';
+import type { SearchDocument, SearchEntry } from '../store/search-entry.ts';
+import { appStore } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import type { AppStore } from '../store/types.ts';
+import { closeDialog } from '../store/view/open-dialog.ts';
+import { closeRoute } from '../store/view/route.ts';
+import type { MenuTarget } from '../store/view/view-types.ts';
+
+const MAX_RESULTS = 60;
+/** Among similar matches, actions come first and the variants of scenes last. */
+const ACTION_BOOST = 3;
+const VARIANT_BOOST = 0.5;
+
+/** The command palette: finds actions, scenes and event numbers by name, followed by the library's results. */
+export default function CommandPaletteDialog() {
+  const text = useText();
+  const { palette } = text;
+  const { world } = useWorldAtCursor();
+  const [query, setQuery] = useState('');
+  const [index, setIndex] = useState(0);
+  const list = useId();
+
+  const items = useMemo(() => paletteItems(world, appStore.getState()), [world]);
+  const [searchItems] = useState(createPaletteSearch);
+  const named = searchItems(items, query, appStore.getState());
+  const isNumber = named.found[0]?.palette === 'event';
+  const library = useLibrarySearch(isNumber ? '' : query);
+  const found = appendLibraryItems(named.found, library?.entries ?? [], appStore.getState());
+  const isNear = named.isNear && library?.isNear !== false;
+  const current = Math.min(index, found.length - 1);
+
+  const describeResults = (): string => {
+    if (found.length === 0) return library === null ? palette.searching : palette.noMatch;
+    return isNear ? palette.near : palette.found(found.length);
+  };
+  const runItem = (item: PaletteItem | undefined): void => {
+    if (item === undefined || !isEnabled(item)) return;
+    closeDialog();
+    if (item.keepsRoute !== true) closeRoute();
+    item.run();
+  };
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.key === 'ArrowDown') setIndex(Math.min(found.length - 1, current + 1));
+    else if (event.key === 'ArrowUp') setIndex(Math.max(0, current - 1));
+    else if (event.key === 'Enter') runItem(found[current]);
+    else return;
+    event.preventDefault();
+  };
+
+  return (
+    <ModalDialog title={palette.title}>
+      <input
+        className="palette-input"
+        role="combobox"
+        aria-expanded="true"
+        aria-controls={list}
+        aria-label={palette.title}
+        aria-activedescendant={current < 0 ? undefined : `${list}-${current}`}
+        placeholder={palette.placeholder}
+        value={query}
+        autoComplete="off"
+        spellCheck={false}
+        onKeyDown={onKey}
+        onChange={(event) => {
+          setQuery(event.target.value);
+          setIndex(0);
+        }}
+      />
+      <p className={isNear || found.length === 0 ? 'window-note' : 'visually-hidden'} role="status">
+        {describeResults()}
+      </p>
+      {library?.isPartial === true && <p className="window-note">{palette.partial}</p>}
+      <div id={list} role="listbox" aria-label={palette.title} className="palette-list" tabIndex={-1}>
+        {found.map((item, row) => (
+          // biome-ignore lint/a11y/useKeyWithClickEvents: the input above handles the keyboard.
+          <div
+            key={item.id}
+            id={`${list}-${row}`}
+            role="option"
+            tabIndex={-1}
+            aria-selected={row === current}
+            aria-disabled={!isEnabled(item)}
+            className="palette-item"
+            ref={(element) => {
+              if (row === current && element !== null && 'scrollIntoView' in element) {
+                // Deferred, because scrolling now would force a layout that the next frame does anyway.
+                requestAnimationFrame(() => element.scrollIntoView({ block: 'nearest' }));
+              }
+            }}
+            onClick={() => runItem(item)}
+          >
+            <span>{item.label}</span>
+            <small>{describeItem(item, text)}</small>
+          </div>
+        ))}
+      </div>
+    </ModalDialog>
+  );
+}
+
+/** A command with the words by which it is found. */
+type PaletteItem = UiCommand & Partial<SearchDocument>;
+
+/** Returns the item's category, or why it is disabled. */
+function describeItem(
+  { reasonIfNot, palette: category = 'action' }: PaletteItem,
+  { menus, palette }: Messages,
+): string {
+  if (reasonIfNot !== null) return menus.notNow(reasonIfNot);
+  return category === 'hidden' ? '' : palette.groups[category];
+}
+
+/** Without a query, actions come first, then scenes, then broken rules. */
+function paletteItems(world: World, store: AppStore): readonly PaletteItem[] {
+  const context = createCommandContext(world, store);
+  const items = [...commandItems(context), ...sceneItems(store)];
+  return ['action', 'scene', 'broken'].flatMap((category) =>
+    items.filter(({ palette = 'action' }) => palette === category),
+  );
+}
+
+const isPhrase = (keyword: string): boolean => keyword.includes(' ');
+
+function commandItems(context: CommandContext): PaletteItem[] {
+  const {
+    world,
+    text: { palette },
+  } = context;
+
+  const targets: MenuTarget[] = [{ kind: 'cluster' }];
+  for (const { address } of world.hosts) targets.push({ kind: isClient(address) ? 'client' : 'server', id: address });
+  for (const { from, to, ordinal, copy } of messagesInFlight(world)) {
+    targets.push({ kind: 'message', ref: { from, to, ordinal, copy } });
+  }
+  for (const { address: from } of world.hosts) {
+    for (const { address: to } of world.hosts) {
+      if (from < to && !isClient(to)) targets.push({ kind: 'link', from, to });
+    }
+  }
+  targets.push(...uncommittedEntries(world));
+
+  const commands = targets.flatMap((target, index) =>
+    listCommands(target, context).map((command) => {
+      const id = `${index}.${command.id}`;
+      const label =
+        target.kind === 'cluster' ? command.label : palette.onThing(command.label, describeMenuTarget(target, context));
+      const keywords = palette.also[command.palette ?? command.id]?.split(', ') ?? [];
+      return { ...command, id, label, topics: keywords.filter(isPhrase), summary: keywords };
+    }),
+  );
+  const speeds = listCommands({ kind: 'speed' }, context).map((command) => ({
+    ...command,
+    label: palette.speed(command.label),
+    summary: [palette.speedAlso],
+  }));
+  return [...commands, ...speeds.reverse()];
+}
+
+const MAX_LISTED_ENTRIES = 5;
+
+/** Returns the first few uncommitted entries of each leader. Other entries can be reached through the log view. */
+function uncommittedEntries(world: World): MenuTarget[] {
+  const found = new Map<string, MenuTarget>();
+  for (const { state } of world.hosts) {
+    if (state.kind !== 'server' || state.raft.role !== 'leader') continue;
+    const { log, commitIndex } = state.raft;
+    const last = Math.min(log.lastIndex, commitIndex + MAX_LISTED_ENTRIES);
+    for (let index = commitIndex + 1; index <= last; index++) {
+      const term = log.termAt(index) ?? 0;
+      found.set(`${index}.${term}`, { kind: 'entry', index, term });
+    }
+  }
+  return [...found.values()];
+}
+
+function sceneItems(store: AppStore): PaletteItem[] {
+  const { palette, sayings } = getMessages(store.language);
+  const localize = (text: string): string => sayings[text] ?? text;
+  return LIBRARY.flatMap((listed) => {
+    const { id, title, variants } = listed;
+    const scene = (variant: string | null, label: string): PaletteItem => {
+      const open = (): void => void openSceneByRef({ id, variant });
+      return createCommand(`scene.${id}.${variant ?? ''}`, label, open, { palette: 'scene', keepsRoute: true });
+    };
+    const { titles, topics, summary, boost } = toSceneEntry(listed, store.language);
+    const keywords = [...topics, ...summary];
+    // A single keyword, such as "PreVote", more likely means a command than a scene.
+    const phrases = topics.filter(isPhrase);
+    return [
+      { ...scene(null, localize(title)), titles, topics: phrases, summary: keywords, boost },
+      ...variants.map((variant) => ({
+        ...scene(variant.id, palette.variant(localize(title), localize(variant.title))),
+        body: keywords,
+        boost: VARIANT_BOOST,
+      })),
+    ];
+  });
+}
+
+/** Turns a number into "go to event" and "go to time" items. A number with a unit gives only the time. */
+function numberItems(query: string, store: AppStore): PaletteItem[] {
+  const plain = query.normalize('NFKC').trim().toLowerCase();
+  const [, sign, value = ''] = /^(?:go to )?(#|event )?(.*)$/.exec(plain) ?? [];
+  const ms = parseDurationMs(/^[\d.]+$/.test(value) ? `${value}ms` : value);
+  if (ms === null) return [];
+  const { palette } = getMessages(store.language);
+  const us = sign === undefined ? msToUs(ms) : null;
+  const step = /^\d+$/.test(value) ? Number(value) : null;
+
+  const items: PaletteItem[] = [];
+  if (step !== null) items.push(createCommand('go.step', palette.goToEvent(step), () => store.seekStep(step)));
+  if (us !== null) items.push(createCommand('go.time', palette.goToTime(String(ms)), () => store.seekTime(us)));
+  return withOptions({ palette: 'event' }, items);
+}
+
+function sortEnabledFirst(items: readonly PaletteItem[]): PaletteItem[] {
+  return [...items].sort((a, b) => Number(isEnabled(b)) - Number(isEnabled(a)));
+}
+
+function toDocument(item: PaletteItem, text: Messages): SearchDocument & { readonly key: string } {
+  const { label, titles = [label], topics = [], summary = [], body = [], palette: category = 'action' } = item;
+  const boost = item.boost ?? (category === 'action' ? ACTION_BOOST : 1);
+  const description = describeItem(item, text);
+  return { key: `${label}\n${description}`, titles, topics, summary, body: [...body, description], boost };
+}
+
+/**
+ * Creates a search for the items that have all words of a query. It needs no download, so Enter works at once. During
+ * playback the items change with every event, so it keeps its index and adds only the new ones.
+ */
+export function createPaletteSearch() {
+  const index = new SearchIndex<ReturnType<typeof toDocument>>();
+  const indexedKeys = new Set<string>();
+
+  return (items: readonly PaletteItem[], query: string, store: AppStore): { found: PaletteItem[]; isNear: boolean } => {
+    if (query.trim() === '') return { found: sortEnabledFirst(items), isNear: false };
+
+    const itemsByKey = new Map<string, PaletteItem[]>();
+    for (const item of items) {
+      const document = toDocument(item, getMessages(store.language));
+      if (!indexedKeys.has(document.key)) index.add(document);
+      indexedKeys.add(document.key);
+      itemsByKey.set(document.key, [...(itemsByKey.get(document.key) ?? []), item]);
+    }
+
+    const numbers = numberItems(query, store);
+    const { matches, isNear } = index.search(query, { isNameLookup: true });
+    const found = matches
+      .filter(({ hasAllWords }) => hasAllWords)
+      .flatMap(({ document }) => itemsByKey.get(document.key) ?? []);
+    return { found: [...numbers, ...sortEnabledFirst(found)], isNear: isNear && numbers.length === 0 };
+  };
+}
+
+/** The library's results arrive later. They go last, so that the selected row stays what it is. */
+function appendLibraryItems(
+  named: readonly PaletteItem[],
+  entries: readonly SearchEntry[],
+  store: AppStore,
+): PaletteItem[] {
+  const listed = named.slice(0, MAX_RESULTS);
+  const added = entries.flatMap(({ kind, id, getLabel, open }) => {
+    const label = getLabel(store.language);
+    if (kind === 'belief' || listed.some((item) => item.label === label)) return [];
+    return createCommand(`library.${kind}.${id}`, label, open, { palette: kind, keepsRoute: true });
+  });
+  return [...listed, ...added];
+}

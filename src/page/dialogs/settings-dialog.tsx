@@ -1,0 +1,241 @@
+import { type SubmitEvent, useState } from 'react';
+import {
+  BROKEN_RULE_GROUPS,
+  BROKEN_RULE_NAMES,
+  type BrokenRuleName,
+  getBrokenRule,
+} from '../../engine/broken-rules/broken-rules.ts';
+import { SWITCH_NAMES, SWITCHES } from '../../raft/switches.ts';
+import { findMatchingPreset, PRESETS } from '../../scenario/presets.ts';
+import { formatScenarioProblem } from '../../scenario/problem.ts';
+import type { Scenario } from '../../scenario/types.ts';
+import { describeBrokenRuleCost } from '../../texts/describe/violations.ts';
+import { applySettings, doSettingsWriteLines } from '../commands/apply-settings.ts';
+import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from '../commands/settings-form.ts';
+import { CheckboxField, FormFields, SelectField } from '../controls/fields.tsx';
+import { parseFormInput, type RawFormInput, toRawFormInput } from '../controls/form.ts';
+import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
+import { ToolSlot } from '../loading/tool-slot.tsx';
+import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
+import { appStore, currentTimeline } from '../store/store.ts';
+import { useSceneTextLocalizer, useText } from '../store/text.ts';
+import { closeDialog } from '../store/view/open-dialog.ts';
+import { describeSettingChanges } from './setting-changes.ts';
+
+const GROUPS = {
+  cluster: ['servers', 'clients', 'load', 'seed'],
+  timers: ['election', 'heartbeat', 'clientTimeout', 'frozen', 'hold'],
+  network: ['latency', 'loss', 'duplicates', 'write'],
+  rules: SWITCH_NAMES,
+} as const;
+
+/** The settings that are shown at once. The others are folded away. */
+const COMMON_SETTINGS: ReadonlySet<keyof typeof CLUSTER_SETTINGS_FIELDS> = new Set([
+  'servers',
+  'seed',
+  'election',
+  'heartbeat',
+  'latency',
+  'loss',
+  'noOpOnElection',
+  'checkQuorum',
+  'preVote',
+]);
+
+interface FormProps {
+  readonly form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>;
+  readonly onChange: (form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>) => void;
+}
+
+function useLabels() {
+  const { settings } = useText().dialogs;
+  return { ...settings, ...settings.switches };
+}
+
+/** Dialog for the cluster's size, timing, network and rules. Applying it edits a script, or opens a what-if. */
+export default function ClusterSettingsDialog() {
+  const text = useText();
+  const labels = useLabels();
+  const [scenario] = useState(() =>
+    toScenarioWithActions(appStore.getState().scenario, currentTimeline(appStore.getState())),
+  );
+  const [form, setForm] = useState(() => toRawFormInput(CLUSTER_SETTINGS_FIELDS, getScenarioSettings(scenario)));
+  const [broken, setBroken] = useState(scenario.broken ?? []);
+  const [rules, setRules] = useState(scenario.rules ?? {});
+  const [isScript] = useState(() => doSettingsWriteLines(appStore.getState()));
+  const [problems, setProblems] = useState<readonly string[]>([]);
+
+  const apply = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const read = parseFormInput(CLUSTER_SETTINGS_FIELDS, form, labels, text);
+    if ('problems' in read) return setProblems(read.problems);
+    const change = (current: Scenario): Scenario => withCustomRules(withSettings(current, read.values, broken), rules);
+    const changed = change(scenario);
+    const changes = describeSettingChanges(scenario, changed, text);
+    if (changes.length === 0) return closeDialog();
+
+    applySettings(change, text.branches.variant.name(changes), (refused) => {
+      if (refused.length > 0) setProblems(refused.map(formatScenarioProblem));
+      else closeDialog();
+    });
+  };
+
+  const formProps: FormProps = { form, onChange: setForm };
+  return (
+    <ModalDialog title={labels.title} wide>
+      <form onSubmit={apply}>
+        <p className="window-note">{isScript ? labels.aboutScript : labels.about}</p>
+        <Groups isCommon {...formProps} />
+        <details className="window-group more-settings">
+          <summary>{labels.more}</summary>
+          <Groups isCommon={false} {...formProps} />
+        </details>
+        {scenario.secret !== true && <BrokenRules broken={broken} onChange={setBroken} />}
+        <CustomRules all={scenario.rules ?? {}} kept={rules} onChange={setRules} />
+        <ValidationErrorList problems={problems} />
+        <DialogFooter submitLabel={labels.apply} />
+      </form>
+    </ModalDialog>
+  );
+}
+
+type CustomRuleSources = NonNullable<Scenario['rules']>;
+
+interface CustomRulesProps {
+  readonly all: CustomRuleSources;
+  readonly kept: CustomRuleSources;
+  readonly onChange: (kept: CustomRuleSources) => void;
+}
+
+/** Lists the scenario's custom rules. Clearing one puts Raft's own rule in its place. */
+function CustomRules({ all, kept, onChange }: CustomRulesProps) {
+  const { variant } = useText().branches;
+  const rules = Object.entries(all);
+  if (rules.length === 0) return null;
+
+  const keep = (name: string, isKept: boolean): void =>
+    onChange(Object.fromEntries(rules.filter(([other]) => (other === name ? isKept : other in kept))));
+  return (
+    <fieldset className="window-group not-raft">
+      <legend>{variant.customRules}</legend>
+      {rules.map(([name, source]) => (
+        <CheckboxField
+          key={name}
+          label={`${name}: ${source}`}
+          checked={name in kept}
+          onChange={(isKept) => keep(name, isKept)}
+        />
+      ))}
+    </fieldset>
+  );
+}
+
+function withCustomRules({ rules: _, ...scenario }: Scenario, rules: CustomRuleSources): Scenario {
+  return Object.keys(rules).length === 0 ? scenario : { ...scenario, rules };
+}
+
+interface GroupsProps extends FormProps {
+  /** Whether to show the common settings of each group, or the others. */
+  readonly isCommon: boolean;
+}
+
+function Groups(props: GroupsProps) {
+  return (
+    <div className="window-columns">
+      <div>
+        <Group name="cluster" {...props} />
+        <Group name="timers" {...props} />
+        <Group name="network" {...props} />
+      </div>
+      <Group name="rules" {...props} />
+    </div>
+  );
+}
+
+function Group({ name, isCommon, ...formProps }: GroupsProps & { readonly name: keyof typeof GROUPS }) {
+  const labels = useLabels();
+  const names = GROUPS[name].filter((setting) => COMMON_SETTINGS.has(setting) === isCommon);
+  return (
+    <fieldset className="window-group">
+      <legend>{labels[name]}</legend>
+      {name === 'rules' && isCommon && <PresetField {...formProps} />}
+      <FormFields fields={CLUSTER_SETTINGS_FIELDS} names={names} labels={labels} {...formProps} />
+    </fieldset>
+  );
+}
+
+/** Selects a preset, which sets all Raft switches at once. */
+function PresetField({ form, onChange }: FormProps) {
+  const text = useText();
+  const labels = useLabels();
+  const localize = useSceneTextLocalizer();
+
+  const read = parseFormInput(SWITCHES, form, labels, text);
+  const preset = 'values' in read ? findMatchingPreset(read.values) : null;
+  const presets = PRESETS.map(({ id, title }) => ({ value: id, label: localize(title) }));
+
+  return (
+    <>
+      <SelectField
+        label={labels.preset}
+        value={preset?.id ?? ''}
+        options={preset === null ? [{ value: '', label: labels.ownChoice }, ...presets] : presets}
+        onChange={(id) => {
+          const chosen = PRESETS.find((other) => other.id === id);
+          if (chosen !== undefined) onChange({ ...form, ...toRawFormInput(SWITCHES, chosen.raft) });
+        }}
+      />
+      {preset?.id === 'etcd' && <p className="window-note">{labels.etcdDifferences}</p>}
+    </>
+  );
+}
+
+interface BrokenProps {
+  readonly broken: readonly BrokenRuleName[];
+  readonly onChange: (broken: readonly BrokenRuleName[]) => void;
+}
+
+type GroupName = keyof typeof BROKEN_RULE_GROUPS;
+
+function BrokenRules(props: BrokenProps) {
+  const labels = useText().dialogs.settings;
+  return (
+    <fieldset className="window-group not-raft">
+      <legend>{labels.broken}</legend>
+      <p className="window-note">{labels.brokenAbout}</p>
+      {(Object.keys(BROKEN_RULE_GROUPS) as GroupName[]).map((group) => (
+        <BrokenGroup key={group} group={group} {...props} />
+      ))}
+    </fieldset>
+  );
+}
+
+/** Starts collapsed unless one of its rules is broken, because there are too many rules to tab through. */
+function BrokenGroup({ group, broken, onChange }: BrokenProps & { readonly group: GroupName }) {
+  const text = useText();
+  const labels = text.dialogs.settings;
+  const names = Object.keys(BROKEN_RULE_GROUPS[group]) as BrokenRuleName[];
+  const [isOpen] = useState(() => names.some((name) => broken.includes(name)));
+
+  return (
+    <details open={isOpen}>
+      <summary>{labels.brokenGroups[group]}</summary>
+      {names.map((name) => (
+        <div key={name} className="broken-rule">
+          <CheckboxField
+            label={labels.brokenRule(
+              text.brokenRules[name],
+              text.ruleTitle(getBrokenRule(name).breaks),
+              describeBrokenRuleCost(name, text),
+            )}
+            checked={broken.includes(name)}
+            onChange={(checked) =>
+              onChange(BROKEN_RULE_NAMES.filter((other) => (other === name ? checked : broken.includes(other))))
+            }
+          />
+          <ToolSlot at="rule" goal={{ kind: 'anyRule' }} breaking={name} what={text.brokenRules[name]} />
+        </div>
+      ))}
+    </details>
+  );
+}

@@ -1,0 +1,16 @@
+import { Button } from '../controls/button.tsx';
+import { useAppState } from '../store/hooks.ts';
+import { useText } from '../store/text.ts';
+import { setLegendOpen } from '../store/view/view-actions.ts';
+
+import './legend-button.css';
+
+/** Opens and closes the legend below the page. */
+export function LegendButton() {
+  const isOpen = useAppState((state) => state.isLegendOpen);
+  return (
+    <Button className="legend-button" aria-expanded={isOpen} onClick={() => setLegendOpen(!isOpen)}>
+      {useText().marks.legend}
+    </Button>
+  );
+}

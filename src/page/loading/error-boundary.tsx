@@ -1,0 +1,68 @@
+import { Component, type ReactNode, useLayoutEffect } from 'react';
+import { createPortal } from 'react-dom';
+import { markBusy } from '../../scheduler/busy.ts';
+import { Button } from '../controls/button.tsx';
+import { type LoadableResource, reloadPage, retryFailedLoads, useLoadFailures } from '../store/resource-loading.ts';
+import { useText } from '../store/text.ts';
+
+/** Id of the element that shows messages which cannot be displayed inline. */
+export const NOTICE_AREA_ID = 'notice-area';
+
+interface Props {
+  /** Whether to show an error in place. False for transient components and for those inside an SVG. */
+  readonly isInline?: boolean;
+  readonly children?: ReactNode;
+}
+
+/** Catches render errors in its children and offers a retry, so that the rest of the page keeps working. */
+export class ErrorBoundary extends Component<Props, { readonly isBroken: boolean }> {
+  override state = { isBroken: false };
+
+  static getDerivedStateFromError(): { readonly isBroken: boolean } {
+    return { isBroken: true };
+  }
+
+  override render(): ReactNode {
+    const { isInline = true, children } = this.props;
+    if (!this.state.isBroken) return children;
+    const fallback = <RenderError onRetry={() => this.setState({ isBroken: false })} />;
+    if (isInline) return fallback;
+    const noticeArea = document.getElementById(NOTICE_AREA_ID);
+    return noticeArea && createPortal(fallback, noticeArea);
+  }
+}
+
+function RenderError({ onRetry }: { readonly onRetry: () => void }) {
+  const text = useText().missing;
+  return (
+    <p className="notice-box" role="alert">
+      {text.broken} <Button onClick={onRetry}>{text.redraw}</Button>
+    </p>
+  );
+}
+
+/** Reports a resource that failed to load, with buttons to retry or reload. */
+export function LoadErrorNotice({
+  resource,
+  children,
+}: {
+  readonly resource: LoadableResource;
+  readonly children?: ReactNode;
+}) {
+  const text = useText().missing;
+  const needsReload = useLoadFailures((state) => state.needsReload);
+  return (
+    <p className="notice-box" role="status" data-coming="">
+      {text.things[resource]} {text.again} <Button onClick={retryFailedLoads}>{text.tryNow}</Button>
+      {needsReload && text.kept}
+      {needsReload && <Button onClick={reloadPage}>{text.reload}</Button>}
+      {children}
+    </p>
+  );
+}
+
+/** Stands for content that is still loading. The static first frame stays until the picture has none left. */
+export function LoadingPlaceholder() {
+  useLayoutEffect(() => markBusy(), []);
+  return <span hidden data-coming="" />;
+}

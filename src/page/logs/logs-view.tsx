@@ -1,0 +1,400 @@
+import './logs.css';
+import { type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react';
+import { clamp } from '../../base/clamp.ts';
+import { expandBox, type Size } from '../../picture/layout/point.ts';
+import { drawLogCell, type LogCell } from '../../picture/logs/log-cell.ts';
+import { formatRole } from '../../picture/logs/log-columns.ts';
+import { listLogRows } from '../../picture/logs/log-facts.ts';
+import type { LogGrid } from '../../picture/logs/log-grid.ts';
+import {
+  drawLogs,
+  type LogsDrawing,
+  type LogViewOptions,
+  omitColumns,
+  requestColumns,
+} from '../../picture/logs/logs.ts';
+import { findMarkAt, type PointedMark } from '../../picture/marks/drawn-marks.ts';
+import type { MarkKind } from '../../picture/marks/meaning.ts';
+import { isCommitGuaranteed, listNotRaftReasons } from '../../picture/not-raft.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
+import { useSvgPatterns } from '../../picture/svg/patterns.ts';
+import { useCausalConeClassName } from '../hooks/cones.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
+import { useElementSize } from '../hooks/use-size.ts';
+import { watchLongPress } from '../input/long-press.ts';
+import {
+  ariaRoleProps,
+  findSelectionForElement,
+  getElementCentre,
+  isContextMenuKey,
+  openMenuAtPointer,
+  selectAndOpenMenu,
+  useSelectableProps,
+  useSelectionHighlight,
+} from '../input/pointing.ts';
+import type { Layout } from '../layout/layout.ts';
+import { getLayout, useLayout } from '../layout/use-layout.ts';
+import { areCellsNeutral, getHiddenValues, getStopFocus, getTablePlacement, listSceneColumns } from '../scene/focus.ts';
+import { getSceneSurvey } from '../scene/survey.ts';
+import { useAppState, useAppStateShallow } from '../store/hooks.ts';
+import { hasStopList } from '../store/scene/stop-list.ts';
+import { isScriptPresented } from '../store/script/script.ts';
+import { appStore } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
+import { ColumnsMenu } from './columns-menu.tsx';
+import { getShownTableLayers } from './table-layers.ts';
+import { useTableMotion } from './table-motion.ts';
+
+/** Height of the toolbar below the logs, in px. */
+const TOOLBAR_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 24;
+
+/** Slightly less than the height that live-picture.css gives the table on a phone, if there is space. */
+const PHONE_ROW_HEIGHT = 28;
+const PHONE_MARGINS = 40;
+
+/** Shows the server table. The layout adapts to the container's size. */
+export function LogsView() {
+  const [box, size] = useElementSize<HTMLDivElement>();
+  useSvgPatterns();
+  useEffect(() => (box.current === null ? undefined : watchLongPress(box.current)), [box]);
+  return (
+    <div className="logs-view" ref={box}>
+      {size.width > 0 && size.height > 0 && <Logs {...size} />}
+    </div>
+  );
+}
+
+function useLogViewOptions(isDebugging: boolean): LogViewOptions {
+  const drawn = useDisplayedStep('picture');
+  const { timeline, step } = drawn;
+  const text = useText();
+  const scenario = useAppState((state) => state.scenario);
+  const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
+  const isAlone = useAppState((state) => getTablePlacement(state) === 'alone');
+  const isAloneWithScript = useAppState(
+    (state) => (state.scriptDraft !== null || isScriptPresented(state)) && getLayout(state).main.active === 'logs',
+  );
+  const isFollowing = useAppState((state) => state.followedServers.length > 0);
+  // A newcomer cannot yet tell the roles from the shapes in the debugger's small ring.
+  const isFirstRun = useAppState((state) => state.source.kind === 'first');
+  const isPresented = useAppState(isScriptPresented);
+
+  const progress = scenario.raft?.pipelining === true || (isDebugging && (selected !== null || isFollowing));
+  return {
+    ...drawn,
+    columns: {
+      ...(!isDebugging && omitColumns(scenario.view?.omits)),
+      ...((isAlone || isAloneWithScript) && { role: true }),
+      ...(isDebugging && { term: true, commitIndex: true }),
+      progress,
+      ...requestColumns(useAppStateShallow(listSceneColumns)),
+      ...useAppState((state) => state.columns),
+    },
+    prefersRoles: isDebugging && isFirstRun,
+    name: useHostNamer(),
+    text,
+    ...useAppState(getShownTableLayers),
+    selected,
+    isWhole: hasStopList(scenario) || isAloneWithScript || isPresented,
+    hidden: useAppState(getHiddenValues),
+    isNeutral: useAppState(areCellsNeutral) && !isDebugging,
+    isCommitFinal: isCommitGuaranteed(timeline, listNotRaftReasons(scenario, timeline, step, text)),
+    focus: useAppState(getStopFocus),
+  };
+}
+
+/**
+ * The first visible index if the user has scrolled, else null. Reset when playback starts, to follow the commit line.
+ */
+function useFirstVisibleIndex() {
+  const [from, setFrom] = useState<number | null>(null);
+  useEffect(
+    () =>
+      appStore.subscribe(({ playing, source }, before) => {
+        if ((playing && !before.playing) || source !== before.source) setFrom(null);
+      }),
+    [],
+  );
+  return [from, setFrom] as const;
+}
+
+const MAX_ZOOM = 1.5;
+const FREE_PLAY_SIZE = { width: 620, height: 300 };
+/** A scene's table is scaled up once its rows have this height, and this much is left for the lines around them. */
+const SCENE_HEIGHTS = {
+  cluster: { row: 26, margins: 22 },
+  tallies: { row: 25, margins: 60 },
+  logs: { row: 36, margins: 96 },
+};
+
+function getZoom({ width, height }: Size, rows: number, { table, stage }: Layout): number {
+  if (!table.canScale) return 1;
+  const withoutLogs = stage?.hasTallies === true ? SCENE_HEIGHTS.tallies : SCENE_HEIGHTS.cluster;
+  const { row, margins } = stage?.subject === 'cluster' ? withoutLogs : SCENE_HEIGHTS.logs;
+  const needed = stage === null ? FREE_PLAY_SIZE : { width: stage.tableWidth, height: rows * row + margins };
+  return clamp(Math.min(width / needed.width, height / needed.height), 1, MAX_ZOOM);
+}
+
+function Logs({ width, height }: Size) {
+  const layout = useLayout();
+  const { screen, table, stage, hasPaneControls, isEnlarged } = layout;
+  const fullestWorld = useAppState((state) => (stage === null ? undefined : getSceneSurvey(state)?.fullestWorld));
+  const options = useLogViewOptions(table.isDetailed);
+  const [from, setFrom] = useFirstVisibleIndex();
+  // The slider appears once the user has opened folded entries.
+  const hasTools = hasPaneControls && (table.isDetailed || from !== null);
+  const rowCount = listLogRows(options.world).length;
+  const zoom = getZoom({ width, height }, rowCount, layout);
+  const toolbarHeight = hasTools ? TOOLBAR_HEIGHT : 0;
+  const size = { width: width / zoom, height: (height - toolbarHeight) / zoom };
+  // In these cases the ring is too small to show the terms.
+  const isSqueezed = screen === 'phone' && height < rowCount * PHONE_ROW_HEIGHT + PHONE_MARGINS;
+  const isAboveAnswers =
+    stage?.answers === 'below' && layout.main.active === 'cluster' && (screen === 'phone' || isEnlarged);
+  const columns = isSqueezed || isAboveAnswers ? { term: true, ...options.columns } : (options.columns ?? {});
+  const picture = drawLogs({ ...options, columns, from, fullestWorld, omitsKey: isEnlarged }, size);
+  const { grid, rows, lastIndex } = picture;
+  const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
+
+  // The table is centred without its toolbar, so that it stays in place when that appears.
+  const spareHeight = height - grid.height * zoom;
+  const marginTop = Math.max(0, Math.min(spareHeight / 2, spareHeight - toolbarHeight));
+  const { step, hidden } = options;
+  const frame = useTableMotion({ picture, step, hidden, zoom, marginTop: marginTop / zoom, box: { width, height } });
+
+  const text = options.text.logs;
+  const lastFrom = lastIndex - (grid.last - grid.first);
+  const slide = (by: number): void => setFrom(clamp((from ?? grid.first) + by, 1, lastFrom));
+  return (
+    <div className="log-frame" ref={frame} style={{ marginTop }}>
+      <SvgCanvas
+        ref={svg}
+        className="log-table"
+        data-picture="current"
+        width={width}
+        height={grid.height * zoom}
+        viewBox={`0 0 ${size.width} ${grid.height}`}
+        {...ariaRoleProps('group', text.grid)}
+        onClick={(event) => onClick(event, grid, slide)}
+        onContextMenu={(event) => openMenuAtPointer(event, findSelectionForElement(event.target))}
+        onKeyDown={onKeyDown}
+        onWheel={({ deltaX, deltaY }) => lastFrom > 1 && slide(Math.sign(deltaX || deltaY))}
+      >
+        <g>
+          <SvgMarks marks={picture.backdrop} />
+          {rows.map((rowData, row) => (
+            <RowHeader key={rowData.address} rowData={rowData} grid={grid} row={row} />
+          ))}
+          {rows.some(({ cells }) => cells.length > 0) && (
+            <g
+              data-part="entries"
+              {...ariaRoleProps('grid', text.grid, { 'aria-colcount': Math.max(lastIndex, grid.last) })}
+            >
+              {rows.map((rowData, row) => (
+                <Row key={rowData.address} rowData={rowData} row={row} focus={focus} options={options} />
+              ))}
+            </g>
+          )}
+          <g pointerEvents="none">
+            {rows.map(({ address, head }) => (
+              <SvgMarks key={address} marks={head.filter(({ x }) => x >= grid.left)} />
+            ))}
+            {picture.marks.map((layer) => (
+              <SvgMarks key={layer.key} marks={[layer]} />
+            ))}
+            <g data-part="entries">
+              <g data-leaving />
+              {picture.pointers.map((pointer) => (
+                <g key={pointer.key} data-pointer={pointer.key}>
+                  <SvgMarks marks={[pointer]} />
+                </g>
+              ))}
+            </g>
+          </g>
+        </g>
+      </SvgCanvas>
+      {hasPaneControls && grid.hasCountLine && picture.tallies?.pairLine !== 'counts' && (
+        <ColumnsMenu grid={grid} zoom={zoom} columns={columns} />
+      )}
+      {hasTools && (
+        <div className="log-tools">
+          {lastFrom > 1 && (
+            <input
+              type="range"
+              aria-label={text.firstInSight}
+              min={1}
+              max={lastFrom}
+              value={grid.first}
+              onChange={({ target }) => setFrom(Number(target.value))}
+            />
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Row({
+  rowData,
+  row,
+  focus,
+  options,
+}: RowProps & { readonly focus: LogCell | undefined; readonly options: LogViewOptions }) {
+  const { address, member, cells } = rowData;
+  const { currentTerm, log, commitIndex, lastApplied } = member.raft;
+  const { logs: text, common } = options.text;
+  if (options.hidden.log.includes(address)) return null;
+
+  const name = options.name(address);
+  const isMasked = options.hidden.term.includes(address);
+  const labelParts = [isMasked ? name : text.row(name, formatRole(rowData, options.text), currentTerm, log.lastIndex)];
+  if (!options.hidden.commitment) labelParts.push(text.short(commitIndex, lastApplied));
+  return (
+    <g {...ariaRoleProps('row', labelParts.join(common.signs.part))}>
+      {cells.map(({ x, y, ...cell }, nth) => (
+        <g key={cell.index} data-index={cell.index} transform={`translate(${x} ${y})`}>
+          <Cell {...cell} row={row} isTabStop={cells[nth] === focus} />
+        </g>
+      ))}
+    </g>
+  );
+}
+
+interface RowProps {
+  readonly rowData: LogsDrawing['rows'][number];
+  readonly row: number;
+}
+
+/** The bands behind a row and a column do not take a click from the button above them. */
+const BANDS: readonly MarkKind[] = ['selected', 'subject'];
+/** These are part of a row's header, and have cards of their own. */
+const VALUES_IN_HEADER: readonly MarkKind[] = ['currentTerm', 'votedFor'];
+
+function openCard(target: Element, mark: PointedMark | null): void {
+  const button = findSelectionForElement(target);
+  if (mark === null || (button !== null && BANDS.includes(mark.meaning.kind))) return selectAndOpenMenu(button, target);
+
+  const item = VALUES_IN_HEADER.includes(mark.meaning.kind) ? null : findSelectionForElement(mark.element);
+  // The selection stays, because the columns of nextIndex and matchIndex depend on it.
+  if (item === null) openMarkCard(mark);
+  else selectAndOpenMenu(item, mark.element, undefined, mark);
+}
+
+/** Handles a click. Clicking a collapsed range scrolls its entries into view. */
+function onClick(event: MouseEvent<SVGSVGElement>, grid: LogGrid, slide: (by: number) => void): void {
+  const mark = findMarkAt(event);
+  if (mark?.meaning.kind !== 'foldedEntries') return openCard(event.target as Element, mark);
+
+  appStore.getState().select(null);
+  const { left, width } = event.currentTarget.getBoundingClientRect();
+  const x = ((event.clientX - left) * event.currentTarget.viewBox.baseVal.width) / width;
+  const { first, last } = grid;
+  slide(x < (grid.left + grid.right) / 2 ? first - last : last - first);
+}
+
+function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
+  const { address, member, head } = props.rowData;
+  const text = useText();
+  const { common, cluster } = text;
+  const role = formatRole(props.rowData, text);
+  const isMasked = useAppState(getHiddenValues).term.includes(address);
+  const details = isMasked ? [] : [role, cluster.term(member.raft.currentTerm)];
+  const selectableProps = useSelectableProps({
+    item: { kind: 'server', id: address },
+    label: [useHostNamer()(address), ...details].join(common.signs.part),
+    classes: ['row-label', useCausalConeClassName(address)],
+    isTabStop: true,
+  });
+  const { top, left, rowHeight } = props.grid;
+  return (
+    <g {...selectableProps} data-server={address}>
+      <rect className="log-light" x={1} y={top + props.row * rowHeight} width={left - 3} height={rowHeight} rx={5} />
+      <SvgMarks marks={head.filter(({ x }) => x < left)} />
+    </g>
+  );
+}
+
+/**
+ * A log cell. An entry with the same index and term is highlighted in every row. The parent positions the cell, so that
+ * it can move without re-rendering.
+ */
+const Cell = memo(function Cell(
+  cell: Omit<LogCell, 'x' | 'y'> & { readonly row: number; readonly isTabStop: boolean },
+) {
+  const { index, term, command, look, isDimmed, width, height } = cell;
+  const { logs: text, table, common } = useText();
+  const { isSelected, lights } = useSelectionHighlight(
+    { kind: 'entry', index, term },
+    'log-cell',
+    look,
+    isDimmed && 'dimmed',
+  );
+
+  const states = [text.states[look]];
+  if (cell.isUnwritten) states.push(table.unwritten);
+  if (cell.replacedTerm !== undefined) states.push(table.replaces(cell.replacedTerm));
+  const label = term === 0 ? text.empty(index) : text.entry(index, term, command, states.join(common.signs.part));
+  return (
+    <g
+      {...(term > 0 && { ...lights, 'data-entry': `${index} ${term}` })}
+      {...ariaRoleProps('gridcell', label, { 'aria-selected': isSelected })}
+      data-cell={`${cell.row} ${index}`}
+      tabIndex={cell.isTabStop ? 0 : -1}
+    >
+      <g>
+        <SvgMarks marks={drawLogCell(cell)} />
+      </g>
+      <rect className="log-light" {...expandBox({ x: 0, y: 0, width, height }, 1.5)} rx={5} />
+    </g>
+  );
+});
+
+/** The row and index offsets by which each key moves the focus. */
+const MOVES: { readonly [key: string]: readonly [number, number] } = {
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  Home: [0, -Infinity],
+  End: [0, Infinity],
+};
+
+/**
+ * Roving tab index: Tab reaches one cell and the arrow keys the others. A collapsed cell is scrolled into view first.
+ */
+function useCellKeys({ grid, rows, lastIndex }: LogsDrawing, setFrom: (index: number) => void) {
+  const svg = useRef<SVGSVGElement>(null);
+  const [focused, setFocused] = useState<{ readonly row: number; readonly index: number } | null>(null);
+  useEffect(() => {
+    if (focused !== null)
+      svg.current?.querySelector<SVGElement>(`[data-cell="${focused.row} ${focused.index}"]`)?.focus();
+  }, [focused]);
+
+  const moveTo = (wantedRow: number, wantedIndex: number): void => {
+    const row = clamp(wantedRow, 0, rows.length - 1);
+    const minIndex = (rows[row]?.member.raft.log.baseIndex ?? 0) + 1;
+    const index = clamp(wantedIndex, minIndex, Math.max(lastIndex, grid.last));
+    setFocused({ row, index });
+    if (index < grid.first) setFrom(index);
+    if (index > grid.last) setFrom(index - (grid.last - grid.first));
+  };
+
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const target = event.target as SVGElement;
+    const item = findSelectionForElement(target);
+    const move = event.shiftKey ? undefined : MOVES[event.key];
+    const [row, index = 0] = target.dataset['cell']?.split(' ').map(Number) ?? [];
+    if (move !== undefined && row !== undefined && getLayout(appStore.getState()).hasPaneControls)
+      moveTo(row + move[0], index + move[1]);
+    else if (item === null) return;
+    else if (isContextMenuKey(event)) openMenu(item, getElementCentre(target));
+    else if (event.key === 'Enter') selectAndOpenMenu(item, target);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+
+  const chosen = rows[focused?.row ?? 0]?.cells.find(({ index }) => index === focused?.index);
+  return { svg, focus: chosen ?? rows.find(({ cells }) => cells.length > 0)?.cells[0], onKeyDown };
+}

@@ -1,0 +1,19 @@
+import type { TableLayers } from '../../picture/logs/logs.ts';
+import { getLayout } from '../layout/use-layout.ts';
+import { getTopic, narrator } from '../scene/narration.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { getSceneSurvey } from '../scene/survey.ts';
+import type { AppState } from '../store/types.ts';
+
+/** Returns what the moment adds to the server table, or undefined until that code has loaded. */
+export function getShownTableLayers(state: AppState): TableLayers | undefined {
+  const survey = getLayout(state).stage === null ? null : getSceneSurvey(state);
+  return narrator.peek()?.getTableLayers(state, getTopic(state), survey);
+}
+
+/** Whether the ring can do without its lists of members. A question keeps them, since they may be its premises. */
+export function showsVotersAsSeats(state: AppState): boolean {
+  const { beside, debugger: areas } = getLayout(state);
+  const hasTable = [...beside, areas?.table].some((slot) => slot?.active === 'logs');
+  return hasTable && !isAwaitingAnswer(state) && (getShownTableLayers(state)?.tallies?.shown ?? 0) > 0;
+}

@@ -1,0 +1,76 @@
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
+import type { Size } from '../../picture/layout/point.ts';
+import { DURATIONS, type Easer, shouldEase, useEaser } from '../hooks/motion.ts';
+import { appStore } from '../store/store.ts';
+import type { ScenarioOrigin } from '../store/types.ts';
+import { easeCells } from './cell-motion.ts';
+import { glideTable, type PlacedTable } from './table-glide.ts';
+
+interface TableMoment extends PlacedTable {
+  readonly step: number;
+  readonly box: Size;
+  readonly hidden: HiddenValues;
+}
+
+interface RenderedTable extends TableMoment {
+  readonly source: ScenarioOrigin;
+  readonly seats: readonly Element[];
+}
+
+/** Whether the second table follows from the first: the same run in the same box, with entries in common. */
+function isContinuous(before: RenderedTable, after: RenderedTable): boolean {
+  const old = before.picture.grid;
+  const { grid } = after.picture;
+  const isSameBox = before.box.width === after.box.width && before.box.height === after.box.height;
+  const isNear = Math.abs(grid.first - old.first) <= Math.max(0, old.last - old.first);
+  return before.source === after.source && isSameBox && isNear;
+}
+
+/** A seat gets a new element whenever its state changes. */
+function easeSeats(before: RenderedTable, after: RenderedTable, easer: Easer): void {
+  for (const seat of after.seats) {
+    if (before.seats.includes(seat)) continue;
+
+    const isDecided = after.step > before.step && !seat.matches('.seat-open, .seat-uncounted');
+    if (isDecided) easer.play([...seat.children], { transform: ['scale(0.2)', 'scale(1.3)', 'none'] }, 'change');
+    else easer.fadeIn([seat], 'fade');
+  }
+}
+
+/** Returns a ref for the table's frame, and eases what has changed in it since the last render. */
+export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | null> {
+  const ref = useRef<HTMLDivElement>(null);
+  const rendered = useRef<RenderedTable>(null);
+  const lastScrollMs = useRef(-Infinity);
+  const moves = useEaser();
+  const changes = useEaser();
+
+  useLayoutEffect(() => {
+    const frame = ref.current;
+    if (frame === null) return;
+
+    const before = rendered.current;
+    const after = { ...moment, source: appStore.getState().source, seats: [...frame.querySelectorAll('.seat')] };
+    rendered.current = after;
+    if (before === null) return;
+
+    // Entries that scroll faster than they glide would trail further and further behind their columns.
+    const hasScrolled = before.picture.grid.first !== after.picture.grid.first;
+    const isScrollingFast = hasScrolled && performance.now() - lastScrollMs.current < DURATIONS.fade * 1000;
+    if (hasScrolled) lastScrollMs.current = performance.now();
+
+    const isCut = !shouldEase() || !isContinuous(before, after) || isScrollingFast;
+    if (isCut) moves.finish();
+    else glideTable(frame, before, after, moves);
+
+    // That a cell or a seat is changing could give away the answer.
+    if (isCut || after.hidden.outcomes) {
+      changes.finish();
+    } else if (after.step !== before.step) {
+      easeCells(frame, before.picture, after.picture, after.step > before.step, changes);
+      easeSeats(before, after, changes);
+    }
+  });
+  return ref;
+}

@@ -1,0 +1,225 @@
+import './action-bar.css';
+import {
+  type ComponentProps,
+  type KeyboardEvent,
+  type MouseEvent,
+  type SubmitEvent,
+  useEffect,
+  useRef,
+  useState,
+} from 'react';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import { Icon } from '../../picture/svg/icons.tsx';
+import {
+  createHealAllCommand,
+  createPartitionCommand,
+  getCrashCommand,
+  getRestartCommand,
+  getSendCommand,
+} from '../commands/bar-commands.ts';
+import { listLeaders, parseTypedOperation, suggestOperation } from '../commands/client-commands.ts';
+import { Button } from '../controls/button.tsx';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
+import { usePointerRest } from '../input/use-pointer-rest.ts';
+import { useLayout } from '../layout/use-layout.ts';
+import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '../store/command.ts';
+import { useAppState } from '../store/hooks.ts';
+import { appStore } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import { openMenu } from '../store/view/open-menu.ts';
+import { clearCommandDraft, editCommandDraft } from '../store/view/view-actions.ts';
+import type { ActionMenuName } from '../store/view/view-types.ts';
+
+/**
+ * The controls for sending a command, crashing a server and partitioning the network. The compact bar of phones and of
+ * the presentation has no command field, and shows Heal in place of Partition. Every control has a fixed place and width.
+ */
+export function ActionBar() {
+  const { hasCompactActionBar: isCompact, isEnlarged, hasImproviseButton } = useLayout();
+  const { actionBar: text, menus } = useText();
+  const context = useCommandContext();
+  const isResting = usePointerRest(isEnlarged);
+
+  const crash = getCrashCommand(context);
+  const restart = getRestartCommand(context);
+  const heal = { ...createHealAllCommand(context), label: text.healShort };
+  const isCut = context.world.links.some(({ cut }) => cut);
+
+  return (
+    <fieldset
+      className="action-bar"
+      aria-label={text.region}
+      data-compact={isCompact}
+      data-resting={isResting}
+      onClickCapture={keepFocusInBar}
+    >
+      {context.store.scenario.lesson === undefined && <SendControl context={context} isCompact={isCompact} />}
+      <div className="action-group action-servers">
+        {crash !== null && <CommandButton command={crash} />}
+        <MenuButton menu="crash" label={crash === null ? menus.crash : undefined} />
+      </div>
+      <CommandButton className="action-restart" command={restart} />
+      {!(isCompact && isCut) && (
+        <MenuButton menu="partition" label={text.partition} reasonIfNot={createPartitionCommand(context).reasonIfNot} />
+      )}
+      {(isCut || !isCompact) && <CommandButton className="action-heal" command={heal} />}
+      {hasImproviseButton && <MenuButton menu="improvise" label={text.improvise.open} />}
+    </fieldset>
+  );
+}
+
+/** Returns the context for the step that the picture shows, so that a label and the picture name the same leader. */
+function useCommandContext(): CommandContext {
+  const { world } = useDisplayedStep('controls');
+  useAppState((state) => state.selection);
+  // A tool announces that it restricts other actions by a new revision.
+  useAppState((state) => (state.playing ? null : state.revision));
+  return createCommandContext(world, appStore.getState());
+}
+
+/** A button can disappear with its own action. The focus then goes to the bar's button that has taken its position. */
+function keepFocusInBar({ currentTarget: bar }: MouseEvent<HTMLElement>): void {
+  const index = [...bar.querySelectorAll('button')].findIndex((button) => button.matches(':focus'));
+  if (index === -1) return;
+  requestAnimationFrame(() => {
+    if (document.activeElement !== document.body) return;
+    const buttons = [...bar.querySelectorAll('button')];
+    (buttons[index] ?? buttons.at(-1))?.focus();
+  });
+}
+
+function discardDraftOnEscape({ key }: KeyboardEvent): void {
+  if (key === 'Escape') clearCommandDraft();
+}
+
+/** The command field with its buttons. The field shows a suggestion until the user edits it. */
+function SendControl({ context, isCompact }: { readonly context: CommandContext; readonly isCompact: boolean }) {
+  const { world } = context;
+  const text = context.text.actionBar;
+  const draft = useAppState((state) => state.commandDraft);
+  const [rejectedDraft, setRejectedDraft] = useState<string | null>(null);
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => clearCommandDraft, []);
+
+  const script = useAppState((state) => state.scenario.script);
+  const suggestion = suggestOperation(world, script);
+  const parsed = draft === null || isCompact ? null : parseTypedOperation(draft, context.text);
+  const command = getSendCommand(context, parsed?.ok === true ? parsed.value : suggestion, isCompact);
+  // The compact bar has no arrow for the other leader, so its button opens that menu.
+  const asksForLeader = isCompact && listLeaders(world).length > 1;
+
+  const send = (): void => {
+    if (parsed?.ok === false) {
+      field.current?.focus();
+      return setRejectedDraft(draft);
+    }
+    command.run();
+    clearCommandDraft();
+  };
+  const onSubmit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (isEnabled(command)) send();
+  };
+
+  return (
+    <form className="action-group action-send" onSubmit={onSubmit}>
+      {!isCompact && (
+        <input
+          aria-label={text.field}
+          aria-invalid={parsed?.ok === false}
+          value={draft ?? formatCommandLabel({ kind: 'client', operation: suggestion })}
+          disabled={!isEnabled(command)}
+          spellCheck={false}
+          autoCapitalize="off"
+          autoComplete="off"
+          ref={field}
+          onBlur={() => setRejectedDraft(null)}
+          onKeyDown={discardDraftOnEscape}
+          onChange={({ target }) => editCommandDraft(target.value)}
+        />
+      )}
+      {parsed?.ok === false && draft === rejectedDraft && (
+        <p className="action-error" role="alert">
+          {parsed.error}
+        </p>
+      )}
+      {asksForLeader ? (
+        <MenuButton menu="send" label={text.sendShort('…')} reasonIfNot={command.reasonIfNot} />
+      ) : (
+        <CommandButton command={{ ...command, run: send }} />
+      )}
+      {!isCompact && <MenuButton menu="send" reasonIfNot={command.reasonIfNot} />}
+    </form>
+  );
+}
+
+interface CommandButtonProps {
+  readonly command: UiCommand;
+  readonly className?: string;
+}
+
+function CommandButton({ command: { label, run, reasonIfNot }, className }: CommandButtonProps) {
+  return (
+    <BarButton className={className} reasonIfNot={reasonIfNot} onClick={run}>
+      <span>{label}</span>
+    </BarButton>
+  );
+}
+
+interface MenuButtonProps {
+  readonly menu: ActionMenuName;
+  /** Without a label, the button is the arrow of a split button. */
+  readonly label?: string | undefined;
+  readonly reasonIfNot?: string | null;
+}
+
+function MenuButton({ menu, label, reasonIfNot = null }: MenuButtonProps) {
+  const title = useText().actionBar.menus[menu];
+  const isOpen = useAppState(({ menu: open }) => open?.target.kind === 'actions' && open.target.menu === menu);
+
+  const open = ({ currentTarget }: MouseEvent): void => {
+    const { left, top } = (currentTarget.closest('.action-group') ?? currentTarget).getBoundingClientRect();
+    openMenu({ kind: 'actions', menu }, { x: left, y: top - 4 });
+  };
+
+  return (
+    <BarButton
+      className={label === undefined ? 'action-arrow' : `action-${menu}`}
+      aria-label={label === undefined ? title : undefined}
+      aria-haspopup="menu"
+      aria-expanded={isOpen}
+      reasonIfNot={reasonIfNot}
+      onClick={open}
+    >
+      {label}
+      <Icon name="down" />
+    </BarButton>
+  );
+}
+
+/**
+ * A disabled button stays focusable and gives its reason when pressed, since touch screens show no tooltip. A mouse
+ * click does not take the focus, so that Space and the arrow keys keep controlling the run.
+ */
+function BarButton({
+  reasonIfNot,
+  onClick,
+  ...button
+}: ComponentProps<typeof Button> & { readonly reasonIfNot: string | null }) {
+  const { unavailable } = useText().actionBar;
+  const reason = reasonIfNot === null ? undefined : unavailable(reasonIfNot);
+  const explain = ({ currentTarget }: MouseEvent<HTMLElement>): void =>
+    appStore
+      .getState()
+      .setNotice({ kind: 'info', text: currentTarget.title, holds: () => currentTarget.title === reason });
+
+  return (
+    <Button
+      {...button}
+      aria-disabled={reason !== undefined}
+      title={reason}
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={reason === undefined ? onClick : explain}
+    />
+  );
+}

@@ -1,0 +1,180 @@
+import type { ClusterAction } from '../../../engine/cluster/types.ts';
+import type { ActionTrigger } from '../../../engine/simulation/types.ts';
+import { getStops, type Scenario, type StopJson } from '../../../scenario/types.ts';
+import { canReplayAfter, insertActions } from '../../../timeline/editing/edit.ts';
+import type { Variant } from '../../../timeline/editing/variant.ts';
+import { findScriptEnd, listScriptReleases } from '../../../timeline/source-map.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
+import { getRunRules, getSnapshotBranch } from '../current-run.ts';
+import { findStopList, withStopsOrNone } from '../scene/stop-list.ts';
+import type { AppState, Branch, RunCursor, UndoSnapshot } from '../types.ts';
+
+/** Returns the snapshot switched to another branch, at that branch's saved cursor. Null if nothing would change. */
+export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnapshot | null {
+  const target = snapshot.branches.find((branch) => branch.id === id);
+  if (target === undefined || id === snapshot.branchId) return null;
+  const { scenario, source } = target.setup ?? snapshot;
+  const text = scenario.script?.text ?? null;
+  const keepsDraft = snapshot.scriptDraft === null || text === snapshot.scenario.script?.text;
+  return {
+    ...snapshot,
+    scenario: withBranchStops(scenario, target.stops),
+    source,
+    scriptDraft: keepsDraft ? snapshot.scriptDraft : text,
+    branches: saveCurrentBranch(snapshot),
+    branchId: id,
+    // Switching to the other side of a comparison keeps the comparison.
+    besideId: id === snapshot.besideId ? snapshot.branchId : snapshot.besideId,
+    cursor: target.cursor,
+  };
+}
+
+/** Stores the cursor, the stops and the setup in the current branch, so that they can be restored on return. */
+export function saveCurrentBranch({ branches, branchId, cursor, scenario, source }: UndoSnapshot): readonly Branch[] {
+  const stops = getStops(scenario);
+  return branches.map((branch) =>
+    branch.id === branchId
+      ? { ...branch, cursor, stops, ...(branch.setup && { setup: { scenario, source } }) }
+      : branch,
+  );
+}
+
+/** Returns the scenario of any branch. Its actions are not up to date; the branch's timeline has those. */
+export function getBranchScenario(snapshot: UndoSnapshot, { id, setup, stops }: Branch): Scenario {
+  return id === snapshot.branchId ? snapshot.scenario : withBranchStops((setup ?? snapshot).scenario, stops);
+}
+
+function withBranchStops(scenario: Scenario, stops: readonly StopJson[] | undefined): Scenario {
+  const own = getStops(scenario);
+  if (stops === undefined || (stops.length === own.length && stops.every((stop, nth) => stop === own[nth])))
+    return scenario;
+  return withStopsOrNone(scenario, stops);
+}
+
+interface ActionOptions {
+  readonly repeat?: { readonly everyUs: number; readonly forUs: number } | undefined;
+  /** Whether the new branch keeps the actions that come later. */
+  readonly isInsertion?: boolean;
+  /** Whether the actions may continue the current branch. */
+  readonly mayJoin?: boolean;
+  /** The stops of a new branch. */
+  readonly stops?: readonly StopJson[] | undefined;
+}
+
+/**
+ * Inserts actions right after the cursor's step or, if the cursor is between two steps, at its time. If later steps
+ * were already simulated or scripted, they stay on the current branch and the actions start a new one.
+ */
+export function applyActionsAtCursor(
+  snapshot: UndoSnapshot,
+  actions: readonly ClusterAction[],
+  getBranchName: (count: number) => string,
+  { repeat, isInsertion = false, mayJoin = false, stops }: ActionOptions = {},
+): UndoSnapshot {
+  const branch = getSnapshotBranch(snapshot);
+  const { timeline } = branch;
+  const { step } = snapshot.cursor;
+  const atUs = getActionTime(timeline, snapshot.cursor);
+
+  const now: ActionTrigger = atUs > timeline.index.atUs(step) ? { atUs } : { afterStep: step };
+  const place: ActionTrigger =
+    repeat === undefined ? now : { atUs, repeat: { everyUs: repeat.everyUs, untilUs: atUs + repeat.forUs } };
+
+  const keepsFuture = isInsertion && canReplayAfter(timeline, step);
+  const releases = keepsFuture ? [] : listScriptReleases(timeline.spec, timeline.worldAt(step));
+  const placed = [
+    ...releases.map((action) => ({ place: now, action })),
+    ...actions.map((action) => ({ place, action })),
+  ];
+  const next = keepsFuture ? insertActions(timeline, step, actions) : timeline.branch(step, placed);
+  const last = step + placed.length;
+  next.extendTo({ steps: last });
+  const cursor: RunCursor = { step: last, atUs: Math.max(atUs, next.index.atUs(last)) };
+
+  const hasLaterActions = timeline.spec.actions.length > timeline.actionsUntil(step).length;
+  if (mayJoin && timeline.steps === step && !hasLaterActions) {
+    const branches = snapshot.branches.map((other) => (other === branch ? { ...branch, timeline: next } : other));
+    return { ...snapshot, branches, cursor };
+  }
+
+  const name = getBranchName(snapshot.branches.length + 1);
+  return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, stops);
+}
+
+/**
+ * Returns the cursor's time, unless something is overdue by then. A script makes messages wait while it lets a timer run
+ * out, and without its later actions they would arrive before the user's action.
+ */
+function getActionTime(timeline: Timeline, { step, atUs }: RunCursor): number {
+  const stepUs = timeline.index.atUs(step);
+  return atUs > stepUs && timeline.branch(step, []).nextAtUs < atUs ? stepUs : atUs;
+}
+
+/** Returns the stops that still hold in a run that changes after a step. Later step numbers mean other events there. */
+export function listStopsKept(state: AppState, step: number): readonly StopJson[] | undefined {
+  if (getRunRules(state).action === 'whatIf') return [];
+  return findStopList(state.scenario)?.filter(({ afterStep = 0 }) => afterStep <= step);
+}
+
+/** Returns the version of a script that came before the current one or, for the first, the latest. */
+export function findOtherVersion({ branches, branchId }: Pick<UndoSnapshot, 'branches' | 'branchId'>): Branch | null {
+  const versions = branches.filter(({ id, parent }) => parent === null && id !== branchId);
+  return versions.findLast(({ id }) => id < branchId) ?? versions.at(-1) ?? null;
+}
+
+/** Adds a child of the current branch and switches to it. It keeps the same stops unless `stops` is given. */
+export function withNewBranch(
+  snapshot: UndoSnapshot,
+  fresh: Omit<Branch, 'id' | 'parent' | 'stops'>,
+  stops?: readonly StopJson[],
+): UndoSnapshot {
+  const id = Math.max(...snapshot.branches.map((other) => other.id)) + 1;
+  const { setup } = getSnapshotBranch(snapshot);
+  const branches = [
+    ...saveCurrentBranch(snapshot),
+    { ...(setup && { setup }), ...fresh, id, parent: snapshot.branchId },
+  ];
+  return {
+    ...snapshot,
+    scenario: withBranchStops(snapshot.scenario, stops),
+    branches,
+    branchId: id,
+    cursor: fresh.cursor,
+  };
+}
+
+/** Adds a child of the current branch that has its own scenario, and switches to it. */
+export function withVariantBranch(
+  snapshot: UndoSnapshot,
+  { scenario, timeline, leftOut }: Variant,
+  name: string,
+  cursor: RunCursor,
+): UndoSnapshot {
+  const shared = { scenario: snapshot.scenario, source: snapshot.source };
+  const branches = snapshot.branches.map((branch) => ({ setup: shared, ...branch }));
+  // A scene or a task with other settings is not that scene or task.
+  const keepsSource = ['file', 'link', 'custom'].includes(snapshot.source.kind);
+  const setup: Branch['setup'] = { scenario, source: keepsSource ? snapshot.source : { kind: 'custom' } };
+  const fresh = { timeline, forkStep: 0, name, cursor, setup, leftOut };
+  const next = { ...withNewBranch({ ...snapshot, branches }, fresh), ...setup };
+
+  // Another version of a script starts from its own text.
+  const isVersion = scenario.script?.text !== snapshot.scenario.script?.text && findScriptEnd(timeline.spec) !== null;
+  if (!isVersion) return next;
+  return {
+    ...next,
+    branches: next.branches.map((other) => (other.id === next.branchId ? { ...other, parent: null } : other)),
+  };
+}
+
+/** Removes a branch. Its children are reattached to its parent, forking no later than it did. */
+export function withoutBranch(branches: readonly Branch[], id: number): readonly Branch[] {
+  const removed = branches.find((branch) => branch.id === id);
+  if (removed === undefined) return branches;
+  const { parent, forkStep } = removed;
+  return branches
+    .filter((branch) => branch !== removed)
+    .map((branch) =>
+      branch.parent === id ? { ...branch, parent, forkStep: Math.min(forkStep, branch.forkStep) } : branch,
+    );
+}

@@ -1,0 +1,63 @@
+import type { StopJson } from '../../../scenario/types.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
+import { withNewBranch } from '../branches/branching.ts';
+import { appStore } from '../store.ts';
+import type { AppState, Branch, GuessesByStop, RunCursor, ScenarioOrigin } from '../types.ts';
+import type { LeaderBet } from '../view/view-types.ts';
+
+/** Actions that change a scene, its playback and its answers. None of them adds an undo step. */
+
+/** What the two windows of a presentation share, apart from the run and the cursor. */
+type PresentationProgress = Pick<
+  AppState,
+  'guesses' | 'dismissedStop' | 'chosenLine' | 'speed' | 'hasStepped' | 'playing' | 'playUntil' | 'overlay'
+>;
+
+/** Makes playback pause when it reaches a position. */
+export function schedulePause({ step, atUs }: RunCursor): void {
+  appStore.setState({ playUntil: { step, atUs } });
+}
+
+export function pauseWithNotice(text: string): void {
+  appStore.setState({ playing: false, notice: { kind: 'info', text } });
+}
+
+export function recordBet(bet: LeaderBet): void {
+  appStore.setState({ bet });
+}
+
+export function storeGuess(stopIndex: number, guess: GuessesByStop[number]): void {
+  appStore.setState(({ guesses }) => ({ guesses: { ...guesses, [stopIndex]: guess } }));
+}
+
+export function withdrawGuess(stopIndex: number): void {
+  const { [stopIndex]: _, ...guesses } = appStore.getState().guesses;
+  appStore.setState({ guesses, dismissedStop: null });
+}
+
+export function dismissAnswer(stopIndex: number): void {
+  appStore.setState({ dismissedStop: stopIndex });
+}
+
+export function showAnswerAgain(): void {
+  appStore.setState({ dismissedStop: null });
+}
+
+export function followOtherWindow(progress: PresentationProgress): void {
+  appStore.setState(progress);
+}
+
+export function changeOrigin(source: ScenarioOrigin): void {
+  appStore.setState({ source });
+}
+
+export function replaceBranchTimeline(id: number, timeline: Timeline): void {
+  appStore.setState(({ branches }) => ({
+    branches: branches.map((branch) => (branch.id === id ? { ...branch, timeline } : branch)),
+  }));
+}
+
+/** Switches to a new child of the current branch without interrupting playback. */
+export function continueOnNewBranch(fresh: Omit<Branch, 'id' | 'parent' | 'stops'>, stops?: readonly StopJson[]): void {
+  appStore.setState((state) => ({ ...withNewBranch(state, fresh, stops), editId: state.editId + 1 }));
+}

@@ -1,0 +1,64 @@
+import { assert } from '../../../base/assert.ts';
+import type { Work } from '../../../base/work.ts';
+import { delay, runSlice, runWork } from '../../../scheduler/run-work.ts';
+import { readDraft } from '../../../script/draft.ts';
+import { type DescribedDraft, describeDraft } from '../../../texts/describe/script/script-draft.ts';
+import { getMessages, type Language } from '../../../texts/index.ts';
+import { withProgressBar } from '../resource-loading.ts';
+import { appStore } from '../store.ts';
+
+/**
+ * Compiles each text once for the run, the verdicts, the headline and the suggested lines. It imports the parser, so
+ * only lazy chunks may import it.
+ */
+
+const MAX_CACHED_DRAFTS = 30;
+const drafts = new Map<string, DescribedDraft>();
+/** The latest compilation, so that a second caller resumes it. */
+let latest: { readonly key: string; readonly work: Work } | null = null;
+
+function getKey(text: string, language: Language): string {
+  return `${language} ${text.trimEnd()}`;
+}
+
+function* compileIntoCache(key: string, text: string, language: Language): Work {
+  const draft = describeDraft(yield* readDraft(text), getMessages(language));
+  const [oldest] = drafts.keys();
+  if (drafts.size >= MAX_CACHED_DRAFTS && oldest !== undefined) drafts.delete(oldest);
+  drafts.set(key, draft);
+}
+
+function getWork(text: string, language: Language): Work {
+  const key = getKey(text, language);
+  if (latest?.key !== key) latest = { key, work: compileIntoCache(key, text, language) };
+  return latest.work;
+}
+
+/** Returns null if the text is not compiled within `maxMs`. */
+export function tryGetDraft(
+  text: string,
+  maxMs: number,
+  language: Language = appStore.getState().language,
+): DescribedDraft | null {
+  const key = getKey(text, language);
+  if (!drafts.has(key)) runSlice(getWork(text, language), maxMs);
+  return drafts.get(key) ?? null;
+}
+
+/** Blocks until the text is compiled. For a text that may be new and long, await `prepareDraft` first. */
+export function getDraft(text: string, language?: Language): DescribedDraft {
+  const draft = tryGetDraft(text, Infinity, language);
+  assert(draft !== null, 'a compilation without a time limit ends');
+  return draft;
+}
+
+/** A script of a few dozen lines compiles in one slice, without showing progress. */
+export const FIRST_SLICE_MS = 50;
+
+/** Compiles a text in time slices, unless the signal aborts that. */
+export async function prepareDraft(text: string, signal = new AbortController().signal): Promise<void> {
+  if (tryGetDraft(text, FIRST_SLICE_MS) !== null) return;
+  await withProgressBar(runWork(getWork(text, appStore.getState().language), { signal }));
+  // Showing a long run is a long task of its own.
+  await delay();
+}

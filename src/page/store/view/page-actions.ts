@@ -1,0 +1,77 @@
+import type { LinkViewOptions } from '../../../scenario/links/scene-link.ts';
+import type { Language } from '../../../texts/index.ts';
+import { appStore } from '../store.ts';
+import { readStoredView, type ViewState } from './view.ts';
+import type { RouteLocation, Viewport } from './view-types.ts';
+
+/** Actions that concern the whole page: its link, mode, language and size. */
+
+/** Drops all view options except the playlist. */
+function keepPlaylist({ list }: LinkViewOptions): LinkViewOptions {
+  return list === undefined ? {} : { list };
+}
+
+export function enterViewMode(mode: 'presentation' | 'speaker'): void {
+  appStore.setState(({ view }) => ({ view: { mode, ...keepPlaylist(view) }, firstVisit: false }));
+}
+
+export function leaveViewMode(): void {
+  appStore.setState(({ view }) => ({ view: keepPlaylist(view) }));
+}
+
+/** Activates a playlist, given as `formatPlaylist` writes it. */
+export function enterPlaylist(list: string): void {
+  appStore.setState(({ view }) => ({ view: { ...view, list } }));
+}
+
+/** Deactivates the playlist and stays on the current scene. */
+export function leavePlaylist(): void {
+  appStore.setState(({ view: { list: _, ...view } }) => ({ view }));
+}
+
+export function startOpeningLink(): void {
+  appStore.setState({ isOpeningLink: true });
+}
+
+export function finishOpeningLink(): void {
+  appStore.setState({ isOpeningLink: false });
+}
+
+export function applyLinkView(view: LinkViewOptions): void {
+  appStore.setState({ view });
+}
+
+export function followUrlRoute(route: RouteLocation | null): void {
+  appStore.setState({ route });
+}
+
+export function endFirstVisit(): void {
+  appStore.setState({ firstVisit: false });
+}
+
+/** Switches the language without saving it as a preference. */
+export function showInLanguage(language: Language): void {
+  appStore.setState({ language });
+}
+
+/** Reads the stored view fields again, after another tab has changed them. */
+export function reloadStoredView(): void {
+  appStore.setState(readStoredView());
+}
+
+export function resizeViewport(viewport: Viewport): void {
+  appStore.setState({ viewport });
+}
+
+export function rememberClickedCard(position: ViewState['clickedCard']): void {
+  appStore.setState({ clickedCard: position });
+}
+
+export function forgetClickedCard(): void {
+  appStore.setState({ clickedCard: null });
+}
+
+/** Notifies subscribers of a change outside the store, such as a timeline that has grown or a loaded module. */
+export function refreshViews(): void {
+  appStore.setState(({ revision }) => ({ revision: revision + 1 }));
+}

@@ -1,0 +1,54 @@
+import { persistedValue } from '../persisted.ts';
+
+/** The debugger's lists. They are tabs beside the story. */
+export const LIST_PANES = ['list-breakpoints', 'list-watches', 'list-whatIfs'] as const;
+
+/** What a region of the page can show. `picture` is the diagram that some scenes bring. These names appear in links. */
+export type PaneId =
+  | 'cluster'
+  | 'picture'
+  | 'logs'
+  | 'spaceTime'
+  | 'story'
+  | 'details'
+  | 'rules'
+  | (typeof LIST_PANES)[number];
+
+/** The areas of the debugger. */
+export type DebuggerArea = 'story' | 'now' | 'event';
+
+/** The panes that belong to the picture. All others belong to the debugger. */
+export const PICTURE_PANES: readonly PaneId[] = ['picture', 'logs'];
+
+/** The panes that a link, a frame or a phone can show without the debugger. */
+export const SIDE_PANES: readonly PaneId[] = ['picture', 'logs', 'spaceTime', 'details', 'rules'];
+
+/** What the user has opened in addition to the panes of the scene. */
+export interface PaneChoice {
+  readonly isDebuggerOpen: boolean;
+  readonly sidePanes: readonly PaneId[];
+}
+
+export const PLAIN_PICTURE: PaneChoice = { isDebuggerOpen: false, sidePanes: [] };
+
+/** The stored format, in which `events` stands for the debugger. Only older versions write `closed` and `first`. */
+interface StoredPanes {
+  readonly open?: readonly unknown[];
+  readonly closed?: readonly unknown[];
+  readonly first?: unknown;
+}
+
+function read(text: string | null): PaneChoice {
+  const { open, closed = [], first } = JSON.parse(text ?? '{}') as StoredPanes;
+  const isOpen = (pane: PaneId | 'events'): boolean => {
+    if (open !== undefined || closed.length === 0) return (open ?? [first]).includes(pane);
+    return pane !== 'rules' && !closed.includes(pane === 'events' ? 'spaceTime' : pane);
+  };
+  // A diagram belongs to its scene.
+  const sidePanes = SIDE_PANES.filter((pane) => pane !== 'picture' && isOpen(pane));
+  return { isDebuggerOpen: isOpen('events') || sidePanes.some((pane) => !PICTURE_PANES.includes(pane)), sidePanes };
+}
+
+export const persistedPanes = persistedValue('panels', read, ({ isDebuggerOpen, sidePanes }) =>
+  JSON.stringify({ open: isDebuggerOpen ? [...sidePanes, 'events'] : sidePanes }),
+);

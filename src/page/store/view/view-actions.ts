@@ -1,0 +1,144 @@
+import type { PanelQuestion } from '../../../analysis/preconditions/question.ts';
+import type { ColumnChoices } from '../../../picture/logs/logs.ts';
+import type { RuleName } from '../../../raft/rules/catalog.ts';
+import type { LogicalClockKind, PictureName } from '../../../scenario/types.ts';
+import { appStore, currentTimeline } from '../store.ts';
+import type { DebuggerArea, PaneChoice } from './pane-choice.ts';
+import type { ToolViewField, ViewState } from './view.ts';
+import type { QueryKind } from './view-types.ts';
+
+/** Actions that change which panes are open and what they show. */
+
+/** The order of the tabs. The server table and the diagram stay as they are unless they are given. */
+export type PaneContents = Pick<ViewState, 'tabs'> & Partial<Pick<ViewState, 'table' | 'diagram'>>;
+
+/** Shows the panes that the user has chosen, which ends the first visit. */
+export function choosePanes(panes: PaneChoice, contents: PaneContents): void {
+  appStore.setState({ panes, maximised: null, firstVisit: false, ...contents });
+}
+
+export function showLinkedPanes(panes: PaneChoice, maximised: DebuggerArea | null, contents: PaneContents): void {
+  appStore.setState({ panes, maximised, ...contents });
+}
+
+export function showEveryEvent(everyEvent: boolean): void {
+  appStore.setState({ everyEvent });
+}
+
+export function followServers(followedServers: readonly number[]): void {
+  appStore.setState({ followedServers });
+}
+
+export function reorderTabs(tabs: readonly string[]): void {
+  appStore.setState({ tabs });
+}
+
+/** Lets one area fill the debugger. Null shows all areas again. */
+export function maximiseArea(area: DebuggerArea | null): void {
+  appStore.setState({ maximised: area });
+}
+
+export function foldTable(): void {
+  appStore.setState({ table: 'folded' });
+}
+
+export function unfoldTable(): void {
+  appStore.setState({ table: 'unfolded' });
+}
+
+export function chooseColumns(columns: ColumnChoices): void {
+  appStore.setState({ columns });
+}
+
+export function chooseDiagram(diagram: PictureName): void {
+  appStore.setState({ diagram });
+}
+
+export function chooseTimestamps(timestamps: LogicalClockKind): void {
+  appStore.setState({ timestamps });
+}
+
+export function chooseStorySubject(step: number): void {
+  appStore.setState((state) => ({ storySubject: { timeline: currentTimeline(state), step } }));
+}
+
+export function clearStorySubject(): void {
+  appStore.setState({ storySubject: null });
+}
+
+export function markFirstDifference(atUs: number | null): void {
+  appStore.setState({ firstDifferenceUs: atUs });
+}
+
+export function showWhyNotAnswer(question: PanelQuestion): void {
+  appStore.setState({ whyNot: question });
+}
+
+export function hideWhyNotAnswer(): void {
+  appStore.setState({ whyNot: null });
+}
+
+export function startChoosingEvents(): void {
+  appStore.setState({ isChoosing: true });
+}
+
+export function stopChoosingEvents(): void {
+  appStore.setState({ isChoosing: false, hover: null });
+}
+
+export function requestRule(rule: RuleName): void {
+  appStore.setState({ requestedRule: { rule } });
+}
+
+export function requestFieldFocus(field: QueryKind | 'eventSearch'): void {
+  appStore.setState({ requestedField: field });
+}
+
+export function clearFocusRequest(): void {
+  appStore.setState({ requestedField: null });
+}
+
+export function editCommandDraft(commandDraft: string): void {
+  appStore.setState({ commandDraft });
+}
+
+export function clearCommandDraft(): void {
+  appStore.setState({ commandDraft: null });
+}
+
+export type KeptToolFields = Partial<Pick<ViewState, ToolViewField>>;
+
+const keptFields = new Set<string>();
+
+/**
+ * Creates the action for a field that a tool has added to `ViewState`. The page's own fields are not accepted. A field
+ * that `isKept` must be plain data, and comes back after a reload and with Back and Forward.
+ */
+export function createToolFieldAction<F extends ToolViewField>(
+  field: F,
+  { isKept = false } = {},
+): (value: ViewState[F]) => void {
+  if (isKept) keptFields.add(field);
+  return (value) => appStore.setState({ [field]: value });
+}
+
+export function getKeptToolFields(): KeptToolFields {
+  return Object.fromEntries(Object.entries(appStore.getState()).filter(([field]) => keptFields.has(field)));
+}
+
+export function restoreToolFields(stored: KeptToolFields = {}): void {
+  // A tool may declare its field in a chunk that has not loaded yet.
+  for (const field of Object.keys(stored)) keptFields.add(field);
+  const closed = Object.fromEntries([...keptFields].map((field) => [field, undefined]));
+  appStore.setState({ ...closed, ...stored });
+}
+
+export function setLegendOpen(isLegendOpen: boolean): void {
+  appStore.setState({ isLegendOpen });
+}
+
+/** Follows a link to an event of the run. Unlike a seek, the browser's Back button undoes it. */
+export function jumpToStep(step: number): void {
+  appStore.setState(({ jumpCount }) => ({ jumpCount: jumpCount + 1, selection: null }));
+  appStore.getState().seekStep(step);
+}

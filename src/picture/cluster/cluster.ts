@@ -1,0 +1,347 @@
+import { formatConfigurationLabel } from '../../engine/cluster/command-text.ts';
+import { isServerHost, listServerHosts } from '../../engine/cluster/hosts.ts';
+import type { ClusterHost, World } from '../../engine/cluster/types.ts';
+import { formsRing, isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { isVoter } from '../../raft/configuration.ts';
+import type { Server } from '../../raft/server.ts';
+import { getLessonFormatters } from '../../texts/protocols/formatters.ts';
+import { isWithinScript } from '../../timeline/source-map.ts';
+import type { FigureInput } from '../figure-input.ts';
+import { distance, ORIGIN, type Point, type Size } from '../layout/point.ts';
+import {
+  AnnotationLayout,
+  addClientStatus,
+  addDiskAnnotation,
+  addFrozenAnnotation,
+  addTransferBadge,
+  buildConfigurationBadge,
+  buildTextAnnotationVariants,
+  buildTruncatableVariants,
+  STRONG_TEXT,
+  VIOLATION_OCTAGON,
+} from '../marks/annotations.ts';
+import { type Figure, type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { layOutMessages, type MessageEmphasis } from '../messages/message-layout.ts';
+import { drawMessageTrail, drawPlacedMessage } from '../messages/message-marks.ts';
+import { drawFigureNames } from '../messages/message-names.ts';
+import { formatFigureTitle } from '../svg/title.ts';
+import { getAreasOccupiedByHosts, getHostPosition, layOutCluster, type OccupiedAreas } from './cluster-layout.ts';
+import { buildNetworkFigure, drawHostPointers, drawRing, listArrowPoints, type NetworkFigure } from './connections.ts';
+import type { DetailLevel } from './detail-level.ts';
+import {
+  buildHostFigure,
+  type ClusterDrawContext,
+  drawServerDisc,
+  fitsBelowServerName,
+  getGaugeDashArray,
+  getServerMeaning,
+  getServerNameFontSize,
+  type HostFigure,
+  type ServerDiscStyle,
+  type TimeGauge,
+} from './hosts.ts';
+import { addMajorityLabels, drawMajorityOutlines, type LabelledMajority } from './majorities.ts';
+import { LARGE_CLUSTER_SIZE, SERVER_RADIUS } from './ring.ts';
+import { addTimeoutLabel } from './timeout-label.ts';
+import { addVoteAnnotations } from './votes.ts';
+
+const DEFAULT_SIZE = { width: 520, height: 476 };
+
+/**
+ * Draws the cluster at a moment. The live view draws the same layers in the same order, updating each as it changes.
+ */
+export function buildClusterFigure(
+  { timeline, step, atUs, pace, name, text, hidden, omits }: FigureInput,
+  size: Size = DEFAULT_SIZE,
+  overlays: Pick<Highlights, 'addMarks' | 'layer'> = {},
+): Figure {
+  const world = timeline.worldAt(step);
+  const { spec } = timeline;
+  const addresses = world.hosts.map(({ address }) => address);
+  const scene = layOutCluster(addresses, world.links, size);
+  const setting = { scene, spec, name, text, hidden, omits };
+
+  const network = buildNetworkFigure(world.links, setting);
+  const { lines, notes } = buildClusterAnnotations(world, network, setting, {
+    timeline,
+    step,
+    ...overlays,
+    atFault: listViolatingServers({ timeline, step }),
+  });
+  const moment = { ...overlays.layer, timeline, world, step, atUs, usPerMs: pace?.(atUs) };
+  const messages = layOutMessages(moment, setting);
+
+  const filled = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
+  const hosts = world.hosts.map((host) => {
+    const { timer, marks } = (host.state.kind === 'process' ? buildProcessFigure : buildHostFigure)(host, setting);
+    return groupAt(getHostPosition(scene, host.address), [...(timer ? [filled(timer)] : []), ...marks]);
+  });
+
+  const marks = [
+    ...network.partition,
+    ...network.connections.flatMap((connection) => connection.marks),
+    ...lines,
+    ...notes.gauges.map(filled),
+    ...messages.map((message) => groupAt(ORIGIN, drawMessageTrail(message), { opacity: message.opacity })),
+    ...hosts,
+    ...notes.marks,
+    ...drawFigureNames({ messages, moment, context: setting, taken: notes.taken }, pace),
+    ...messages
+      .toReversed()
+      .map((message) => groupAt(message.at, drawPlacedMessage(message), { opacity: message.opacity })),
+  ];
+  return {
+    title: formatFigureTitle(text.cluster.ring, { step, atUs, name, text }),
+    ...size,
+    marks,
+  };
+}
+
+/** Returns the servers involved in an invariant violation at this step. */
+export function listViolatingServers({ timeline, step }: Pick<FigureInput, 'timeline' | 'step'>): Address[] {
+  return timeline.violations.flatMap((violation) => (violation.step === step ? violation.servers : []));
+}
+
+export interface LessonMoment extends Pick<FigureInput, 'timeline' | 'step'> {
+  readonly world: World;
+  readonly layer?: RingLayer | undefined;
+}
+
+/** Adds the annotations of a small protocol or of the trail, and returns their lines. Passed in, to be loaded lazily. */
+export type ClusterOverlay = (
+  notes: AnnotationLayout,
+  moment: LessonMoment,
+  setting: ClusterDrawContext,
+) => readonly FigureMark[];
+
+/** What a moment at rest adds to the ring: its subject and its trail. */
+export interface RingLayer extends Required<MessageEmphasis> {
+  readonly addMarks: ClusterOverlay;
+  readonly subjectStep: number | undefined;
+  readonly isAnswer: boolean;
+  /** The clients that are drawn without their status. */
+  readonly asideClients: readonly Address[];
+}
+
+/** What to emphasize in addition to the cluster's state. */
+interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
+  readonly addMarks?: ClusterOverlay | undefined;
+  readonly atFault: readonly Address[];
+  readonly layer?: RingLayer | undefined;
+  readonly selected?: Address | null;
+  readonly majorities?: readonly LabelledMajority[];
+  /** Leaves out each server's list of members, because tallies beside the cluster show the voters. */
+  readonly omitsConfigurations?: boolean;
+}
+
+/** Builds the lines below the hosts and the annotations beside them. */
+export function buildClusterAnnotations(
+  world: World,
+  network: NetworkFigure,
+  setting: ClusterDrawContext,
+  highlights: Highlights,
+): { readonly lines: readonly FigureMark[]; readonly notes: AnnotationLayout } {
+  const { scene, spec } = setting;
+  const { detail } = scene.ring;
+  const { layer } = highlights;
+  const notes = new AnnotationLayout(scene, {
+    ...getOccupiedAreas(world, network, setting),
+    // In motion, labels that made way for each message would jump about.
+    arrows: layer === undefined ? [] : listArrowPoints(world, layer, setting),
+  });
+  const servers = listServerHosts(world).map(({ up, state }) => ({ up, raft: state.raft }));
+
+  const hosts = world.hosts.filter(({ address }) => layer?.asideClients.includes(address) !== true);
+
+  // Tags cannot leave their owners, so everything else gives way to them.
+  addTags(notes, hosts, world, setting);
+
+  // Add permanent annotations next, so that they keep their position while others come and go.
+  addLongNames(notes, setting);
+  if (spec.raft.membership !== 'off' && highlights.omitsConfigurations !== true) {
+    for (const raft of listServersWithBadge(servers, detail))
+      notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft, setting)], {
+        kind: 'configuration',
+        server: raft.id,
+      });
+  }
+  for (const server of scene.servers.filter((address) => highlights.atFault.includes(address)))
+    notes.add(server, 'octagon', [VIOLATION_OCTAGON], { kind: 'violation', server });
+  const { majorities = [] } = highlights;
+  addMajorityLabels(notes, majorities);
+
+  for (const { raft } of servers.filter(({ up }) => up)) addTransferBadge(notes, raft, setting);
+  // An answer's own labels need the space and the attention.
+  const labelsTimers = !isWithinScript(spec, world.step) && layer?.isAnswer !== true;
+  for (const host of world.hosts) {
+    if (labelsTimers || host.paused) addFrozenAnnotation(notes, host, setting);
+    if (!isServerHost(host)) continue;
+    const forms = buildTextAnnotationVariants(buildHostFigure(host, setting).beside, STRONG_TEXT);
+    notes.add(host.address, 'role-word', forms, getServerMeaning(host.state.raft, host.up, setting.hidden));
+  }
+  const addedLines = [highlights.addMarks, layer?.addMarks].flatMap(
+    (addMarks) => addMarks?.(notes, { ...highlights, world }, setting) ?? [],
+  );
+  if (detail.hasCaptions) addPartitionLabels(notes, network, setting);
+
+  addStatusAnnotations(notes, world, setting);
+
+  const lines = [
+    ...drawMajorityOutlines(scene, majorities),
+    ...notes.backdrop,
+    ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(scene)] : []),
+    ...hosts.flatMap((host) => drawHostPointers(host, scene, host.address === highlights.selected)),
+    ...withMeaning({ kind: 'subject' }, addedLines),
+  ];
+  const isAboutMessages = (layer?.accented.length ?? 0) > 0;
+  if (labelsTimers && detail.hasCaptions && !isAboutMessages)
+    addTimeoutLabel(notes, world, highlights.timeline, setting);
+  return { lines, notes };
+}
+
+interface ServerState {
+  readonly up: boolean;
+  readonly raft: Server;
+}
+
+function addLongNames(notes: AnnotationLayout, { scene, name }: ClusterDrawContext): void {
+  for (const server of scene.servers.filter(
+    (address) => getServerNameFontSize(name(address), scene.ring.scale) === null,
+  )) {
+    notes.add(server, 'long-name', buildTruncatableVariants(name(server), STRONG_TEXT), 'decoration');
+  }
+}
+
+function addTags(
+  notes: AnnotationLayout,
+  hosts: readonly ClusterHost[],
+  world: World,
+  setting: ClusterDrawContext,
+): void {
+  for (const { up, state } of hosts) {
+    if (state.kind === 'server' && up) addVoteAnnotations(notes, state.raft, world, setting);
+    if (state.kind === 'client') addClientStatus(notes, state, setting);
+  }
+}
+
+/** Labels what each host is busy with: a disk write or the state of a process. */
+function addStatusAnnotations(notes: AnnotationLayout, world: World, setting: ClusterDrawContext): void {
+  for (const host of world.hosts) {
+    const { address, state } = host;
+    addDiskAnnotation(notes, host);
+    if (state.kind === 'process')
+      notes.add(address, 'process-word', buildTruncatableVariants(buildProcessFigure(host, setting).beside), {
+        kind: 'processState',
+        server: address,
+      });
+  }
+}
+
+/**
+ * Returns the servers that show their configuration, while it is joint or they disagree about it. If all agree, or the
+ * ring is crowded, those that agree with the newest leader leave it to that leader.
+ */
+function listServersWithBadge(
+  hosts: readonly ServerState[],
+  { showsAllConfigurations }: DetailLevel,
+): readonly Server[] {
+  // A server that is removed and shut down never learns of it.
+  const isMember = ({ id }: Server): boolean =>
+    hosts.some(({ raft }) => raft.id !== id && isVoter(raft.configuration, id));
+  const servers = hosts.filter(({ up, raft }) => up || isMember(raft)).map(({ raft }) => raft);
+  const getLabel = ({ configuration }: Server): string => formatConfigurationLabel(configuration);
+  // A server that waits to be added has no configuration yet, which its disc shows.
+  const members = servers.filter(({ configuration }) => configuration.voters.length > 0);
+  const allAgree = new Set(members.map(getLabel)).size < 2;
+  if (allAgree && members.every(({ configuration }) => configuration.old === null)) return [];
+
+  const hasRoom = showsAllConfigurations && servers.length < LARGE_CLUSTER_SIZE;
+  const leader = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
+  if (leader === undefined || (!allAgree && hasRoom)) return members;
+  return members.filter((server) => server === leader || getLabel(server) !== getLabel(leader));
+}
+
+/** Labels each partition line at the end, or each circle at the side, that is farthest from all hosts. */
+function addPartitionLabels(
+  notes: AnnotationLayout,
+  { cuts }: NetworkFigure,
+  { scene, text }: ClusterDrawContext,
+): void {
+  const forms = buildTextAnnotationVariants(text.marks.partition).slice(0, 1);
+  const getClearance = (point: Point): number =>
+    Math.min(...[...scene.places.values()].map((host) => distance(host, point)));
+  for (const { points, isCircle } of cuts) {
+    const ends = points.filter((_, nth) => (isCircle ? nth % 6 === 0 : nth === 0 || nth === points.length - 1));
+    ends
+      .sort((a, b) => getClearance(b) - getClearance(a))
+      .some((end) => notes.add(end, 'cut-word', forms, { kind: 'partition' }));
+  }
+}
+
+function getOccupiedAreas(
+  world: World,
+  { boxes, cuts }: NetworkFigure,
+  { scene, spec }: ClusterDrawContext,
+): OccupiedAreas {
+  const taken = { ...getAreasOccupiedByHosts(scene), boxes: [...boxes], cuts: cuts.flatMap(({ points }) => points) };
+  if (spec.lesson === undefined) return taken;
+  // A process has no timer arc, so it takes less space.
+  const circles = world.hosts.map((host) => ({
+    ...getHostPosition(scene, host.address),
+    radius: SERVER_RADIUS * (isVacant(host) ? VACANT_SCALE : scene.ring.scale) + 3,
+  }));
+  return { ...taken, circles };
+}
+
+/** Scale of an unoccupied position on the identifier ring, which is just large enough for its name. */
+const VACANT_SCALE = 0.42;
+
+function isVacant({ up, state }: ClusterHost): boolean {
+  return up && state.kind === 'process' && isEmptyChordPosition(state.values);
+}
+
+function getDiscStyle(host: ClusterHost, running: ServerDiscStyle): ServerDiscStyle {
+  if (!host.up) return 'down';
+  return isVacant(host) ? 'outside' : running;
+}
+
+function getProcessMeaning(host: ClusterHost, leads: boolean): Meaning {
+  const server = host.address;
+  if (!host.up) return { kind: 'crashed', server };
+  if (isVacant(host)) return { kind: 'vacantPosition', server };
+  return { kind: leads ? 'coordinator' : 'process', server };
+}
+
+/** Draws a lesson process. Its state summary goes inside the disc if it fits, and is otherwise returned in `beside`. */
+export function buildProcessFigure(host: ClusterHost, { scene, name, text }: ClusterDrawContext): HostFigure {
+  const { address, up, paused, state } = host;
+  const { common, lessons } = text;
+  const { values, leads } = state.kind === 'process' ? state : { values: {}, leads: false };
+  const { promised = 0, phase = 'idle' } = values as { readonly promised?: number; readonly phase?: string };
+
+  const summary = up ? getLessonFormatters().summarizeProcessState(values, leads, { name, texts: text }) : lessons.down;
+  const status = [summary, paused ? lessons.paused : ''].filter(Boolean).join(common.signs.part);
+
+  // In Paxos, the promised proposal number takes the role of the term.
+  const paxosRole = phase === 'idle' ? 'follower' : 'candidate';
+  const following = promised === 0 ? 'plain' : paxosRole;
+  const disc = getDiscStyle(host, leads ? 'leader' : following);
+  const scale = isVacant(host) ? VACANT_SCALE : scene.ring.scale;
+  const hasAttempt = up && promised > 0;
+  const isInside = !hasAttempt && summary !== '' && fitsBelowServerName(summary, scale);
+  const below: string[] = [];
+  if (hasAttempt) below.push(text.notes.attempt(promised), String(promised));
+  if (isInside) below.push(summary);
+
+  return {
+    label: [name(address), status].filter(Boolean).join(common.signs.colon),
+    disc,
+    marks: withMeaning(
+      getProcessMeaning(host, leads),
+      drawServerDisc({ disc, term: promised, name: name(address), below }, scale),
+    ),
+    beside: isInside ? '' : summary,
+  };
+}

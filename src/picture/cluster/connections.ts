@@ -1,0 +1,322 @@
+import { clamp } from '../../base/clamp.ts';
+import type { ClientMember, ClusterEnvelope, ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
+import type { ChordNode } from '../../engine/protocols/chord-ring.ts';
+import type { ProcessValues } from '../../engine/protocols/process.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { isScaffoldingMessage } from '../../timeline/source-map.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import { type Box, boxAround, ORIGIN, type Point, polarToPoint } from '../layout/point.ts';
+import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
+import {
+  type ColourToken,
+  circleMark,
+  type FigureMark,
+  groupAt,
+  roundToTenth,
+  strokedPathMark,
+  withMeaning,
+} from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { getGlyphHalfSize } from '../messages/message-glyph.ts';
+import { getMessageLane } from '../messages/message-lane.ts';
+import {
+  getAppearanceOnLane,
+  getFractionOfLane,
+  isCrowd,
+  listDrawnMessages,
+  type MessageEmphasis,
+} from '../messages/message-layout.ts';
+import {
+  createMessagePath,
+  formatTravelledPath,
+  getDirectionOnPath,
+  getPointOnPath,
+  type MessagePath,
+} from '../messages/message-path.ts';
+import {
+  type ClusterLayout,
+  getAreasOccupiedByHosts,
+  getHostClearance,
+  getHostPosition,
+  getLinkBetween,
+  getPathBetweenHosts,
+  isAreaFree,
+  type OccupiedAreas,
+} from './cluster-layout.ts';
+import type { ClusterDrawContext } from './hosts.ts';
+import { buildPartitionLines, buildPartitionRegionPath, PARTITION_REGION_RADIUS } from './partition-shapes.ts';
+import { CUT_SIGN_RADIUS, getOutwardAngle, LARGE_CLUSTER_SIZE, SERVER_RADIUS } from './ring.ts';
+
+const LOSS_CROSS_RADIUS = 7;
+const SELF_POINTER_RADIUS = 12;
+const POINTER_GAP = 4;
+
+/** The drawn link between two servers. It has marks only if it is cut and no partition line already shows that. */
+export interface LinkFigure {
+  readonly from: Address;
+  readonly to: Address;
+  readonly label: string;
+  readonly path: string;
+  readonly marks: readonly FigureMark[];
+}
+
+/** The parts of the picture that change only when a link is cut or healed. */
+export interface NetworkFigure {
+  readonly connections: readonly LinkFigure[];
+  readonly cuts: ReturnType<typeof buildPartitionLines>;
+  /** The background region of each side of a partition, and the lines between the sides. */
+  readonly partition: readonly FigureMark[];
+  /** The areas occupied by clients and by symbols on links. */
+  readonly boxes: readonly Box[];
+}
+
+const DOTTED = { stroke: 'text', dash: [1.5, 6], isRound: true } as const;
+export const PARTITION_LINE_STYLE = {
+  stroke: 'text',
+  thickness: 1.8,
+  dash: [6, 6],
+  meaning: { kind: 'partition' },
+} as const;
+const THIN = { stroke: 'line-strong', thickness: 1.5 } as const;
+/** Dotted, so that it is not mistaken for the arrow of a message. */
+export const AWAITED_SERVER_STYLE = { ...THIN, thickness: 1.3, dash: [0.1, 5] } as const;
+
+export function buildNetworkFigure(
+  links: World['links'],
+  { scene, name, text: { cluster } }: ClusterDrawContext,
+): NetworkFigure {
+  const taken = getAreasOccupiedByHosts(scene);
+  const isCut = (from: Address, to: Address): boolean => getLinkBetween({ links }, scene, from, to)?.cut === true;
+
+  const connections = scene.servers.flatMap((from, nth) =>
+    scene.servers.slice(nth + 1).map((to): LinkFigure => {
+      const [sender, receiver] = isCut(from, to) ? [from, to] : [to, from];
+      const isBothWays = isCut(receiver, sender);
+      const route = getPathBetweenHosts(scene, sender, receiver);
+      const path = formatTravelledPath(route, 1);
+      const cut = isBothWays ? cluster.linkCut : cluster.linkCutOneWay(name(sender), name(receiver));
+      const label = cluster.link(name(from), name(to), isCut(sender, receiver) ? cut : '');
+      const isMarked =
+        isCut(sender, receiver) && scene.groups.some((group) => group.includes(from) && group.includes(to));
+      const marks = isMarked
+        ? [strokedPathMark(path, { ...DOTTED, thickness: 1.5 }), placeCutSign(route, isBothWays, taken)]
+        : [];
+      const meaning: Meaning = { kind: isBothWays ? 'cut' : 'oneWayCut', from: sender, to: receiver };
+      return { from, to, label, path, marks: withMeaning(meaning, marks) };
+    }),
+  );
+
+  const cuts = buildPartitionLines(scene);
+  // Omit the background regions in a large cluster, where they would overlap a curved cut line, and if every cut is a
+  // circle around one server.
+  const sides =
+    scene.servers.length >= LARGE_CLUSTER_SIZE || cuts.every(({ isCircle }) => isCircle) ? [] : scene.groups;
+  const partition = [
+    ...sides.map((group) => drawPartitionRegion(scene, group, 'region')),
+    ...cuts.map(({ points }): FigureMark => ({ kind: 'line', points, ...PARTITION_LINE_STYLE, className: 'cut-line' })),
+  ];
+  return { connections, cuts, partition, boxes: taken.boxes };
+}
+
+export function drawPartitionRegion(scene: ClusterLayout, group: readonly Address[], ink: ColourToken): FigureMark {
+  const positions = group
+    .map((server) => getHostPosition(scene, server))
+    .map(({ x, y }) => ({ x: roundToTenth(x), y: roundToTenth(y) }));
+  return strokedPathMark(buildPartitionRegionPath(positions), {
+    meaning: 'decoration',
+    fill: ink,
+    stroke: ink,
+    thickness: 2 * PARTITION_REGION_RADIUS * scene.ring.scale,
+  });
+}
+
+/**
+ * Reserves the free spot for a symbol nearest to the preferred fraction of a path. Returns undefined if none is free.
+ */
+function reservePositionOnPath(
+  route: MessagePath,
+  preferred: number,
+  half: number,
+  taken: OccupiedAreas,
+): number | undefined {
+  const boxAt = (fraction: number): Box => boxAround(getPointOnPath(route, fraction), { width: half, height: half });
+  const fraction = [0, -0.1, 0.1, -0.2, 0.2, -0.35, 0.35]
+    .map((shift) => clamp(preferred + shift, 0, 1))
+    .find((candidate) => isAreaFree(boxAt(candidate), taken));
+  taken.boxes.push(boxAt(fraction ?? preferred));
+  return fraction;
+}
+
+/** Draws two bars across a link, or an arrow that ends at a bar if only one direction is cut. */
+export function drawCutSign(isBothWays: boolean): FigureMark {
+  return strokedPathMark(isBothWays ? 'M-2.5 -8v16m5 -16v16' : 'M6 -7v14M-8 0h10m-4 -4l4 4l-4 4');
+}
+
+function placeCutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAreas): FigureMark {
+  const fraction = reservePositionOnPath(route, 0.5, CUT_SIGN_RADIUS, taken) ?? 0.5;
+  const turned = groupAt(ORIGIN, [drawCutSign(isBothWays)], { turn: getDirectionOnPath(route, fraction) });
+  return groupAt(getPointOnPath(route, fraction), [circleMark(CUT_SIGN_RADIUS, { fill: 'paper' }), turned], {
+    className: 'cut-mark',
+  });
+}
+
+/** Returns closely spaced points along the arrows of the messages in flight, and of some that have ended. */
+export function listArrowPoints(
+  world: World,
+  { accented: ended = [], isAside, isAnswer }: MessageEmphasis & { readonly isAnswer: boolean },
+  context: ClusterDrawContext,
+): Point[] {
+  const inFlight = listDrawnMessages(world, context);
+  // The labels of an answer matter more than the path of a faint message.
+  const needsClearPath = (envelope: ClusterEnvelope): boolean => !isAnswer || isAside?.(envelope) !== true;
+  const envelopes = isCrowd(inFlight) ? ended : [...ended, ...inFlight.filter(needsClearPath)];
+
+  return envelopes.flatMap((envelope) => {
+    const { points } = getMessageLane(context.scene, envelope.from, envelope.to);
+    if (envelope.message.type !== 'Telling') return points;
+    // A small protocol reserves the arrows that it accents itself.
+    if (ended.includes(envelope) || isAside?.(envelope) === true) return [];
+
+    // A small protocol's glyph holds its message's name, and so sweeps a band on both sides of its arrow.
+    const { width } = getGlyphHalfSize(getAppearanceOnLane(envelope, context));
+    return points.flatMap(({ x, y }) => [-width, 0, width].map((offset) => ({ x: x + offset, y })));
+  });
+}
+
+/** Draws the path of a message that an event has lost, up to a cross. */
+export function drawLostMessage(
+  { fact, step, atUs }: TraceEvent,
+  notes: AnnotationLayout,
+  context: ClusterDrawContext,
+  timeline: Timeline,
+  isLabelled = context.scene.ring.detail.hasCaptions,
+): FigureMark[] {
+  const { scene, spec, text } = context;
+  if (fact.type !== 'MessageLost') return [];
+  if (isScaffoldingMessage(spec, fact.envelope)) return [];
+  const { from, to } = fact.envelope;
+  const route = getMessageLane(scene, from, to);
+
+  const reached =
+    fact.reason === 'down' ? 1 : getFractionOfLane(fact.envelope, { timeline, step: step - 1, atUs }, context);
+  const fraction = reservePositionOnPath(route, reached, LOSS_CROSS_RADIUS, notes.taken);
+  if (fraction === undefined) return [];
+
+  const position = getPointOnPath(route, fraction);
+  const meaning: Meaning = { kind: 'lost', from, to };
+  // Label only the first cross as "lost". That is enough to explain the others.
+  if (isLabelled && !notes.marks.some(({ className }) => className === 'lost'))
+    notes.add(position, 'lost-word', buildTextAnnotationVariants(text.cluster.lost), meaning);
+  notes.marks.push(groupAt(position, [strokedPathMark('M-5 -5l10 10m0 -10l-10 10')], { className: 'lost', meaning }));
+  return [strokedPathMark(formatTravelledPath(route, fraction), { ...THIN, meaning })];
+}
+
+/** Returns the server whose response a client awaits, or undefined if it is idle or backing off. */
+function getAwaitedServer({ pending, errand }: ClientMember): number | undefined {
+  const call = pending.first ?? (errand?.kind === 'register' ? errand : null);
+  return call === null || call.resting ? undefined : call.server;
+}
+
+/** The fields in which lesson protocols store references to other processes. */
+interface PeerReferences {
+  readonly successors?: readonly Address[];
+  readonly hub?: Address | null;
+  readonly neighbours?: readonly Address[];
+  readonly serves?: readonly Address[];
+}
+
+/** Returns the peers that a process knows, in protocols that track this. In a ring, only the immediate successor. */
+export function listKnownPeers(values: ProcessValues, address: Address): readonly Address[] {
+  const { successors = [], hub, neighbours = [], serves = [] } = values as PeerReferences;
+  // Neighbour relations are symmetric, so only one of the two draws the line.
+  const others = neighbours.filter((other) => other < address);
+  return [...successors.slice(0, 1), ...(hub ? [hub] : []), ...others, ...serves];
+}
+
+/** Draws a line from a client to the server that it awaits, or from a process to each peer that it knows. */
+export function drawHostPointers(
+  { address, up, state }: ClusterHost,
+  scene: ClusterLayout,
+  isSelected: boolean,
+): FigureMark[] {
+  const pathTo = (other: Address): string => formatTravelledPath(getPathBetweenHosts(scene, address, other), 1);
+  if (state.kind === 'client') {
+    const asked = getAwaitedServer(state);
+    if (asked === undefined) return [];
+
+    const meaning: Meaning = { kind: 'awaited', from: address, to: asked };
+    return [strokedPathMark(pathTo(asked), { ...AWAITED_SERVER_STYLE, className: 'awaited-server', meaning })];
+  }
+
+  if (state.kind !== 'process') return [];
+  // A line between neighbours belongs to both, so it outlasts a crash of the one that draws it.
+  if (!up && !('neighbours' in state.values)) return [];
+
+  const { ring } = scene;
+  const { successors, fingers = [] } = state.values as Partial<ChordNode>;
+  const hasArrow = successors !== undefined;
+  const style = {
+    ...THIN,
+    ...(hasArrow && ({ stroke: isSelected ? 'accent' : 'text' } as const)),
+    className: 'pointer',
+  };
+
+  const own = getHostPosition(scene, address);
+  const trim = (SERVER_RADIUS + POINTER_GAP) * ring.scale;
+  const toRim = { gap: trim - getHostClearance(address, ring), aside: 0 };
+  const lines = listKnownPeers(state.values, address).map((other): FigureMark => {
+    const meaning: Meaning = { kind: hasArrow ? 'successor' : 'peer', from: address, to: other };
+    if (other === address)
+      return {
+        kind: 'circle',
+        ...polarToPoint(own, -trim, getOutwardAngle(ring, own)),
+        radius: SELF_POINTER_RADIUS,
+        ...style,
+        meaning,
+      };
+    // A straight line behind a third process would seem to end there.
+    if (!hasArrow)
+      return strokedPathMark(formatTravelledPath(getPathBetweenHosts(scene, address, other, toRim), 1), {
+        ...style,
+        meaning,
+      });
+    const { start, end } = getRingPointerPath(scene, address, other);
+    return { kind: 'line', points: [start, end], hasArrow, ...style, meaning };
+  });
+
+  const ends = [...new Set(isSelected ? fingers.flatMap(([, finger]) => finger ?? []) : [])];
+  const further = ends.filter((finger) => finger !== successors?.[0] && finger !== address);
+  return [
+    ...lines,
+    ...further.map((finger) =>
+      strokedPathMark(pathTo(finger), {
+        ...style,
+        dash: [6, 5],
+        className: 'finger',
+        meaning: { kind: 'finger', from: address, to: finger },
+      }),
+    ),
+  ];
+}
+
+/** Returns the straight arrow from one node of Chord to another. */
+export function getRingPointerPath(scene: ClusterLayout, from: Address, to: Address): MessagePath {
+  const trim = (SERVER_RADIUS + POINTER_GAP) * scene.ring.scale;
+  return createMessagePath(getHostPosition(scene, from), getHostPosition(scene, to), {
+    trimStart: trim,
+    trimEnd: trim,
+    aside: 4,
+  });
+}
+
+/** Draws the circle on which the processes of Chord or of a ring election stand. */
+export function drawRing({ ring: { center, radius } }: ClusterLayout): FigureMark {
+  const points = Array.from({ length: 73 }, (_, nth) => polarToPoint(ORIGIN, 1, (nth * Math.PI) / 36));
+  return {
+    kind: 'line',
+    points: points.map(({ x, y }) => ({ x: center.x + x * radius.x, y: center.y + y * radius.y })),
+    stroke: 'line',
+    thickness: 4,
+    meaning: { kind: 'ring' },
+  };
+}

@@ -1,0 +1,398 @@
+import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import { isServerHost } from '../../engine/cluster/hosts.ts';
+import {
+  type ClientMember,
+  type ClusterHost,
+  ELECTION_TIMER,
+  type PendingOperation,
+  TIMER_NAMES,
+  type World,
+} from '../../engine/cluster/types.ts';
+import { isVoter } from '../../raft/configuration.ts';
+import type { Server } from '../../raft/server.ts';
+import type { Messages } from '../../texts/index.ts';
+import type { HostNamer } from '../../texts/types.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import type { FigureInput } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { boxAround, ORIGIN, type Point } from '../layout/point.ts';
+import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import {
+  type ColourToken,
+  circleMark,
+  type FigureMark,
+  groupAt,
+  labelAt,
+  type PathMark,
+  roundToTenth,
+  type ShapeStyle,
+  type TextMark,
+  withMeaning,
+} from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { type DisplayRole, getTermPatternStyle, isPaleTerm } from '../marks/term-pattern.ts';
+import type { ClusterLayout } from './cluster-layout.ts';
+import { getStandaloneDetail } from './detail-level.ts';
+import { clientBox, type RingLayout, SERVER_RADIUS } from './ring.ts';
+
+/** Font sizes inside a disc, at scale 1. */
+const NAME_FONT_SIZE = 17;
+const CAPTION_FONT_SIZE = 11.5;
+const MIN_RING_THICKNESS = 2.6;
+const RING_DASH_COUNT = 16;
+const LEARNER_HALF_SIZE = 36;
+
+/** The inputs for drawing a cluster that stay the same from one event to the next. */
+export interface ClusterDrawContext {
+  readonly scene: ClusterLayout;
+  readonly spec: Timeline['spec'];
+  readonly name: HostNamer;
+  readonly text: Messages;
+  readonly hidden: HiddenValues;
+  readonly omits?: FigureInput['omits'];
+}
+
+/** A path that is drawn partially to show progress over time: a timer or a disk write. */
+export interface TimeGauge {
+  readonly mark: PathMark;
+  readonly length: number;
+  readonly fractionAt: (world: World, atUs: number) => number;
+}
+
+/** Returns the dash array that reveals a gauge's current fraction. Rounds to half pixels to avoid needless updates. */
+export function getGaugeDashArray({ length, fractionAt }: TimeGauge, world: World, atUs: number): number[] {
+  return [Math.round(2 * length * Math.min(1, fractionAt(world, atUs))) / 2, Math.ceil(length) + 1];
+}
+
+/** Creates a circular gauge that runs clockwise from the top. */
+function createArcGauge(
+  { x, y }: Point,
+  radius: number,
+  style: ShapeStyle,
+  fractionAt: TimeGauge['fractionAt'],
+): TimeGauge {
+  // Approximate the circle with four Bézier curves, because TikZ renders SVG arcs imprecisely.
+  const round = roundToTenth(radius);
+  const near = roundToTenth(0.448 * radius);
+  const far = roundToTenth(0.552 * radius);
+  const half = [
+    [far, 0, round, near, round, round],
+    [0, far, -near, round, -round, round],
+  ];
+
+  const curves = [1, -1].flatMap((sign) =>
+    half.map((curve) => `c${curve.map((coordinate) => sign * coordinate).join(' ')}`),
+  );
+  const d = `M${roundToTenth(x)} ${roundToTenth(y - round)}${curves.join('')}`;
+  return { mark: { kind: 'path', d, ...style }, length: 2 * Math.PI * round, fractionAt };
+}
+
+/** The drawing of a server, process or client, centred on (0, 0). */
+export interface HostFigure {
+  /** The accessible label. */
+  readonly label: string;
+  readonly disc: ServerDiscStyle | null;
+  readonly marks: readonly FigureMark[];
+  /** The timer arc, drawn below the marks. */
+  readonly timer?: TimeGauge;
+  /** Words that do not fit into the disc, and go beside it. Empty if there are none. */
+  readonly beside: string;
+}
+
+export const TIMER_ARC_RADIUS = 45;
+
+export function getTimerArcStyle(scale: number): ShapeStyle {
+  return { stroke: 'line-strong', thickness: Math.max(1.5, 2.4 * scale), className: 'timer-arc' };
+}
+
+/** Draws a Raft server or a client. */
+export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext): HostFigure {
+  const { scene, spec, text } = context;
+  const { address, state, up } = host;
+  const { scale } = scene.ring;
+  const name = context.name(address);
+  if (state.kind !== 'server') {
+    const waits = state.kind === 'client' ? describePendingOperations(state, text.cluster) : '';
+    return {
+      label: text.cluster.client(name, waits),
+      disc: null,
+      marks: withMeaning({ kind: 'client', server: address }, drawClientBox(name, text, scene.ring)),
+      beside: '',
+    };
+  }
+
+  if (context.hidden.term.includes(address)) return buildMaskedServer(host, state.raft, context);
+
+  const { currentTerm: term } = state.raft;
+  const disc: ServerDiscStyle = up ? getDiscStyle(state.raft) : 'down';
+  const role = describeRole(state.raft, up, text);
+  const below = up && context.omits?.includes('terms') !== true ? [text.cluster.term(term), String(term)] : [];
+  const appearance: ServerAppearance =
+    scene.ring.detail.discLines === 1 ? { disc, term, name, below: [] } : { disc, term, name, role, below };
+  // A plain ring means follower and votes mean candidate, so a small cluster is not crowded with those words.
+  const beside =
+    disc === 'follower' || disc === 'candidate' || chooseDiscLines(appearance, scale).role !== undefined ? '' : role;
+  const figure: HostFigure = {
+    label: serverLabel(host, state.raft, context),
+    disc,
+    marks: withMeaning(getServerMeaning(state.raft, up, context.hidden), drawServerDisc(appearance, scale)),
+    beside,
+  };
+
+  // A leader's election timer does not run.
+  if (!up || disc === 'leader') return figure;
+  const index = scene.hostIndex.get(address) ?? 0;
+  // All timers share one scale, on which a full circle is the maximum election timeout.
+  const fractionAt = (world: World, atUs: number) =>
+    getElectionTimerRemainingUs(world, index, atUs) / spec.electionTimeout.highUs;
+  const also = host.frozen[ELECTION_TIMER] === true && spec.script === undefined ? 'frozenTimer' : undefined;
+  const style: ShapeStyle = { ...getTimerArcStyle(scale), meaning: { kind: 'timer', also, server: address } };
+  return { ...figure, timer: createArcGauge(ORIGIN, TIMER_ARC_RADIUS * scale, style, fractionAt) };
+}
+
+/** Draws a server whose term, and perhaps role, is the open question. Its colour and its timer would give them away. */
+function buildMaskedServer({ address, up }: ClusterHost, raft: Server, context: ClusterDrawContext): HostFigure {
+  const { scene, text, hidden } = context;
+  const name = context.name(address);
+  const disc = up ? 'plain' : 'down';
+  const role = up && hidden.role.includes(address) ? '?' : describeRole(raft, up, text);
+
+  const meaning = getServerMeaning(raft, up, hidden);
+  const marks = withMeaning(meaning, drawServerDisc({ disc, term: 0, name, role, below: [] }, scene.ring.scale));
+  return { label: name + text.common.signs.part + role, disc, marks, beside: '' };
+}
+
+/** Draws a client's box, centred on (0, 0). */
+function drawClientBox(name: string, text: Messages, ring: RingLayout): FigureMark[] {
+  const { scale, detail } = ring;
+  const box = clientBox(ORIGIN, ring);
+  const size = Math.max(FontSize.label, FontSize.label * scale);
+  const shown =
+    estimateTextWidth(name, size) <= box.width ? name : truncateWithEllipsis(name, box.width / (0.6 * size));
+  const frame: FigureMark = {
+    kind: 'rect',
+    ...box,
+    radius: 6,
+    fill: 'paper',
+    stroke: 'text',
+    thickness: 1.3,
+    className: 'client-box',
+  };
+  if (!detail.hasCaptions) return [frame, labelAt(ORIGIN, shown, size, { className: 'client-name' })];
+  return [
+    frame,
+    labelAt({ x: 0, y: -0.58 * size }, text.marks.client, FontSize.caption, { ink: 'text-2', isStrong: false }),
+    labelAt({ x: 0, y: 0.5 * size }, shown, size, { className: 'client-name' }),
+  ];
+}
+
+/** Returns the word for a disc's role. Empty for a process, which has none. */
+function getRoleWord(disc: ServerDiscStyle, { common, marks }: Pick<Messages, 'common' | 'marks'>): string {
+  if (disc === 'plain') return '';
+  if (disc === 'down') return common.down;
+  return disc === 'learner' || disc === 'outside' ? marks[disc] : common.roles[disc];
+}
+
+/** A server without any configuration cannot know whether it is a member: the leader may already count on it. */
+export function describeRole(raft: Server, isUp: boolean, text: Messages): string {
+  const disc = isUp ? getDiscStyle(raft) : 'down';
+  return disc === 'outside' && raft.configuration.voters.length === 0 ? text.marks.newServer : getRoleWord(disc, text);
+}
+
+function serverLabel(
+  { address, up, paused, frozen, writes }: ClusterHost,
+  raft: Server,
+  { name, spec, text }: ClusterDrawContext,
+): string {
+  const { cluster, common } = text;
+  const sends = writes.reduce((sum, write) => sum + write.sends.length, 0);
+  const details = [
+    paused && cluster.paused,
+    frozen[ELECTION_TIMER] && spec.script === undefined && cluster.frozen,
+    up && raft.role === 'leader' && raft.transfer !== null && cluster.handsOver(name(raft.transfer.to)),
+    writes.length > 0 && cluster.writes(writes.length, sends),
+  ].map((caption) => (caption ? common.signs.part + caption : ''));
+  return cluster.server(name(address), up ? common.roles[raft.role] : common.down, raft.currentTerm, details.join(''));
+}
+
+/** 'outside' is a server that is not in its own configuration; 'plain' is a process without terms. */
+export type ServerDiscStyle = DisplayRole | 'learner' | 'outside' | 'plain';
+
+export function getDiscStyle({ role, configuration, id }: Server): Server['role'] | 'learner' | 'outside' {
+  if (role !== 'follower' || isVoter(configuration, id)) return role;
+  return configuration.learners.includes(id) ? 'learner' : 'outside';
+}
+
+export function getServerMeaning(raft: Server, isUp: boolean, hidden: HiddenValues): Meaning {
+  const { id: server, currentTerm: term } = raft;
+  if (!isUp) return { kind: 'crashed', server };
+  if (hidden.term.includes(server)) return { kind: 'hidden', server };
+
+  const disc = getDiscStyle(raft);
+  return { kind: disc === 'pre-candidate' ? 'preCandidate' : disc, server, term };
+}
+
+interface ServerAppearance {
+  readonly disc: ServerDiscStyle;
+  readonly term: number;
+  readonly name: string;
+  readonly role?: string;
+  /** Candidate texts for the last line. The first that fits is used. */
+  readonly below: readonly string[];
+}
+
+const RING_THICKNESS = 3.6;
+const INNER_RADIUS = SERVER_RADIUS - RING_THICKNESS;
+
+/** Returns the font size at which a name fits inside its disc, or null if the name must go beside it. */
+export function getServerNameFontSize(name: string, scale: number): number | null {
+  const size = Math.min(
+    Math.max(FontSize.body, NAME_FONT_SIZE * scale),
+    (1.6 * INNER_RADIUS * scale) / estimateTextWidth(name, 1),
+  );
+  return size < FontSize.caption ? null : size;
+}
+
+function getCaptionFontSize(scale: number): number {
+  return Math.max(FontSize.caption, CAPTION_FONT_SIZE * scale);
+}
+
+/** Returns whether a line fits into the disc if its far edge is `depth` px from the centre. */
+function fitsInDisc(caption: string, scale: number, depth: number): boolean {
+  return Math.hypot(estimateTextWidth(caption, getCaptionFontSize(scale)) / 2, depth) <= INNER_RADIUS * scale + 1;
+}
+
+/** Returns whether a label fits below the name, where the disc is narrower than at its centre. */
+export function fitsBelowServerName(caption: string, scale: number): boolean {
+  return fitsInDisc(caption, scale, Math.max(11, 14 * scale));
+}
+
+/**
+ * Chooses the lines below the name. With space for only one, followers and leaders show their term, which tells two
+ * leaders apart, and the others their role.
+ */
+function chooseDiscLines(
+  { disc, role = '', below }: ServerAppearance,
+  scale: number,
+): { readonly role?: string | undefined; readonly last?: string | undefined } {
+  if (role !== '' && getStandaloneDetail(scale).discLines === 3 && fitsInDisc(role, scale, 6))
+    return { role, last: below.find((caption) => fitsInDisc(caption, scale, 1.65 * getCaptionFontSize(scale))) };
+  const prefersTerm = disc === 'follower' || (disc === 'leader' && below.length > 0);
+  if (role !== '' && !prefersTerm && fitsBelowServerName(role, scale)) return { role };
+  return { last: below.find((caption) => fitsBelowServerName(caption, scale)) };
+}
+
+/** Draws a server's disc with its name, role and term, centred on (0, 0). */
+export function drawServerDisc(appearance: ServerAppearance, scale: number): FigureMark[] {
+  const { disc, term, name } = appearance;
+  const { role, last } = chooseDiscLines(appearance, scale);
+  const hasHalo = disc === 'down';
+  const ink: ColourToken = disc === 'leader' ? `on-term-${term}` : 'text';
+  const nameSize = name === '' ? null : getServerNameFontSize(name, scale);
+  const size = getCaptionFontSize(scale);
+  const termStyle = { isStrong: false, ink: disc === 'leader' ? ink : 'text-2', className: 'server-term' } as const;
+
+  const lines: { text: string; size: number; style: Partial<TextMark> }[] = [];
+  if (nameSize !== null) lines.push({ text: name, size: nameSize, style: { className: 'server-name' } });
+  if (role !== undefined)
+    lines.push({ text: role, size, style: { isStrong: disc !== 'follower', className: 'server-role' } });
+  if (last !== undefined) lines.push({ text: last, size, style: termStyle });
+
+  const leading = 1.12;
+  let top = (-leading * lines.reduce((sum, line) => sum + line.size, 0)) / 2;
+  const labels = lines.map((line) => {
+    const middle = top + (leading * line.size) / 2;
+    top += leading * line.size;
+    return labelAt({ x: 0, y: middle - 0.5 }, line.text, line.size, { ink, hasHalo, ...line.style });
+  });
+  return [
+    groupAt(ORIGIN, discMarks(disc, term, scale), { key: disc, className: `server-disc ${disc}-disc` }),
+    ...labels,
+  ];
+}
+
+/**
+ * Encodes the role as a shape: filled for a leader, a dashed ring for a candidate, a ring for a follower, a square for
+ * a learner, and hatched for a crashed server.
+ */
+function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMark[] {
+  const hue: ColourToken = `term-${term}`;
+  const circle = (radius: number, style: ShapeStyle): FigureMark => circleMark(radius * scale, style);
+  const casing = isPaleTerm(term) && ({ stroke: 'casing', thickness: 0.8 } as const);
+  const pattern = getTermPatternStyle(term);
+  const filled = { fill: hue, ...pattern, ...casing } as const;
+  const hollow = { fill: 'paper', ...casing } as const;
+
+  const thickness = Math.max(MIN_RING_THICKNESS, RING_THICKNESS * scale);
+  const inner = SERVER_RADIUS - thickness / scale;
+  const middle = (SERVER_RADIUS + inner) / 2;
+  // Sized so that a whole number of dashes fits around the circle.
+  const dashUnit = (2 * Math.PI * middle * scale) / RING_DASH_COUNT;
+  const brokenRing = (style: ShapeStyle): FigureMark[] => [
+    circle(SERVER_RADIUS, { fill: 'paper' }),
+    ...(casing ? [circle(middle, { ...style, stroke: 'casing', thickness: thickness + 1.6 })] : []),
+    circle(middle, { ...style, stroke: hue, thickness }),
+  ];
+
+  switch (disc) {
+    case 'plain':
+      return [circle(SERVER_RADIUS, { fill: 'paper', stroke: 'text', thickness: 1.6 })];
+    case 'outside':
+      return [circle(SERVER_RADIUS, { fill: 'paper', stroke: 'line-strong', thickness: 1.5, dash: [3, 4] })];
+    case 'down':
+      return [circle(SERVER_RADIUS, { fill: 'paper', pattern: 'hatch', stroke: 'line-strong', thickness: 1.5 })];
+    case 'leader':
+      // Text needs a plain background, so a pattern shows only at the edge.
+      return [circle(SERVER_RADIUS, filled), ...('pattern' in pattern ? [circle(inner - 2, { fill: hue })] : [])];
+    case 'follower':
+      return [circle(SERVER_RADIUS, filled), circle(inner, hollow)];
+    case 'learner':
+      return [filled, hollow].map((style, nth) => {
+        const half = LEARNER_HALF_SIZE * scale - nth * thickness;
+        const box = boxAround(ORIGIN, { width: half, height: half });
+        return { kind: 'rect', ...box, radius: half - 18 * scale, ...style };
+      });
+    case 'candidate':
+      return brokenRing({ dash: [0.66 * dashUnit, 0.34 * dashUnit] });
+    case 'pre-candidate':
+      return brokenRing({ dash: [0, dashUnit / 2], isRound: true });
+  }
+}
+
+/** Returns the virtual microseconds left on a server's election timer, or 0 if it does not run. */
+export function getElectionTimerRemainingUs(world: World, hostIndex: number, atUs: number): number {
+  return getTimerRemainingUs(world, hostIndex, ELECTION_TIMER, atUs) ?? 0;
+}
+
+/** Returns the virtual microseconds left on a server's timer, or null if it is not set. */
+export function getTimerRemainingUs(world: World, hostIndex: number, timer: number, atUs: number): number | null {
+  const host = world.hosts[hostIndex];
+  if (!isServerHost(host) || !host.up) return null;
+  const index = hostIndex * TIMER_NAMES.length + timer;
+  const due = world.timerDueUs[index] ?? Infinity;
+  if (due !== Infinity) return Math.max(0, due - atUs);
+  const parked = world.timerParkedUs[index] ?? -1;
+  if (parked < 0) return null;
+  // A frozen timer stores its remaining time. A paused host stores the due time, since its timers keep running.
+  return host.frozen[timer] === true ? parked : Math.max(0, parked - atUs);
+}
+
+const MAX_LISTED_OPERATIONS = 2;
+
+function formatOperations(pending: readonly PendingOperation[]): string {
+  const shown = pending
+    .slice(0, MAX_LISTED_OPERATIONS)
+    .map(({ operation }) => formatCommandLabel({ kind: 'client', operation }));
+  const hidden = pending.length - shown.length;
+  return [...shown, ...(hidden > 0 ? [`+${hidden}`] : [])].join(', ');
+}
+
+/** Describes what a client is waiting for and how often it has retried. */
+export function describePendingOperations({ pending, errand }: ClientMember, text: Messages['cluster']): string {
+  const [first] = pending;
+  if (first === undefined) return errand?.kind === 'register' ? text.asksForSession : '';
+  return first.retries === 0
+    ? text.waitsFor(formatOperations([...pending]))
+    : text.retry(formatOperations([...pending]), first.retries);
+}

@@ -1,0 +1,43 @@
+import type { Address } from '../../engine/simulation/types.ts';
+import { angleTo, type Point, polarToPoint } from '../layout/point.ts';
+import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
+import type { FigureMark } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { type Annotation, frameAsTag } from '../marks/tags.ts';
+import { type ClusterLayout, getHostPosition } from './cluster-layout.ts';
+import { OUTER_RADIUS, SERVER_RADIUS } from './ring.ts';
+
+const PADDING = 4;
+const CLASS_NAME = 'subject-outcome';
+/** Where no place touches the server, the label's centre may be this far from its rim. */
+const FALLBACK_DISTANCES = [30, 45, 60, 75, 90];
+const FALLBACK_ANGLES = Array.from({ length: 24 }, (_, nth) => (nth * Math.PI) / 12);
+
+/** Writes beside a server what it has decided, in the style of a comparison in the table. Returns the line that joins them. */
+export function addOutcomeLabel(
+  notes: AnnotationLayout,
+  server: Address,
+  outcome: string,
+  meaning: Meaning,
+  scene: ClusterLayout,
+): FigureMark[] {
+  const variants = buildTextAnnotationVariants(outcome, { ink: 'paper', isStrong: true });
+  // Of two forms with as many lines, the narrower one has the more even breaks.
+  const forms = variants.toSorted((a, b) => a.height - b.height || a.width - b.width).map(fillWithAccent);
+  const centre = getHostPosition(scene, server);
+  const { scale } = scene.ring;
+
+  const addFurtherAway = (): Point | undefined =>
+    FALLBACK_DISTANCES.flatMap((distance) =>
+      FALLBACK_ANGLES.map((angle) => polarToPoint(centre, OUTER_RADIUS * scale + distance, angle)),
+    ).find((point) => forms.some((form) => notes.addAt(point, CLASS_NAME, form, meaning)));
+  const middle = notes.add(server, CLASS_NAME, forms, meaning) ?? addFurtherAway();
+  if (middle === undefined) return [];
+
+  const rim = polarToPoint(centre, SERVER_RADIUS * scale, angleTo(centre, middle));
+  return [{ kind: 'line', points: [rim, middle], stroke: 'accent-text', thickness: 3, meaning }];
+}
+
+function fillWithAccent({ width, height, marks }: Annotation): Annotation {
+  return frameAsTag({ width: width + PADDING, height: height + PADDING, marks }, 'accent-text', 'accent-text');
+}

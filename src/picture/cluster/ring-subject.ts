@@ -1,0 +1,121 @@
+import { findRaftState } from '../../engine/cluster/hosts.ts';
+import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
+import { isSameMessage } from '../../engine/simulation/choice.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import type { MomentView } from '../../story/moment/moment-view.ts';
+import { describeDecision } from '../../texts/describe/events/decision-labels.ts';
+import { expandBox } from '../layout/point.ts';
+import { formatStateMachine } from '../logs/log-facts.ts';
+import type { AnnotationLayout } from '../marks/annotations.ts';
+import type { FigureMark } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { getMessageName } from '../messages/message-appearance.ts';
+import { addMessageTrail } from '../messages/message-trail.ts';
+import { getHostPosition } from './cluster-layout.ts';
+import { drawLostMessage, PARTITION_LINE_STYLE } from './connections.ts';
+import type { ClusterDrawContext } from './hosts.ts';
+import { addOutcomeLabel } from './outcome-label.ts';
+import { buildPartitionLines } from './partition-shapes.ts';
+import { clientBox, OUTER_RADIUS } from './ring.ts';
+
+const HIGHLIGHT_MARGIN = 5;
+/** A longer state is left to the table. */
+const MAX_STATE_LENGTH = 12;
+
+/** Draws a moment's subject in the cluster: who has acted, and the messages that have decided it or were lost in it. */
+export function addSubjectMarks(notes: AnnotationLayout, view: MomentView, context: ClusterDrawContext): FigureMark[] {
+  const { timeline, step, subject } = view;
+  if (subject === null) return [];
+
+  const { message, outcome } = describeDecision(view, context);
+  const pointer =
+    outcome === undefined || subject.host === null
+      ? []
+      : addOutcomeLabel(notes, subject.host, withState(outcome, view, context), { kind: 'subject' }, context.scene);
+
+  const events = timeline.eventsOf(subject.step);
+  const losses =
+    subject.step === step ? events.flatMap((event) => drawLostMessage(event, notes, context, timeline)) : [];
+  return [
+    ...highlightHost(view, context),
+    ...highlightPartition(view, context),
+    ...losses,
+    ...pointer,
+    ...addArrows(notes, view, events, message, context),
+  ];
+}
+
+/** After a restart or a skipped command, the point is what the state machine holds. */
+function withState(outcome: string, { timeline, subject }: MomentView, { text }: ClusterDrawContext): string {
+  if (subject?.namedFact?.type !== 'Restarted' && subject?.namedFact?.type !== 'CopyFiltered') return outcome;
+
+  const member = timeline.worldAt(subject.step).hosts.find(({ address }) => address === subject.host)?.state;
+  const state = member?.kind === 'server' ? formatStateMachine(member.machine) : '';
+  return state === '' || state.length > MAX_STATE_LENGTH ? outcome : outcome + text.common.signs.colon + state;
+}
+
+/** Only where no arrow points at it, as after a crash or a timeout. A stop has its focus for that. */
+function highlightHost({ subject, messages }: MomentView, { scene }: ClusterDrawContext): FigureMark[] {
+  if (subject?.fact === undefined || subject.host === null || messages.length > 0) return [];
+
+  const centre = getHostPosition(scene, subject.host);
+  const style = { fill: 'lit', stroke: 'accent', className: 'subject-host', meaning: { kind: 'subject' } } as const;
+  if (!isClient(subject.host))
+    return [{ kind: 'circle', ...centre, radius: OUTER_RADIUS * scene.ring.scale + 2, ...style }];
+  return [{ kind: 'rect', ...expandBox(clientBox(centre, scene.ring), HIGHLIGHT_MARGIN), radius: 10, ...style }];
+}
+
+function highlightPartition({ subject }: MomentView, { scene }: ClusterDrawContext): FigureMark[] {
+  if (subject?.fact?.kind !== 'partition') return [];
+  const style = { ...PARTITION_LINE_STYLE, stroke: 'accent', thickness: 2.5 } as const;
+  return buildPartitionLines(scene).map(({ points }) => ({ kind: 'line', points, ...style }));
+}
+
+/** The trail and the small protocols have arrows of their own. */
+function hasOwnArrow(envelope: ClusterEnvelope, { trail }: MomentView): boolean {
+  if (envelope.message.type === 'Telling') return true;
+
+  const drawn = [...(trail.deposal?.path ?? []), ...trail.snapshots.map((snapshot) => snapshot.envelope)];
+  return drawn.some((other) => isSameMessage(other, envelope));
+}
+
+function addArrows(
+  notes: AnnotationLayout,
+  view: MomentView,
+  events: readonly TraceEvent[],
+  label: string | undefined,
+  context: ClusterDrawContext,
+): FigureMark[] {
+  const { text } = context;
+  const envelopes = view.messages.filter((envelope) => !hasOwnArrow(envelope, view));
+  const [deciding] = envelopes;
+  if (deciding === undefined) return [];
+
+  const { message, from, to } = deciding;
+  const add = (name: string): FigureMark[] =>
+    addMessageTrail(notes, { name, envelopes, className: 'road-arrived' }, context);
+
+  // A monotonic read waits because of two numbers that the picture has nowhere else.
+  const applied = findRaftState(view.timeline.worldAt(view.step), to)?.lastApplied ?? 0;
+  if (message.type === 'ClientRequest' && message.minIndex !== undefined && message.minIndex > applied) {
+    const meaning: Meaning = { kind: 'lastApplied', server: to, value: applied };
+    return [
+      ...addOutcomeLabel(notes, to, text.trail.hasApplied(applied), meaning, context.scene),
+      ...add(text.trail.hasSeen(context.name(from), message.minIndex)),
+    ];
+  }
+
+  const kind = getMessageName(message, text);
+  const name = label ?? (events.some(isRefusal) ? text.trail.refused(kind, context.name(to)) : kind);
+  const isPast = view.timeline.index.atUs(view.subject?.step ?? 0) < view.timeline.index.atUs(view.step);
+  return add(isPast ? text.trail.earlier(name) : name);
+}
+
+function isRefusal({ fact }: TraceEvent): boolean {
+  if (fact.type === 'VoteDecided' || fact.type === 'PreVoteDecided') return !fact.granted;
+  return (
+    fact.type === 'StaleRequestRefused' ||
+    fact.type === 'VoteWithheld' ||
+    (fact.type === 'ConsistencyChecked' && !fact.matched)
+  );
+}

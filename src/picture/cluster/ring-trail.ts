@@ -1,0 +1,112 @@
+import { formatMs } from '../../base/time.ts';
+import { messagesInFlight } from '../../engine/simulation/world.ts';
+import type { Deposal, TimerReset, Trail } from '../../story/trail.ts';
+import { type Point, polarToPoint } from '../layout/point.ts';
+import { describeMarks } from '../logs/table-note.ts';
+import { type AnnotationLayout, buildTextAnnotationVariants, buildTextLines } from '../marks/annotations.ts';
+import { type FigureMark, withMeaning } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { addMessageTrail, TRAIL_TEXT } from '../messages/message-trail.ts';
+import type { ClusterOverlay } from './cluster.ts';
+import { getHostPosition } from './cluster-layout.ts';
+import { type ClusterDrawContext, TIMER_ARC_RADIUS } from './hosts.ts';
+
+/** Draws the trail in the cluster: the way of a term that deposed a leader, a snapshot's way, and restarted timers. */
+
+const TRAIL_THICKNESS = 3;
+const TICK_REACH = 4;
+/** A reset is spelled out if less than this share of the shortest election timeout was left. */
+const CLOSE_CALL_SHARE = 0.2;
+const ARC_SEGMENT_LENGTH = 9;
+
+export function createRingTrail({ deposal, snapshots, timerResets, wiped }: Trail): ClusterOverlay {
+  return (notes, { world }, setting) => {
+    // A small ring has no space for past messages beside many present ones.
+    const isCrowded =
+      !setting.scene.ring.detail.hasCaptions && messagesInFlight(world).length > setting.scene.servers.length;
+    if (isCrowded) return [];
+
+    for (const id of wiped)
+      notes.add(id, 'trail-name', buildTextAnnotationVariants(setting.text.memory.newDisk, TRAIL_TEXT), {
+        kind: 'remark',
+      });
+
+    const envelopes = snapshots.map(({ envelope }) => envelope);
+    // A scripted timer can be longer than the full circle, and then has no place on it.
+    const resets = timerResets.filter(({ beforeUs }) => beforeUs < setting.spec.electionTimeout.highUs);
+    const [closest] = [...resets].sort((a, b) => a.beforeUs - b.beforeUs);
+    return [
+      ...addDeposal(notes, deposal, setting),
+      ...addMessageTrail(notes, { name: setting.text.trail.snapshot, envelopes, thickness: TRAIL_THICKNESS }, setting),
+      ...resets.map((reset) => addTimerReset(notes, reset, reset === closest, setting)),
+    ];
+  };
+}
+
+function addDeposal(notes: AnnotationLayout, deposal: Deposal | null, setting: ClusterDrawContext): FigureMark[] {
+  const { name, text, omits } = setting;
+  if (deposal === null || omits?.includes('terms')) return [];
+  const { address, term, path, outsider } = deposal;
+
+  const arrows = path.flatMap((hop) =>
+    addMessageTrail(notes, { name: text.cluster.term(term), envelopes: [hop], thickness: TRAIL_THICKNESS }, setting),
+  );
+  notes.add(address, 'trail-name', buildTextAnnotationVariants(text.trail.steppedDown(name(address)), TRAIL_TEXT), {
+    kind: 'remark',
+  });
+  if (outsider !== null)
+    notes.add(outsider, 'trail-name', buildTextAnnotationVariants(text.trail.outsider(name(address)), TRAIL_TEXT), {
+      kind: 'remark',
+    });
+
+  const senders = path.map(({ from }) => name(from)).join(text.common.signs.name);
+  return [describeMarks(arrows, 'trail-term', text.trail.deposed(name(address), term, senders))];
+}
+
+/** `share` is the part of a full circle, clockwise from the top. */
+function getPointOnTimer(centre: Point, radius: number, share: number): Point {
+  return polarToPoint(centre, radius, 2 * Math.PI * (share - 0.25));
+}
+
+export function drawTimerTick(centre: Point, radius: number, share: number): FigureMark {
+  const points = [-TICK_REACH, TICK_REACH].map((reach) => getPointOnTimer(centre, radius + reach, share));
+  return { kind: 'line', points, stroke: 'accent', thickness: 2.5 };
+}
+
+function addTimerReset(
+  notes: AnnotationLayout,
+  reset: TimerReset,
+  isClosest: boolean,
+  setting: ClusterDrawContext,
+): FigureMark {
+  const { scene, spec, name, text } = setting;
+  const { address, isByVote, beforeUs, afterUs } = reset;
+  const { lowUs, highUs } = spec.electionTimeout;
+  const centre = getHostPosition(scene, address);
+  const radius = TIMER_ARC_RADIUS * scene.ring.scale;
+  const from = beforeUs / highUs;
+  const to = Math.min(1, afterUs / highUs);
+
+  const cause = isByVote ? text.trail.resetByVote : text.trail.reset;
+  const lines = [cause, text.trail.timeLeft(formatMs(Math.round(beforeUs / 100) * 100))];
+  const meaning: Meaning = { kind: 'timerReset', server: address };
+  const marks = [drawTimerTick(centre, radius, from)];
+  if (isClosest && beforeUs < CLOSE_CALL_SHARE * lowUs && to > from) {
+    const count = Math.max(1, Math.floor(((to - from) * 2 * Math.PI * radius) / ARC_SEGMENT_LENGTH));
+    const points = Array.from({ length: count + 1 }, (_, nth) =>
+      getPointOnTimer(centre, radius + TICK_REACH, from + ((to - from) * nth) / count),
+    );
+    marks.push({ kind: 'line', points, hasArrow: true, stroke: 'accent', thickness: 2.2, isRound: true });
+    notes.add(
+      address,
+      'trail-name',
+      [buildTextLines(lines, TRAIL_TEXT), ...buildTextAnnotationVariants(cause, TRAIL_TEXT)],
+      meaning,
+    );
+  }
+  return describeMarks(
+    withMeaning(meaning, marks),
+    'trail-timer',
+    [name(address), ...lines].join(text.common.signs.part),
+  );
+}

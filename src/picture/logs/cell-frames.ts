@@ -1,0 +1,54 @@
+import type { Violation } from '../../engine/safety/invariants.ts';
+import { expandBox } from '../layout/point.ts';
+import { VIOLATION_OCTAGON } from '../marks/annotations.ts';
+import { type FigureMark, groupAt, type ShapeStyle } from '../marks/mark.ts';
+import type { LogRowData } from './log-facts.ts';
+import { getLogCellBox, type LogGrid } from './log-grid.ts';
+import { outlineCells } from './table-note.ts';
+
+/** Draws the frames around cells of the server table. */
+
+export interface OutlinedRange {
+  readonly address: number;
+  readonly first: number;
+  readonly last: number;
+}
+
+interface Table {
+  readonly grid: LogGrid;
+  readonly rows: readonly LogRowData[];
+  readonly ranges?: readonly OutlinedRange[] | undefined;
+  readonly broken?: readonly Violation[];
+}
+
+export function drawCellFrame({ grid, rows }: Table, address: number, index: number, look: ShapeStyle): FigureMark[] {
+  const row = rows.findIndex((rowData) => rowData.address === address);
+  if (row < 0 || index < grid.first || index > grid.last) return [];
+
+  // A snapshot stands for its last entry. A frame around that column alone would cut through the card's text.
+  const cell = getLogCellBox(grid, row, index);
+  const { x } = rows[row]?.member.raft.log.baseIndex === index ? getLogCellBox(grid, row, grid.first) : cell;
+  const box = { ...cell, x, width: cell.x + cell.width - x };
+  return [{ kind: 'rect', ...expandBox(box, 1.5), radius: 5, thickness: 2.5, ...look }];
+}
+
+export function drawRanges({ grid, rows, ranges = [] }: Table): FigureMark[] {
+  return ranges.flatMap((range) => {
+    const row = rows.findIndex(({ address }) => address === range.address);
+    const first = Math.max(range.first, grid.first);
+    const last = Math.min(range.last, grid.last);
+    return row < 0 || last < first ? [] : outlineCells(grid, row, first, last);
+  });
+}
+
+/** Marks the entries involved in an invariant violation. The octagon conveys this without relying on colour. */
+export function drawViolations(table: Table): FigureMark[] {
+  return (table.broken ?? []).flatMap(({ servers, index = 0 }) =>
+    table.rows.flatMap(({ address, member }, row): FigureMark[] => {
+      if (!servers.includes(address) || member.raft.log.entryAt(index) === undefined) return [];
+      const { x, y, width } = getLogCellBox(table.grid, row, index);
+      const frame = drawCellFrame(table, address, index, { stroke: 'violation', className: 'broken-cell' });
+      return [...frame, groupAt({ x: x + width - 3, y }, VIOLATION_OCTAGON.marks, { scale: 0.86 })];
+    }),
+  );
+}

@@ -1,0 +1,19 @@
+import type { Figure, FigureMark } from '../marks/mark.ts';
+
+const HISTORY_CLASSES = /^(bar-|trail-|tally-|column-sessions|skipped-entry)/;
+
+function listLabels(marks: readonly FigureMark[]): string[] {
+  return marks.flatMap((mark) => {
+    const label = mark.attributes?.['aria-label'];
+    if (typeof label === 'string' && HISTORY_CLASSES.test(mark.className ?? '')) return label;
+    return mark.kind === 'group' ? listLabels(mark.marks) : [];
+  });
+}
+
+/** An exported figure is one image to a screen reader, so its description lists the tallies, the bars, the sessions and the trail. */
+export function describeHistory(figure: Figure): Figure {
+  const labels = listLabels(figure.marks);
+  if (labels.length === 0) return figure;
+  if (figure.description !== undefined) labels.unshift(figure.description);
+  return { ...figure, description: labels.join('; ') };
+}

@@ -1,0 +1,80 @@
+import type { Trail } from '../../story/trail.ts';
+import { findSessionHistory, readSessionOwners } from '../../timeline/history/session-history.ts';
+import { captionAt, type FigureInput } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import type { HistoryLayer } from './history-types.ts';
+import type { TableNote } from './table-note.ts';
+import { alignWith } from './table-part.ts';
+import {
+  drawEviction,
+  drawSessionColumn,
+  drawSkippedEntries,
+  formatCommandNumber,
+  measureSessionColumn,
+} from './table-sessions.ts';
+import { drawCatchUp, drawSearch, getCardGrid } from './table-trail.ts';
+
+/** Puts the trail and the sessions together as a layer of the server table. */
+
+type Moment = Pick<FigureInput, 'timeline' | 'step' | 'hidden'>;
+
+const CAPTION_INSET = 5;
+
+/** With `isHurried`, the sessions are drawn from the state alone, since reading the trace would slow fast playback. */
+export function createHistoryLayer(
+  subject: Moment & Pick<FigureInput, 'name' | 'text'>,
+  trail: Trail,
+  isHurried = false,
+): HistoryLayer {
+  const { timeline, step } = subject;
+  const { spec } = timeline;
+  const hasSessions = spec.raft.sessions === 'sessions';
+  const history =
+    hasSessions && !isHurried ? findSessionHistory(timeline, step) : readSessionOwners(timeline.worldAt(step));
+  const view = { ...subject, spec, history };
+  const catchUp = trail.snapshots.at(-1);
+
+  return {
+    erased: trail.erased,
+    measureSessions: (tableWidth) => (hasSessions ? measureSessionColumn(spec, tableWidth) : 0),
+    formatCommandNumber: (entry) => formatCommandNumber(entry, view),
+    getCardGrid: (grid, address) => getCardGrid(catchUp, grid, address),
+    draw: (grid, rows, { footY, captionY, hasTwoTallies }) => {
+      // Two tallies are the point of their moment, and have crosses and ties of their own.
+      const searches = hasTwoTallies ? [] : trail.searches.filter(({ follower }) => follower !== catchUp?.envelope.to);
+
+      const atSessions: TableNote[] = [drawSessionColumn(grid, rows, view), drawEviction(grid, rows, view)];
+      const atEntries: TableNote[] = [
+        drawSkippedEntries(grid, rows, view),
+        ...searches.map((search) => drawSearch(search, grid, rows, subject)),
+      ];
+      if (catchUp !== undefined) atEntries.push(drawCatchUp(catchUp, grid, rows, subject));
+
+      // The last note that wants a line below the logs gets it.
+      const notes = [...atSessions, ...atEntries];
+      const drawFoot = notes.findLast((note) => note.drawFoot !== undefined)?.drawFoot;
+      const foot = footY === undefined ? [] : (drawFoot?.(footY) ?? []);
+      const marks = [
+        alignWith(
+          'sessions',
+          atSessions.flatMap((note) => note.marks),
+        ),
+        alignWith(
+          'entries',
+          atEntries.flatMap((note) => note.marks),
+        ),
+        ...foot,
+      ];
+
+      const fits = (line: string, size: number): boolean => estimateTextWidth(line, size) + CAPTION_INSET <= grid.width;
+      const caption = notes.flatMap((note) => note.caption ?? []).findLast((line) => fits(line, FontSize.caption));
+      const hasCaption = caption !== undefined && captionY !== undefined;
+      if (hasCaption) {
+        const size = fits(caption, grid.fontSize) ? grid.fontSize : FontSize.caption;
+        marks.push(captionAt(CAPTION_INSET, captionY, caption, { size, ink: 'accent-text', isStrong: true }));
+      }
+      return { marks, hasFoot: foot.length > 0, hasCaption };
+    },
+  };
+}

@@ -1,0 +1,224 @@
+import { findCommitTally, listDiskHolders } from '../../analysis/tallies/commit-tally.ts';
+import { isMajority, type Tally, tallyCopies } from '../../analysis/tallies/tally.ts';
+import type { World } from '../../engine/cluster/types.ts';
+import { formatTallyHalf } from '../../texts/describe/tally.ts';
+import type { Messages } from '../../texts/index.ts';
+import { ClusterView } from '../../timeline/cluster-view.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import { captionAt } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import type { Box } from '../layout/point.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { type ColourToken, type FigureMark, groupAt } from '../marks/mark.ts';
+import { inGeneral, type Meaning } from '../marks/meaning.ts';
+import { type CommittedPrefix, findCommittedTerm, findNewestLeaderRow, listLogRows } from './log-facts.ts';
+import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getLogCellBox, type LogGrid } from './log-grid.ts';
+import { alignWith } from './table-part.ts';
+
+const LABEL_GAP = 2;
+const LOCK_HALF_WIDTH = 5;
+const TERM_BAR_HEIGHT = 3;
+
+/** How many voters have the committed entry at an index on disk, or else a leader's entry. */
+export interface StoredCount {
+  readonly index: number;
+  readonly term: number;
+  readonly tally: Tally;
+  readonly isLocked: boolean;
+  /** True if a majority stores the entry, but it is of an older term and not committed (Figure 8 of the paper). */
+  readonly isOlderTerm: boolean;
+}
+
+/** Counts the copies at each of the indexes at which the newest leader, or else an older one, has an entry. */
+export function countStoredEntries(
+  { timeline, world }: { readonly timeline: Timeline; readonly world: World },
+  committed: CommittedPrefix | null,
+  indexes: readonly number[],
+): StoredCount[] {
+  const rows = listLogRows(world);
+  const reference = findNewestLeaderRow(rows)?.member.raft;
+  if (reference === undefined) return [];
+
+  const leaders = rows
+    .filter(({ isUp, member }) => isUp && member.raft.role === 'leader')
+    .map(({ member }) => member.raft);
+  const sources = [reference, ...leaders.sort((a, b) => b.currentTerm - a.currentTerm)];
+  const newestTerm = Math.max(...rows.map(({ member }) => member.raft.currentTerm));
+  const view = new ClusterView(timeline.spec, world);
+
+  return indexes.flatMap((index) => {
+    const source = sources.find((server) => index <= server.log.lastIndex) ?? reference;
+    const { log } = source;
+    const committedTerm = findCommittedTerm(committed, index);
+    // Under a broken rule a leader can lack a committed entry, which keeps its lock until the last copy is erased.
+    const isCommittedStored = committedTerm !== null && rows.some(({ disk }) => disk.termAt(index) === committedTerm);
+    const term = index < log.baseIndex || isCommittedStored ? committedTerm : (log.termAt(index) ?? null);
+    if (term === null) return [];
+
+    const isLocked = term === committedTerm;
+    const holders = listDiskHolders(world, index, term, isLocked);
+    const tally = tallyCopies(view, source, index, holders);
+    const count = { index, term, tally, isLocked, isOlderTerm: !isLocked && term < newestTerm && isMajority(tally) };
+    if (!isLocked || isMajority(tally) || timeline.spec.raft.membership === 'off') return count;
+
+    // The entry was committed by other voters than this server's.
+    const counter = findCommitTally(timeline, world, index)?.counter ?? source;
+    return { ...count, tally: tallyCopies(view, counter, index, holders) };
+  });
+}
+
+const LOCK_WIDTH = 13;
+
+/** Draws the lock of a committed entry, centred on a point. */
+export function drawLock(x: number, y: number, ink: ColourToken = 'text'): FigureMark {
+  const marks: FigureMark[] = [
+    { kind: 'path', d: 'M-2.6 -1v-2a2.6 2.6 0 0 1 5.2 0v2', stroke: ink, thickness: 1.5 },
+    { kind: 'rect', x: -4.6, y: -1.4, width: 9.2, height: 7, radius: 1.3, fill: ink },
+  ];
+  return groupAt({ x, y }, marks, { className: 'lock' });
+}
+
+/** Returns the parts of a count's label: "3 of 5", both halves of a joint configuration, and "older term". */
+function listLabelParts({ tally, isOlderTerm }: StoredCount, text: Messages): string[] {
+  const parts = tally.halves.map((half) => formatTallyHalf(half, text));
+  return isOlderTerm ? [...parts, text.table.olderTerm] : parts;
+}
+
+/** Returns whether the label can be omitted: the entry is committed and needs no joint or older-term note. */
+function isLockEnough({ isLocked, tally, isOlderTerm }: StoredCount): boolean {
+  return isLocked && tally.halves.length === 1 && !isOlderTerm;
+}
+
+/** Shortens "2 of 5" to "2/5". A count that is wider than its column would seem to be about the neighbours too. */
+function shortenIfTooWide(count: StoredCount, lines: readonly string[], space: number): readonly string[] {
+  const { tally, isLocked, isOlderTerm } = count;
+  const isPlain = tally.halves.length === 1 && !isLocked && !isOlderTerm;
+  const fits = estimateTextWidth(lines.join(''), FontSize.caption) <= space - 2 * LABEL_GAP;
+  return isPlain && !fits ? tally.halves.map(({ counted, voters }) => `${counted.length}/${voters.length}`) : lines;
+}
+
+/** Returns how many caption lines the counts use in addition to their own. */
+export function countExtraCountLines(counts: readonly StoredCount[], { notes }: LogGrid): number {
+  return Math.min(notes, counts.some(({ tally, isOlderTerm }) => isOlderTerm || tally.halves.length > 1) ? 1 : 0);
+}
+
+/** Neighbouring entries that share one lock and one count. `index` is the first of them. */
+interface Stretch extends StoredCount {
+  lastIndex: number;
+}
+
+function mergeAlike(counts: readonly StoredCount[], talliedIndex: number | undefined, text: Messages): Stretch[] {
+  const getLook = (count: StoredCount): string =>
+    [count.term, count.isLocked, count.index === talliedIndex, ...listLabelParts(count, text)].join();
+
+  const stretches: Stretch[] = [];
+  for (const count of counts) {
+    const open = stretches.at(-1);
+    if (open?.lastIndex === count.index - 1 && getLook(open) === getLook(count)) open.lastIndex = count.index;
+    else stretches.push({ ...count, lastIndex: count.index });
+  }
+  return stretches;
+}
+
+interface CountOptions {
+  readonly focusIndex: number;
+  /** A part of the line that another mark has taken. */
+  readonly occupied: Box | null;
+  /** The index of the entry whose copies a tally already counts. */
+  readonly talliedIndex: number | undefined;
+  /** Whether the caption line below the counts is taken. */
+  readonly hasOneLine: boolean;
+}
+
+/**
+ * Draws the counts below the logs. Where they do not all fit, the one at `focusIndex` comes first and the others
+ * shrink to their lock. A count is never shown without its "older term".
+ */
+export function drawStoredCounts(
+  grid: LogGrid,
+  counts: readonly StoredCount[],
+  { focusIndex, occupied, talliedIndex, hasOneLine }: CountOptions,
+  text: Messages,
+): FigureMark[] {
+  const y = grid.bottom + COUNT_LINE_HEIGHT / 2 + 3;
+  const hasSecondLine = !hasOneLine && countExtraCountLines(counts, grid) > 0;
+
+  const taken: { readonly from: number; readonly to: number }[] = [];
+  const reserve = (from: number, width: number): boolean => {
+    const isFree = taken.every((span) => from >= span.to + LABEL_GAP || from + width + LABEL_GAP <= span.from);
+    if (isFree) taken.push({ from, to: from + width });
+    return isFree;
+  };
+
+  if (occupied !== null) reserve(occupied.x, occupied.width);
+
+  const getDistance = ({ index, lastIndex }: Stretch): number =>
+    Math.max(0, index - focusIndex, focusIndex - lastIndex);
+  const byPriority = mergeAlike(counts, talliedIndex, text).sort((a, b) => getDistance(a) - getDistance(b));
+  const marks = byPriority.map((count): FigureMark => {
+    const { index, lastIndex, term, isLocked } = count;
+    const space = (lastIndex - index + 1) * grid.columnWidth;
+    const cell = getLogCellBox(grid, 0, index);
+    const box = { ...cell, width: cell.width + space - grid.columnWidth };
+    const middle = box.x + box.width / 2;
+    const parts = listLabelParts(count, text);
+    const whole = parts.join(text.common.signs.part);
+    const lines = hasSecondLine ? parts : [whole];
+    const [first = '', ...rest] = shortenIfTooWide(count, lines, space);
+    const second = rest.join(text.common.signs.part);
+
+    const lockWidth = isLocked ? LOCK_WIDTH : 0;
+    const firstWidth = lockWidth + estimateTextWidth(first, FontSize.caption);
+    // Counts have many narrow letters and spaces, which are wider in the fallback fonts of an exported picture.
+    const width = Math.max(firstWidth + 0.6 * first.length, estimateTextWidth(second, FontSize.caption));
+    const centre = Math.max(width / 2, Math.min(middle, grid.right + 3 - width / 2));
+    const inside: FigureMark[] = [
+      {
+        kind: 'rect',
+        x: box.x,
+        y: grid.bottom + 1,
+        width: box.width,
+        height: TERM_BAR_HEIGHT,
+        radius: 1,
+        fill: `term-${term}`,
+      },
+    ];
+
+    const addLock = (x: number): void => {
+      inside.push({ ...drawLock(x, y), meaning: { kind: 'lock', index: lastIndex, term } });
+    };
+
+    // A neighbour's lock right before "older term" would read as this entry's own.
+    const gap = count.isOlderTerm && !hasSecondLine ? LOCK_WIDTH : 0;
+    const start = centre - firstWidth / 2;
+    // A lock that its count pushes below the previous column would read as that entry's.
+    const isLockDisplaced = isLockEnough(count) && start + LOCK_HALF_WIDTH < box.x;
+    const fits = getDistance(count) === 0 || width <= space - LABEL_GAP;
+    const hasLabel = fits && !isLockDisplaced && index !== talliedIndex;
+    if (hasLabel && reserve(centre - width / 2 - gap, width + gap)) {
+      if (isLocked) addLock(start + LOCK_HALF_WIDTH);
+      inside.push(captionAt(start + lockWidth, y, first, isLocked ? { ink: 'text', isStrong: true } : {}));
+      if (second !== '') inside.push(captionAt(centre, y + CAPTION_LINE_HEIGHT - 3, second, { anchor: 'middle' }));
+    } else if (isLocked && reserve(middle - LOCK_HALF_WIDTH, 2 * LOCK_HALF_WIDTH)) addLock(middle);
+
+    const labels = Array.from({ length: lastIndex - index + 1 }, (_, nth) =>
+      text.table.stored(index + nth, term, whole, isLocked),
+    );
+    const attributes = {
+      role: 'img',
+      'aria-label': labels.join(text.common.signs.saying),
+      'data-index': index,
+    };
+    const also = count.isOlderTerm ? 'olderTerm' : undefined;
+    const meaning: Meaning = { kind: 'storedCount', also, index: lastIndex, term, value: whole };
+    return groupAt({ x: 0, y: 0 }, inside, { key: `count ${index}`, className: 'stored-count', attributes, meaning });
+  });
+
+  const headWidth = estimateTextWidth(text.table.storedBy, FontSize.caption) + 8;
+  const showsCount = marks.some((mark) => mark.kind === 'group' && mark.marks.some(({ kind }) => kind === 'text'));
+  const hasHead = showsCount && grid.left >= headWidth && reserve(grid.left - headWidth, headWidth - 6);
+  const head = hasHead
+    ? [captionAt(grid.left - 6, y, text.table.storedBy, { anchor: 'end', meaning: inGeneral('storedCount') })]
+    : [];
+  return [alignWith('logStart', head), alignWith('entries', marks)];
+}

@@ -1,0 +1,435 @@
+import { clamp } from '../../base/clamp.ts';
+import type { TableColumn } from '../../scenario/types.ts';
+import { FontSize } from '../layout/font-size.ts';
+import type { Box, Size } from '../layout/point.ts';
+
+const MIN_ROW_HEIGHT = 12;
+/** Lines below the table get only the space that rows of this height leave. */
+const ROOMY_ROW_HEIGHT = 29;
+const FIXED_ROOMY_ROW_HEIGHT = 35;
+/** The second line of a tally's heading is worth rows as low as this. */
+const TALLY_ROW_HEIGHT = 24;
+/** A tally's count and result together are this much higher than the line of counts. */
+const TALLY_FOOTER_EXTRA = 6;
+/** Cells that need not leave space for later entries may be this wide. */
+const MAX_FIXED_COLUMN_WIDTH = 110;
+/** A column of this width fits `x=1` below its term. */
+const SHORT_COMMAND_WIDTH = 30;
+/** Without logs, each of the other columns gets up to this much of their width. */
+const MAX_COLUMN_SPREAD = 44;
+/** In a scene, lower cells would rather have the width for one line than the columns that the ring repeats. */
+const ROOMY_TWO_LINE_CELL_HEIGHT = 32;
+const TALL_HEADER_HEIGHT = 36;
+const TWO_LINE_HEADER_HEIGHT = 32;
+const HEADER_HEIGHT = 18;
+const WIDE_TABLE_WIDTH = 560;
+const MIN_LOG_WIDTH = 45;
+const MIN_LOG_WIDTH_BESIDE_REQUESTED = 90;
+export const MAX_UNFOLDED_ENTRIES = 16;
+const PREFERRED_VISIBLE_ENTRIES = 6;
+/** The length of `x=1`. */
+const SHORT_COMMAND_LETTERS = 3;
+const TIGHT_CELL_PADDING = 12;
+const TWO_LINE_CELL_PADDING = 9;
+const TERM_CELL_SLACK = 6;
+const WIDE_COLUMN_WIDTH = 50;
+const WIDE_CELL_GAP = 6;
+const CELL_GAP = 3;
+
+/** The width of a digit or command letter at the smallest font size. */
+export const MONO_LETTER_WIDTH = 7.2;
+/** The height of a caption line below the table. */
+export const CAPTION_LINE_HEIGHT = 18;
+/** The height of the line of counts below the logs. */
+export const COUNT_LINE_HEIGHT = 24;
+/** A cell of at least this height fits the command below the term. */
+export const MIN_TWO_LINE_CELL_HEIGHT = 26;
+/** The space around and between a term and a command that share a line. */
+export const ONE_LINE_CELL_PADDING = 18;
+/** A column of at least this width fits a lock and a count such as "3 of 5". */
+const COUNT_WIDTH = 56;
+const MAX_ROW_HEIGHT = 50;
+export const TALLY_COLUMN_WIDTH = 68;
+
+/** The column count grows in these steps, so that cells do not move with every new entry. */
+const COLUMN_COUNT_STEPS = [3, 4, 6, 8, 12, 16];
+/** Optional columns are dropped if they would leave space for fewer entries than this. */
+export const MIN_VISIBLE_ENTRIES = 4;
+
+/** Unless this many entries fit with their commands, a long log gets narrow cells. */
+const MIN_ENTRIES_WITH_COMMANDS = 8;
+
+/** A table narrower than this uses lower rows, and short headings and captions. */
+export const NARROW_TABLE_WIDTH = 440;
+
+/** The columns beside the logs. The optional column `progress` stands for the last three. */
+export type SideColumn =
+  | Exclude<TableColumn, 'progress'>
+  | 'name'
+  | 'commitIndex'
+  | 'tallies'
+  | 'nextIndex'
+  | 'matchIndex'
+  | 'flow';
+
+export interface ColumnPlacement {
+  /** The side of the logs on which the column stands. */
+  readonly side: 'left' | 'right';
+  /** When space is short, the column with the lowest priority is dropped first. `Infinity` is never dropped. */
+  readonly priority: number;
+  /** Whether the cluster picture shows the value too. Of the requested columns, these are dropped first. */
+  readonly isInCluster: boolean;
+}
+
+export interface MeasuredColumn extends ColumnPlacement {
+  readonly id: SideColumn;
+  readonly width: number;
+  /** The width before any value has grown, if that differs. */
+  readonly baseWidth?: number;
+  /** Whether a scene or the viewer has asked for the column. It then stays as long as any entries fit beside it. */
+  readonly isRequested: boolean;
+}
+
+/** What the table must have space for. */
+export interface LogGridRequirements {
+  readonly rows: number;
+  readonly lastIndex: number;
+  /**
+   * The last index that can get a column. In a frame of an exported animation it can be less than `lastIndex`, which
+   * reserves space for later frames.
+   */
+  readonly endIndex: number;
+  /** The index to keep visible when not all of them fit. */
+  readonly anchor: number;
+  /** The first index at which two logs have different entries. The entries from there on are folded last. */
+  readonly conflictIndex: number | null;
+  /** The first visible index, if the user has scrolled there. */
+  readonly from: number | null;
+  /**
+   * If true, cells omit their commands to make all entries fit rather than collapse any, because accompanying text may
+   * refer to any index.
+   */
+  readonly isWhole: boolean;
+  /** If true, the logs will not grow beyond `lastIndex`, so they get no spare columns, and none if they are empty. */
+  readonly isFixed: boolean;
+  readonly digits: number;
+  readonly letters: number;
+  /** A cell is worth its width if it fits this many letters. Longer commands are left out if space is short. */
+  readonly minLetters: number;
+  /** Whether the header needs a second line, which names the leader above its nextIndex and matchIndex. */
+  readonly hasProgress: boolean;
+  /** Whether a scene has tallies, whose headings and results get a second line if the rows can spare it. */
+  readonly hasTallies: boolean;
+  /** If false, the line of counts is given up when the rows need its height. */
+  readonly needsCountLine: boolean;
+  readonly maxCaptionLines: number;
+  /** Returns the candidate columns from left to right, with their widths at a font size. */
+  readonly measureColumns: (fontSize: number) => readonly MeasuredColumn[];
+  readonly addTallies: (columns: readonly MeasuredColumn[]) => readonly MeasuredColumn[];
+}
+
+/**
+ * The geometry of the server table. Rows are servers. Indexes `first` to `last` have a column each, between `left` and
+ * `right`; the rest are collapsed.
+ */
+export interface LogGrid {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+  /** The size of the whole table, including the lines below the rows. */
+  readonly width: number;
+  readonly height: number;
+  readonly first: number;
+  readonly last: number;
+  readonly columnWidth: number;
+  readonly foldWidth: number;
+  readonly rowHeight: number;
+  readonly cellHeight: number;
+  readonly fontSize: number;
+  readonly hasCountLine: boolean;
+  /** The number of caption lines that fit below the counts. */
+  readonly notes: number;
+  readonly sideColumns: readonly { readonly id: SideColumn; readonly x: number; readonly width: number }[];
+}
+
+export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirements): LogGrid {
+  const vertical = layOutRows(width, height, needs);
+  const cells = getCellWidths(vertical.cellHeight, needs);
+
+  const getSpaceBeside = (some: readonly MeasuredColumn[]): number =>
+    some.reduce((space, column) => space - column.width, width - 2);
+  const candidates = needs.measureColumns(vertical.fontSize);
+  let shown = isOpenEnded(needs)
+    ? pickSteadyColumns(candidates, getSpaceBeside, cells, needs)
+    : pickSideColumns(needs.addTallies(candidates), getSpaceBeside, cells, needs);
+  if (needs.isFixed && needs.lastIndex === 0) {
+    const spread = clamp(getSpaceBeside(shown) / shown.length, 0, MAX_COLUMN_SPREAD);
+    shown = shown.map((column) => (column.id === 'name' ? column : { ...column, width: column.width + spread }));
+  }
+  const { used, ...columns } = layOutIndexColumns(Math.max(MIN_LOG_WIDTH, getSpaceBeside(shown)), cells, needs);
+
+  const sumWidths = (some: readonly MeasuredColumn[]): number => some.reduce((sum, column) => sum + column.width, 0);
+  const left = sumWidths(shown.filter(({ side }) => side === 'left'));
+  const sideColumns = shown.map((column, nth) => ({
+    id: column.id,
+    x: sumWidths(shown.slice(0, nth)) + (column.side === 'left' ? 0 : used),
+    width: column.width,
+  }));
+  return { ...vertical, ...columns, left, right: left + used, width: sumWidths(shown) + used, sideColumns };
+}
+
+/** Whether the table follows a run whose logs and values may grow in any way, as in free play. */
+function isOpenEnded({ isFixed, isWhole }: LogGridRequirements): boolean {
+  return !isFixed && !isWhole;
+}
+
+function layOutRows(
+  width: number,
+  height: number,
+  { rows, hasProgress, hasTallies, needsCountLine, maxCaptionLines, isFixed, lastIndex }: LogGridRequirements,
+) {
+  const fitsTwoLines = height >= TWO_LINE_HEADER_HEIGHT + rows * MIN_ROW_HEIGHT + COUNT_LINE_HEIGHT;
+  const sparesTwoLines = height >= TWO_LINE_HEADER_HEIGHT + rows * TALLY_ROW_HEIGHT + COUNT_LINE_HEIGHT;
+  const lowHeader =
+    (hasProgress && fitsTwoLines) || (hasTallies && sparesTwoLines) ? TWO_LINE_HEADER_HEIGHT : HEADER_HEIGHT;
+  const top = !isFixed && height >= rows * 30 + 100 ? TALL_HEADER_HEIGHT : lowHeader;
+  const hasCountLine = needsCountLine || height >= top + rows * ROOMY_ROW_HEIGHT + COUNT_LINE_HEIGHT;
+  const footerHeight = (hasCountLine ? COUNT_LINE_HEIGHT : 3) + (hasTallies ? TALLY_FOOTER_EXTRA : 0);
+
+  const space = height - top - footerHeight;
+  const roomyRowHeight = isFixed && !hasTallies ? FIXED_ROOMY_ROW_HEIGHT : ROOMY_ROW_HEIGHT;
+  const spareLines = Math.floor((space - rows * roomyRowHeight) / CAPTION_LINE_HEIGHT);
+  const notes = isFixed && lastIndex === 0 && !hasTallies ? 0 : clamp(spareLines, 0, maxCaptionLines);
+  const maxRowHeight = width < NARROW_TABLE_WIDTH ? MAX_ROW_HEIGHT - 10 : MAX_ROW_HEIGHT;
+  const rowHeight = clamp((space - notes * CAPTION_LINE_HEIGHT) / rows, MIN_ROW_HEIGHT, maxRowHeight);
+  const gap = Math.min(rowHeight * 0.18, Math.max(1, (rowHeight - 14) * 0.6));
+
+  const bottom = top + rows * rowHeight;
+  return {
+    top,
+    bottom,
+    hasCountLine,
+    height: bottom + footerHeight + notes * CAPTION_LINE_HEIGHT,
+    rowHeight,
+    cellHeight: Math.floor(rowHeight - gap),
+    fontSize: Math.floor(
+      clamp(rowHeight * 0.55, FontSize.caption, width < WIDE_TABLE_WIDTH ? FontSize.label : FontSize.name),
+    ),
+    notes,
+  };
+}
+
+/** The column widths that show a cell's whole command, at least a short command, or only its term. */
+interface CellWidths {
+  readonly full: number;
+  readonly compact: number;
+  /** Like `compact`, but without padding or space for a count. */
+  readonly tight: number;
+  readonly termOnly: number;
+  /** Returns the least width that shows a command of this length. */
+  readonly fitCommand: (letters: number) => number;
+}
+
+function getCellWidths(cellHeight: number, { digits, letters, minLetters, isFixed }: LogGridRequirements): CellWidths {
+  const inOneLine = (count: number): number => (digits + count) * MONO_LETTER_WIDTH + ONE_LINE_CELL_PADDING;
+  const hasTwoLines = cellHeight >= MIN_TWO_LINE_CELL_HEIGHT;
+  const getWidth = (count: number): number =>
+    Math.max(COUNT_WIDTH, hasTwoLines ? count * MONO_LETTER_WIDTH + TWO_LINE_CELL_PADDING : inOneLine(count));
+  return {
+    full: getWidth(letters),
+    compact:
+      isFixed && cellHeight < ROOMY_TWO_LINE_CELL_HEIGHT
+        ? Math.max(COUNT_WIDTH, inOneLine(letters) + WIDE_CELL_GAP)
+        : getWidth(minLetters),
+    tight: (digits + minLetters) * MONO_LETTER_WIDTH + TIGHT_CELL_PADDING,
+    termOnly: digits * MONO_LETTER_WIDTH + 11,
+    fitCommand: (count) => {
+      const textWidth = (hasTwoLines ? count : digits + count) * MONO_LETTER_WIDTH;
+      const width = textWidth + (hasTwoLines ? TIGHT_CELL_PADDING / 2 : TIGHT_CELL_PADDING);
+      return width < WIDE_COLUMN_WIDTH ? width : width + WIDE_CELL_GAP - CELL_GAP;
+    },
+  };
+}
+
+function getFoldWidth(lastIndex: number): number {
+  return (String(lastIndex).length + 2) * MONO_LETTER_WIDTH + 8;
+}
+
+/** Returns the width below which logs of this many entries push out even a column that was asked for. */
+export function getMinLogWidth(entries: number): number {
+  return Math.min(MIN_LOG_WIDTH_BESIDE_REQUESTED, entries * MIN_LOG_WIDTH);
+}
+
+/** Drops columns until the logs fit: first those that nobody asked for, then, if it cannot be helped, the others. */
+function pickSideColumns(
+  candidates: readonly MeasuredColumn[],
+  getSpaceBeside: (columns: readonly MeasuredColumn[]) => number,
+  { full, compact, tight, termOnly }: CellWidths,
+  { lastIndex, isWhole, isFixed }: LogGridRequirements,
+): readonly MeasuredColumn[] {
+  const isAllShown = isWhole && lastIndex <= MAX_UNFOLDED_ENTRIES;
+  const entries = Math.max(
+    isFixed ? 0 : MIN_VISIBLE_ENTRIES,
+    isAllShown ? lastIndex : Math.min(lastIndex, PREFERRED_VISIBLE_ENTRIES),
+  );
+
+  const droppable = candidates.filter(({ priority }) => priority < Infinity).sort((a, b) => a.priority - b.priority);
+  const optional = droppable.filter(({ isRequested }) => !isRequested);
+  const requested = droppable.filter(({ isRequested }) => isRequested);
+  requested.sort((a, b) => Number(b.isInCluster) - Number(a.isInCluster));
+  const bestSpace = getSpaceBeside(candidates.filter((column) => !optional.includes(column)));
+
+  // If the commands do not fit in any case, the role and the term need not give way to them.
+  const minCommandWidth = isFixed ? SHORT_COMMAND_WIDTH : Math.min(tight, compact);
+  const cellWidth = isAllShown && bestSpace < lastIndex * minCommandWidth ? termOnly + TERM_CELL_SLACK : compact;
+  const foldedSpace = 2 * getFoldWidth(lastIndex) + 3 * termOnly;
+  const getWantedSpace = ({ isRequested, isInCluster }: MeasuredColumn): number => {
+    if (entries === 0) return 0;
+    if (!isRequested) return Math.max(MIN_LOG_WIDTH_BESIDE_REQUESTED, entries * (isInCluster ? cellWidth : full));
+    const isUnfolded = isAllShown || lastIndex <= MIN_VISIBLE_ENTRIES;
+    return Math.max(getMinLogWidth(entries), isUnfolded ? lastIndex * termOnly : foldedSpace);
+  };
+
+  let shown = candidates;
+  for (const column of [...optional, ...requested]) {
+    if (getSpaceBeside(shown) < getWantedSpace(column)) shown = shown.filter((other) => other !== column);
+  }
+  return shown;
+}
+
+/**
+ * Picks columns that give way only to entries. A longer state or a further tally makes the cells narrower instead, as
+ * long as they keep their commands. Beyond that, the state is cut short.
+ */
+function pickSteadyColumns(
+  candidates: readonly MeasuredColumn[],
+  getSpaceBeside: (columns: readonly MeasuredColumn[]) => number,
+  cells: CellWidths,
+  needs: LogGridRequirements,
+): readonly MeasuredColumn[] {
+  // Empty slots need no space for a long command.
+  const usedShare = Math.min(1, needs.lastIndex / MIN_VISIBLE_ENTRIES);
+  const perSlot = (width: number): number => Math.max(COUNT_WIDTH, usedShare * width);
+  const roomy = { ...cells, full: perSlot(cells.full), compact: perSlot(cells.compact) };
+  const atBase = candidates.map((column) => ({ ...column, width: getBaseWidth(column) }));
+  const picked = pickSideColumns(atBase, getSpaceBeside, roomy, needs);
+
+  const entries = clamp(needs.lastIndex, MIN_VISIBLE_ENTRIES, MAX_UNFOLDED_ENTRIES);
+  const cellWidth = Math.max(cells.tight, cells.fitCommand(needs.letters));
+  const slack = Math.max(0, Math.floor(getSpaceBeside(picked) - entries * cellWidth));
+  const grown = candidates.flatMap((column) => {
+    const base = picked.find(({ id }) => id === column.id);
+    if (base === undefined) return [];
+    return column.id === 'state' ? { ...column, width: clamp(column.width, base.width, base.width + slack) } : column;
+  });
+
+  const narrow = {
+    ...cells,
+    full: usedShare * cells.fitCommand(needs.letters),
+    compact: usedShare * cells.fitCommand(needs.minLetters),
+  };
+  return pickSideColumns(needs.addTallies(grown), getSpaceBeside, narrow, needs);
+}
+
+/** A tally takes the place of the state, which is therefore at least as wide. */
+function getBaseWidth({ id, width, baseWidth = width, isRequested }: MeasuredColumn): number {
+  if (isRequested) return width;
+  return id === 'state' ? Math.max(baseWidth, TALLY_COLUMN_WIDTH) : baseWidth;
+}
+
+/** Returns the number of columns for a log that outgrows cells of full width. Spare ones never cost a command. */
+function countNarrowColumns(
+  available: number,
+  { fitCommand, termOnly }: CellWidths,
+  { lastIndex, letters }: LogGridRequirements,
+): number {
+  const hasCommands = lastIndex * fitCommand(SHORT_COMMAND_LETTERS) <= available;
+  const capacity = Math.floor(available / (hasCommands ? fitCommand(letters) + CELL_GAP : termOnly));
+  const round = COLUMN_COUNT_STEPS.find((count) => count >= lastIndex) ?? capacity;
+  return Math.max(lastIndex, Math.min(round, capacity));
+}
+
+/** Chooses the column width and the indexes that get a column. `used` is their total width, with the folds. */
+function layOutIndexColumns(available: number, cells: CellWidths, needs: LogGridRequirements) {
+  const { full, compact, termOnly } = cells;
+  const { lastIndex, endIndex, anchor, conflictIndex, from, isWhole, isFixed } = needs;
+  const foldWidth = getFoldWidth(lastIndex);
+  const maxWidth = Math.max(isFixed ? MAX_FIXED_COLUMN_WIDTH : 76, full + 24);
+  const differing = conflictIndex === null ? 0 : lastIndex - conflictIndex + 2;
+
+  // A scene's text may refer to any index, and a conflict is about terms. Elsewhere the newest commands say more.
+  const prefersTerms = isFixed || conflictIndex !== null || (isWhole && lastIndex <= MAX_UNFOLDED_ENTRIES);
+  const isNarrow = available - foldWidth < MIN_ENTRIES_WITH_COMMANDS * compact;
+  const dropsCommands = isNarrow && prefersTerms;
+  const mustAllShow =
+    (isWhole && prefersTerms) || dropsCommands || lastIndex <= MIN_VISIBLE_ENTRIES || differing >= lastIndex;
+  const narrowWidth = prefersTerms ? termOnly + TERM_CELL_SLACK : cells.fitCommand(needs.letters) + CELL_GAP;
+  const minWidth = isNarrow ? narrowWidth : compact;
+
+  if (lastIndex * (mustAllShow ? termOnly : minWidth) <= available) {
+    const fitting = Math.floor(available / full);
+    // A spare column would come and go with the width of the state.
+    const minCount = isOpenEnded(needs) ? lastIndex : lastIndex + 1;
+    const round = COLUMN_COUNT_STEPS.find((count) => count >= minCount && count * maxWidth >= available * 0.8);
+    const needed = isOpenEnded(needs) && lastIndex > fitting ? countNarrowColumns(available, cells, needs) : lastIndex;
+    const last = isFixed ? lastIndex : Math.max(1, needed, Math.min(round ?? fitting, fitting));
+    const columnWidth = Math.min(maxWidth, available / last);
+    return { first: 1, last, columnWidth, foldWidth, used: last * columnWidth };
+  }
+
+  const placeRange = (folds: number) => {
+    const space = available - folds * foldWidth;
+    const count = Math.max(
+      2,
+      Math.floor(space / (dropsCommands ? minWidth : full)),
+      Math.min(Math.max(3, differing), Math.floor(space / termOnly)),
+    );
+    const showsAllDiffering = conflictIndex !== null && differing <= count && anchor > lastIndex - count;
+    const start = from ?? (showsAllDiffering ? lastIndex : anchor - Math.floor((count - 1) / 3));
+    return { first: clamp(start, 1, endIndex - count + 1), count };
+  };
+
+  // A range that reaches the end of the logs needs no fold behind it. A scrolled range keeps its length.
+  const atEnd = placeRange(1);
+  const { first, count } = from === null && atEnd.first + atEnd.count > endIndex ? atEnd : placeRange(2);
+  const last = first + count - 1;
+  const folds = Number(first > 1) + Number(last < endIndex);
+  return { first, last, columnWidth: (available - folds * foldWidth) / count, foldWidth, used: available };
+}
+
+/** Returns the right edge of an index's column, or of the collapsed range that contains it. */
+export function getColumnEndX({ left, first, last, columnWidth, foldWidth }: LogGrid, index: number): number {
+  if (index <= 0) return left;
+  const columns = Math.max(0, Math.min(last, index) - first + 1);
+  return left + (first > 1 ? foldWidth : 0) + columns * columnWidth + (index > last ? foldWidth : 0);
+}
+
+/** Returns the box of an index in a row, or of the collapsed range that contains it. */
+export function getLogCellBox(grid: LogGrid, row: number, index: number): Box {
+  const { top, first, last, rowHeight, cellHeight, columnWidth, foldWidth } = grid;
+  const width = index < first || index > last ? foldWidth : columnWidth;
+  const gap = columnWidth >= WIDE_COLUMN_WIDTH ? WIDE_CELL_GAP : CELL_GAP;
+  const y = top + row * rowHeight + (rowHeight - cellHeight) / 2;
+  return { x: getColumnEndX(grid, index) - width + gap / 2, y, width: width - gap, height: cellHeight };
+}
+
+/**
+ * Returns the indexes whose column headers fit without overlap: all of them, or every nth, aligned to include `pinned`.
+ */
+export function pickLabelledIndexes(
+  indexes: readonly number[],
+  columnWidth: number,
+  pinned: number,
+): readonly number[] {
+  const every = Math.ceil((String(indexes.at(-1)).length * MONO_LETTER_WIDTH + 4) / columnWidth);
+  return indexes.filter((index) => (index - pinned) % every === 0);
+}
+
+export function getRowMiddleY({ top, rowHeight }: LogGrid, row: number): number {
+  return top + (row + 0.5) * rowHeight;
+}
+
+export function hasTwoLineHeader({ top }: LogGrid): boolean {
+  return top >= TWO_LINE_HEADER_HEIGHT;
+}

@@ -1,0 +1,107 @@
+import { clamp } from '../../base/clamp.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import type { FigureInput } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { type Box, boxAround, type Point } from '../layout/point.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { type FigureMark, labelAt } from '../marks/mark.ts';
+import { isCommandBelowTerm } from './entry-cell.ts';
+import type { LogCell } from './log-cell.ts';
+import type { LogComparison } from './log-facts.ts';
+import { COUNT_LINE_HEIGHT, getLogCellBox, type LogGrid } from './log-grid.ts';
+
+/** Writes the relation that decided an event, such as "term 2 < 3", at the cells that were compared. */
+
+export interface PlacedRelation {
+  readonly box: Box;
+  readonly marks: readonly FigureMark[];
+  /** Whether it stands in the line of counts, which must give way to it. */
+  readonly isBelowLogs: boolean;
+}
+
+interface Row {
+  readonly address: Address;
+  readonly cells: readonly LogCell[];
+}
+
+const PADDING = 10;
+const HEIGHT = 19;
+/** A relation of this height fits between the words of two rows, if those are at least this far apart. */
+const BETWEEN_ROWS = { height: 14, minRowHeight: 24 };
+
+const TWO_LINES = { lineHeight: 12, padding: 6, minRowHeight: 24 };
+
+/** Without its noun, "3 > 2" could be about terms or about indexes. */
+function drawInTwoLines(lines: readonly [noun: string, relation: string], cell: Box): PlacedRelation {
+  const { lineHeight, padding } = TWO_LINES;
+  const width = Math.max(...lines.map((line) => estimateTextWidth(line, FontSize.caption))) + padding;
+  const middle = { x: cell.x + width / 2, y: cell.y + cell.height / 2 };
+  const box = boxAround(middle, { width: width / 2, height: lineHeight + 1 });
+  const labels = lines.map((line, nth) =>
+    labelAt({ x: middle.x, y: middle.y + (nth - 0.5) * lineHeight }, line, FontSize.caption, {
+      ink: 'paper',
+      className: 'log-relation',
+    }),
+  );
+  return { box, isBelowLogs: false, marks: [{ kind: 'rect', ...box, radius: 5, fill: 'accent-text' }, ...labels] };
+}
+
+function hasTwoLines(cell: LogCell): boolean {
+  return cell.replacedTerm !== undefined || (cell.command !== '' && isCommandBelowTerm(cell));
+}
+
+/**
+ * Places the relation at the first position that fits: in the empty cells to the right of either entry, on the edge of
+ * the deciding server's cell, or below that cell's column.
+ */
+export function placeRelation(
+  { own, theirs, relations, isRoutine }: LogComparison,
+  grid: LogGrid,
+  rows: readonly Row[],
+  focused: readonly { readonly index: number }[],
+  { name, text }: Pick<FigureInput, 'name' | 'text'>,
+): PlacedRelation | null {
+  const [longest] = relations;
+  if (longest === undefined || (isRoutine && !focused.some(({ index }) => index === own.index))) return null;
+
+  const measure = (relation: string): number => estimateTextWidth(relation, grid.fontSize) + PADDING;
+  const draw = (relation: string, middle: Point, isBelowLogs: boolean, height = HEIGHT): PlacedRelation => {
+    const box = boxAround(middle, { width: measure(relation) / 2, height: Math.min(height, grid.rowHeight) / 2 });
+    const label = labelAt(middle, relation, Math.min(grid.fontSize, height - 2), {
+      ink: 'paper',
+      className: 'log-relation',
+    });
+    return { box, isBelowLogs, marks: [{ kind: 'rect', ...box, radius: box.height / 2, fill: 'accent-text' }, label] };
+  };
+
+  const fitsBetweenRows =
+    grid.rowHeight >= BETWEEN_ROWS.minRowHeight && !rows.some(({ cells }) => cells.some(hasTwoLines));
+  const isAtBoth = fitsBetweenRows && Math.abs(own.address - theirs.address) === 1;
+
+  for (const { address, index } of [own, theirs]) {
+    const next = rows.find((row) => row.address === address)?.cells.find((cell) => cell.index === index + 1);
+    if (next?.term !== 0) continue;
+    // The empty slot beside the other log's entry is the evidence.
+    if (fitsBetweenRows && next.index === own.index) continue;
+
+    const relation = relations.find((each) => next.x + measure(each) <= grid.right);
+    if (relation !== undefined && relation !== longest && grid.rowHeight >= TWO_LINES.minRowHeight)
+      return drawInTwoLines([longest.replace(relation, '').trim(), relation], next);
+    if (relation !== undefined)
+      return draw(relation, { x: next.x + measure(relation) / 2, y: next.y + next.height / 2 }, false);
+  }
+
+  if (own.index < grid.first || own.index > grid.last) return null;
+  const column = getLogCellBox(grid, 0, own.index);
+  // Beside a third server's row, it would be read as that server's. A routine one holds for both logs alike.
+  const words = isAtBoth || isRoutine ? longest : name(theirs.address) + text.common.signs.colon + longest;
+  const half = measure(words) / 2;
+  const x = clamp(column.x + column.width / 2, half, grid.right - half);
+
+  if (fitsBetweenRows) {
+    // The edge that faces the other entry.
+    const row = rows.findIndex(({ address }) => address === own.address) + Number(theirs.address > own.address);
+    return draw(words, { x, y: grid.top + row * grid.rowHeight }, false, BETWEEN_ROWS.height);
+  }
+  return grid.hasCountLine ? draw(words, { x, y: grid.bottom + COUNT_LINE_HEIGHT - HEIGHT / 2 }, true) : null;
+}

@@ -1,0 +1,133 @@
+import { machineFromSnapshotData } from '../../engine/cluster/machine.ts';
+import type { Log } from '../../raft/log.ts';
+import type { Server } from '../../raft/server.ts';
+import type { Messages } from '../../texts/index.ts';
+import { captionAt } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import type { Box, Size } from '../layout/point.ts';
+import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
+import { type FigureMark, type GroupMark, groupAt, withMeaning } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { formatStateMachine } from './log-facts.ts';
+import { getColumnEndX, getLogCellBox, getRowMiddleY, type LogGrid } from './log-grid.ts';
+
+const MIN_HATCHED_SHARE = 0.3;
+const CARD_TITLE_HEIGHT = 14;
+
+/** Draws the slot for an index at which a log has no entry. */
+export function drawEmptyLogCell({ width, height }: Size): FigureMark[] {
+  return [{ kind: 'rect', x: 0, y: 0, width, height, radius: Math.min(4, height / 5), fill: 'region' }];
+}
+
+/**
+ * Draws cards for entries without cells: the snapshot, and the collapsed entries before and after the visible range.
+ */
+export function drawLogSummaryCards(
+  grid: LogGrid,
+  row: number,
+  { log, snapshot }: Server,
+  text: Messages,
+): FigureMark[] {
+  const { baseIndex, lastIndex } = log;
+  const folded = Math.min(grid.first - 1, lastIndex);
+  const start = getLogCellBox(grid, row, 1);
+  const after = lastIndex > Math.max(grid.last, baseIndex) && baseIndex <= grid.last;
+  const marks = after ? drawFoldedEntries(getLogCellBox(grid, row, lastIndex), `+${lastIndex - grid.last}`) : [];
+  if (folded > baseIndex) {
+    // The snapshot's share of the collapsed entries is hatched.
+    const share = baseIndex === 0 ? 0 : Math.max(MIN_HATCHED_SHARE, baseIndex / folded);
+    return [...marks, ...drawFoldedEntries(start, text.logs.folded(folded), share)];
+  }
+  if (baseIndex === 0) return marks;
+
+  const end = getLogCellBox(grid, row, baseIndex);
+  const contents = snapshot === null ? '' : formatStateMachine(machineFromSnapshotData(snapshot.data));
+  return [...marks, drawSnapshotCard({ ...start, width: end.x + end.width - start.x }, log, contents, text)];
+}
+
+export function drawFoldedEntries(box: Box, title: string, hatchedShare = 0): FigureMark[] {
+  return withMeaning({ kind: 'foldedEntries' }, drawCard(box, [title], hatchedShare));
+}
+
+/** Where space is short, the card keeps the last index and term rather than the contents. */
+export function drawSnapshotCard(
+  box: Box,
+  { baseIndex, baseTerm }: Pick<Log, 'baseIndex' | 'baseTerm'>,
+  contents: string,
+  { logs, common, cluster }: Messages,
+): FigureMark {
+  const titles = [logs.snapshot(baseIndex, baseTerm), logs.snapshotMedium(baseIndex, baseTerm)];
+  if (contents !== '') titles.unshift(...titles.map((title) => title + common.signs.colon + contents));
+
+  const short = logs.snapshotShort(baseIndex);
+  const marks = drawCard(box, [...titles, `${short}\n${cluster.term(baseTerm)}`, short, String(baseIndex)], 1);
+  return groupAt({ x: 0, y: 0 }, marks, {
+    meaning: { kind: 'snapshot', index: baseIndex },
+    className: 'snapshot-card',
+    attributes: { role: 'img', 'aria-label': titles[0] },
+  });
+}
+
+/** Draws a card in place of a log that an open question asks about. */
+export function drawHiddenLog(grid: LogGrid, row: number): FigureMark[] {
+  const start = getLogCellBox(grid, row, 1);
+  const end = getLogCellBox(grid, row, grid.last);
+  return withMeaning({ kind: 'hidden' }, drawCard({ ...start, width: end.x + end.width - start.x }, ['?']));
+}
+
+function measureTitle(lines: readonly string[]): number {
+  return Math.max(0, ...lines.map((line) => estimateMaxTextWidth(line, FontSize.caption)));
+}
+
+/** Draws a card labelled with the first title that fits. A title can have several lines. */
+function drawCard(box: Box, titles: readonly string[], hatchedShare = 0): FigureMark[] {
+  const maxLines = Math.max(1, box.height / CARD_TITLE_HEIGHT);
+  const fits = (title: readonly string[]): boolean => title.length <= maxLines && measureTitle(title) <= box.width;
+  const lines = titles.map((title) => title.split('\n')).find(fits) ?? [''];
+
+  const width = Math.min(box.width - 2, measureTitle(lines) + 4);
+  const height = lines.length * CARD_TITLE_HEIGHT;
+  const x = box.x + box.width / 2;
+  const y = box.y + (box.height - height) / 2;
+  const frame: FigureMark = { kind: 'rect', ...box, radius: 4, stroke: 'line-strong' };
+  const words = lines.map((line, nth) => captionAt(x, y + (nth + 0.5) * CARD_TITLE_HEIGHT, line, { anchor: 'middle' }));
+  if (hatchedShare === 0) return [frame, ...words];
+
+  const hatching: FigureMark = { ...frame, width: hatchedShare * box.width, pattern: 'hatch' };
+  const backdrop: FigureMark = {
+    kind: 'rect',
+    x: x - width / 2,
+    y,
+    width,
+    height,
+    fill: 'paper',
+    className: 'title-backdrop',
+  };
+  return [frame, hatching, backdrop, ...words];
+}
+
+export function drawSnapshotSymbol(box: Box, title: string): FigureMark[] {
+  return drawCard(box, [title], 1);
+}
+
+export function drawCommitBarSymbol(height: number): FigureMark {
+  return { kind: 'rect', x: -1.5, y: -height / 2, width: 3, height, fill: 'text' };
+}
+
+/** Draws the bar after the last entry that a server knows to be committed. In a collapsed range, it passes behind the title. */
+export function drawCommitBar(grid: LogGrid, row: number, { id, commitIndex, log }: Server): GroupMark[] {
+  const height = Math.min(grid.rowHeight - 1, grid.cellHeight + 6);
+  const y = getRowMiddleY(grid, row);
+  const meaning: Meaning = { kind: 'commitBar', server: id, value: commitIndex };
+  const identity = { key: `commit ${id}`, className: 'commit-bar', meaning };
+  const endX = getColumnEndX(grid, commitIndex);
+  const rangeEnd = commitIndex > grid.last ? log.lastIndex : Math.min(grid.first - 1, log.lastIndex);
+  if (commitIndex === 0 || commitIndex >= rangeEnd)
+    return [groupAt({ x: endX, y }, [drawCommitBarSymbol(height)], identity)];
+
+  const length = Math.max(2, (height - CARD_TITLE_HEIGHT) / 2);
+  const ends = [-1, 1].map((side) =>
+    groupAt({ x: 0, y: (side * (height - length)) / 2 }, [drawCommitBarSymbol(length)]),
+  );
+  return [groupAt({ x: endX - grid.foldWidth / 2, y }, ends, identity)];
+}

@@ -1,0 +1,245 @@
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import { type ClientSession, sortResponsesByLogIndex } from '../../engine/cluster/sessions.ts';
+import type { ClusterSpec } from '../../engine/cluster/types.ts';
+import type { Entry } from '../../raft/log.ts';
+import { formatCommandResult } from '../../texts/describe/events/message.ts';
+import type { SessionHistory, SkippedEntry } from '../../timeline/history/session-history.ts';
+import { captionAt, type FigureInput, horizontalLine } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { type FigureMark, withMeaning } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { drawCellSign, getSignPosition, MIN_SIGNED_CELL_WIDTH } from './cell-sign.ts';
+import type { LogRowData } from './log-facts.ts';
+import { getLogCellBox, getRowMiddleY, type LogGrid, NARROW_TABLE_WIDTH } from './log-grid.ts';
+import { describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
+
+/** Draws what sessions add to the server table: their column, the numbers of commands, and the skipped entries. */
+
+export interface SessionView extends Pick<FigureInput, 'name' | 'text' | 'hidden'> {
+  readonly spec: ClusterSpec;
+  readonly history: SessionHistory;
+}
+
+const COLUMN_WIDTHS = { narrow: 76, wide: 118, withLastUse: 176 };
+const INSET = 6;
+const LINE_HEIGHT = 14;
+const MAX_ANSWER_LETTERS = 8;
+/** A command of this length fits into a cell together with its number. */
+const SHORT_COMMAND_LETTERS = 3;
+/** Beside the column of sessions, cells are too narrow for `register`. */
+const SHORT_REGISTER_LABEL = 'reg.';
+
+export function measureSessionColumn({ raft }: ClusterSpec, tableWidth: number): number {
+  if (tableWidth < NARROW_TABLE_WIDTH) return COLUMN_WIDTHS.narrow;
+  return raft.sessionLimit > 0 ? COLUMN_WIDTHS.withLastUse : COLUMN_WIDTHS.wide;
+}
+
+/** Returns an entry's client and number, such as `C1 #2`, or null if it has none. A sole client needs no name. */
+export function formatCommandNumber({ command }: Entry, { spec, history, name }: SessionView): string | null {
+  if (command.kind === 'register') return SHORT_REGISTER_LABEL;
+  if (command.kind !== 'client') return null;
+
+  const { stamp, tag } = command;
+  const number = stamp?.sequence ?? tag?.request;
+  if (number === undefined) return null;
+
+  const label = formatCommandLabel(command);
+  if (spec.clients === 1 && label.length <= SHORT_COMMAND_LETTERS) return `${label} #${number}`;
+  const client = stamp === undefined ? tag?.client : history.clients.get(stamp.session);
+  return client === undefined ? `#${number}` : `${name(client)} #${number}`;
+}
+
+interface SessionItem {
+  /** Ever shorter. */
+  readonly forms: readonly string[];
+  readonly isExpired: boolean;
+}
+
+function nameSession(id: number, { history, name, text }: SessionView): string {
+  const client = history.clients.get(id);
+  return client === undefined ? text.memory.session(id) : name(client);
+}
+
+function listSessionForms(id: number, session: ClientSession | undefined, view: SessionView): string[] {
+  const { spec, text } = view;
+  const owner = nameSession(id, view);
+  if (session === undefined) return [owner];
+
+  const forms = [owner];
+  const last = sortResponsesByLogIndex(session.responses).at(-1);
+  if (last !== undefined) {
+    const command = `${owner} #${last.sequence}`;
+    const answer = truncateWithEllipsis(formatCommandResult(last.result, text), MAX_ANSWER_LETTERS);
+    forms.unshift(text.memory.gave(command, answer), `${command}: ${answer}`, command);
+  }
+  if (spec.raft.sessionLimit === 0) return forms;
+  return [...forms.slice(0, 3).map((form) => text.memory.lastUsed(form, session.usedIndex)), ...forms];
+}
+
+/** Lists the session that expired last, and then the open ones, the least recently used first. */
+function listSessionItems({ address, member: { machine } }: LogRowData, view: SessionView): SessionItem[] {
+  const open = [...machine.sessions.values()].sort((a, b) => a.usedIndex - b.usedIndex);
+  const items = open.map((session) => ({ forms: listSessionForms(session.id, session, view), isExpired: false }));
+
+  const expired = view.history.expired.findLast((each) => each.address === address && !machine.sessions.has(each.id));
+  if (expired !== undefined)
+    items.unshift({ forms: listSessionForms(expired.id, expired.session, view), isExpired: true });
+  return items;
+}
+
+function measure(label: string): number {
+  return estimateTextWidth(label, FontSize.caption);
+}
+
+function drawSessionLabel(x: number, y: number, label: string, isExpired: boolean): FigureMark[] {
+  if (!isExpired) return [captionAt(x, y, label, { ink: 'text' })];
+  const strike = horizontalLine(x - 1, x + measure(label), y, { stroke: 'accent', className: 'session-expired' });
+  return [strike, captionAt(x, y, label, { ink: 'accent-text' })];
+}
+
+/** Gives each session a line if the row is high enough. Otherwise they share lines, and the rest are counted. */
+function drawSessionItems(
+  items: readonly SessionItem[],
+  x: number,
+  middle: number,
+  width: number,
+  height: number,
+): FigureMark[] {
+  const maxLines = Math.max(1, Math.floor(height / LINE_HEIGHT));
+  const nameWidth = Math.max(...items.map(({ forms }) => measure(forms.at(-1) ?? ''))) + INSET;
+  const perLine = Math.min(Math.ceil(items.length / maxLines), Math.max(1, Math.floor(width / nameWidth)));
+  const places = perLine * maxLines;
+
+  const shown = items.slice(-places);
+  if (items.length > places) shown[0] = { forms: [`+${items.length - places + 1}`], isExpired: false };
+
+  const top = middle - ((Math.ceil(shown.length / perLine) - 1) * LINE_HEIGHT) / 2;
+  const placeWidth = width / perLine;
+  return shown.flatMap(({ forms, isExpired }, nth) => {
+    const label = forms.find((form) => measure(form) <= placeWidth - 2) ?? '…';
+    return drawSessionLabel(
+      x + (nth % perLine) * placeWidth,
+      top + Math.floor(nth / perLine) * LINE_HEIGHT,
+      label,
+      isExpired,
+    );
+  });
+}
+
+export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
+  const { name, text, hidden } = view;
+  const column = grid.sideColumns.find(({ id }) => id === 'sessions');
+  if (column === undefined) return { marks: [] };
+  const x = column.x + INSET;
+
+  const marks = rows.flatMap((rowData, row): FigureMark[] => {
+    const y = getRowMiddleY(grid, row);
+    if (hidden.commitment) return [captionAt(x, y, '?', { meaning: { kind: 'hidden' } })];
+    const items = listSessionItems(rowData, view);
+    if (items.length === 0) return [];
+
+    const height = grid.rowHeight - 3;
+    const frame: FigureMark = {
+      kind: 'rect',
+      x: column.x + 2,
+      y: y - height / 2,
+      width: column.width - 2,
+      height,
+      radius: 4,
+      fill: 'region',
+    };
+    const spoken = items.map(({ forms: [form = ''], isExpired }) => (isExpired ? text.memory.expired(form) : form));
+    const label = text.memory.sessionsOf(name(rowData.address), spoken.join('; '));
+    const inside = [frame, ...drawSessionItems(items, x, y, column.width - INSET, height)];
+    return withMeaning({ kind: 'sessions', server: rowData.address }, [
+      describeMarks(inside, 'column-sessions', label),
+    ]);
+  });
+  return { marks };
+}
+
+/** Points at the last use of the session that the newest entry has displaced. With a timeout, the reason may be another. */
+export function drawEviction(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
+  const { spec, history, text, hidden } = view;
+  const expired = history.expired.at(-1);
+  const row = rows.findIndex(({ address }) => address === expired?.address);
+  const member = rows[row]?.member;
+  const hasJustOpened = member?.machine.sessions.has(member.raft.lastApplied) === true;
+  if (expired === undefined || !hasJustOpened || hidden.commitment || spec.raft.sessionTimeoutMs > 0)
+    return { marks: [] };
+
+  const owner = nameSession(expired.id, view);
+  const caption = text.memory.evicted(spec.raft.sessionLimit, owner);
+  const index = expired.session?.usedIndex ?? 0;
+  if (!isIndexShown(grid, index) || index <= member.raft.log.baseIndex) return { marks: [], caption };
+
+  const { x, width } = getLogCellBox(grid, row, index);
+  const style = { anchor: 'middle', ink: 'accent-text', isStrong: true } as const;
+  const drawFoot = (y: number): FigureMark[] => [captionAt(x + width / 2, y, text.memory.lastUse(owner), style)];
+  return { marks: [outlineCells(grid, row, index)], caption, drawFoot };
+}
+
+/** Signs each entry that its server has skipped. Until a later entry is applied, it is tied to its original. */
+export function drawSkippedEntries(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
+  const { history, name, text } = view;
+  const describe = ({ address, index, originalIndex }: SkippedEntry): string =>
+    originalIndex === null
+      ? text.memory.refused(name(address), index)
+      : text.memory.repeats(name(address), index, originalIndex);
+
+  const marks: FigureMark[] = [];
+  const lastApplied = Math.max(...rows.map(({ member }) => member.raft.lastApplied));
+  let latest: SkippedEntry | undefined;
+  for (const skipped of view.hidden.commitment ? [] : history.skipped) {
+    const row = rows.findIndex(({ address }) => address === skipped.address);
+    if (!isIndexShown(grid, skipped.index) || rows[row]?.member.raft.log.entryAt(skipped.index) === undefined) continue;
+
+    const sign = drawCellSign('skipped', getSignPosition(getLogCellBox(grid, row, skipped.index)));
+    const scale = Math.min(1, grid.columnWidth / MIN_SIGNED_CELL_WIDTH);
+    const meaning: Meaning = { kind: 'skipped', server: skipped.address, index: skipped.index };
+    marks.push(describeMarks([{ ...sign, scale, meaning }], 'skipped-entry', describe(skipped)));
+    if (skipped.index === lastApplied) latest ??= skipped;
+  }
+
+  if (latest === undefined) return { marks };
+  const { address, index, originalIndex } = latest;
+  const caption = describe(latest);
+  if (originalIndex === null || !isIndexShown(grid, originalIndex)) return { marks, caption };
+
+  // The tie hangs below the last row, whose server may have run neither entry.
+  const row = rows.findIndex((each) => each.address === address);
+  const indexes = [originalIndex, index] as const;
+  const outlines = indexes.map((each) => outlineCells(grid, row, each));
+  return { marks: [...outlines, ...marks], caption, drawFoot: (y) => drawTie(grid, indexes, y, name(address), view) };
+}
+
+function drawTie(
+  grid: LogGrid,
+  indexes: readonly [number, number],
+  y: number,
+  server: string,
+  { text }: SessionView,
+): FigureMark[] {
+  const [from = 0, to = 0] = indexes.map((index) => getLogCellBox(grid, 0, index)).map(({ x, width }) => x + width / 2);
+  const top = y - LINE_HEIGHT + 2;
+  const points = [
+    { x: from, y: top },
+    { x: from, y },
+    { x: to, y },
+    { x: to, y: top },
+  ];
+  const style = { ink: 'accent-text', isStrong: true } as const;
+  const tie: FigureMark = {
+    kind: 'line',
+    points,
+    stroke: 'accent',
+    thickness: 2.2,
+    isRound: true,
+    className: 'repeat-tie',
+  };
+
+  const sameCommand = text.memory.sameCommand(server);
+  const label = measure(sameCommand) + 2 * INSET < from ? sameCommand : text.memory.ranOnce(server);
+  return [tie, captionAt(from - INSET, y - 2, label, { ...style, anchor: 'end' })];
+}

@@ -1,0 +1,115 @@
+import { at } from '../../base/assert.ts';
+import type { MatchSearch, SnapshotCatchUp } from '../../story/trail.ts';
+import type { FigureInput } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import type { Box, Point } from '../layout/point.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { type FigureMark, groupAt, labelAt, withMeaning } from '../marks/mark.ts';
+import { inGeneral, type Meaning } from '../marks/meaning.ts';
+import { drawCellSign, getSignPosition, MIN_SIGNED_CELL_WIDTH } from './cell-sign.ts';
+import { drawEntryCell } from './entry-cell.ts';
+import type { LogRowData } from './log-facts.ts';
+import { getColumnEndX, getLogCellBox, type LogGrid } from './log-grid.ts';
+import { describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
+
+/** Draws the trail in the server table: a leader's search for the match, and why a follower got a snapshot. */
+
+type Words = Pick<FigureInput, 'name' | 'text'>;
+
+/** The distance between a sign's middle and the arrows to its neighbours. */
+const ARROW_CLEARANCE = 9;
+const TAG_PADDING = 6;
+/** A snapshot's card gives up this much of its height to a strip of small cells. */
+const STRIP_HEIGHT = 15;
+
+/** The signs stand at the follower's cells. */
+export function drawSearch(
+  search: MatchSearch,
+  grid: LogGrid,
+  rows: readonly LogRowData[],
+  { name, text }: Words,
+): TableNote {
+  const { rejected, matched } = search;
+  const row = rows.findIndex(({ address }) => address === search.follower);
+  const follower = name(search.follower);
+  const indexes = [...rejected, matched ?? 0].filter((index) => isIndexShown(grid, index));
+  if (indexes.length === 0 || rejected.length === 0) return { marks: [] };
+
+  const rejections = text.trail.rejected(follower, rejected.join(text.common.signs.name));
+  const label = matched === null || matched === 0 ? rejections : text.trail.matched(rejections, matched);
+
+  const scale = Math.min(1, grid.columnWidth / MIN_SIGNED_CELL_WIDTH);
+  const points = indexes.map((index) => getSignPosition(getLogCellBox(grid, row, index)));
+  const marks = points.flatMap((point, nth) => {
+    const index = at(indexes, nth);
+    const outcome = index === matched ? 'matched' : 'rejected';
+    const meaning: Meaning = { kind: `${outcome}Index`, server: search.follower, index };
+    const arrow = withMeaning(inGeneral('rejectedIndex'), drawStepBack(points[nth - 1], point));
+    return [...arrow, { ...drawCellSign(outcome, point), scale, meaning }];
+  });
+  // Between narrow cells, the signs alone do not show which row they belong to.
+  if (scale < 1) marks.unshift(outlineCells(grid, row, Math.min(...indexes), Math.max(...indexes)));
+
+  // A single rejection leaves the line below the logs to its reason.
+  return { marks: [describeMarks(marks, 'trail-search', label)], caption: rejected.length > 1 ? label : undefined };
+}
+
+function drawStepBack(from: Point | undefined, to: Point): FigureMark[] {
+  if (from === undefined || from.x - to.x < 3 * ARROW_CLEARANCE) return [];
+  const points = [from.x - ARROW_CLEARANCE, to.x + ARROW_CLEARANCE].map((x) => ({ x, y: to.y }));
+  return [{ kind: 'line', points, hasArrow: true, stroke: 'text', thickness: 1.5 }];
+}
+
+function hasStrips({ oldLog }: SnapshotCatchUp, grid: LogGrid): boolean {
+  return grid.cellHeight >= 2 * STRIP_HEIGHT && isIndexShown(grid, oldLog.lastIndex + 1);
+}
+
+/** Returns the grid for a server's snapshot card, which is lower if a strip stands below it. */
+export function getCardGrid(catchUp: SnapshotCatchUp | undefined, grid: LogGrid, address: number): LogGrid {
+  if (catchUp === undefined || !hasStrips(catchUp, grid)) return grid;
+  if (address !== catchUp.envelope.from && address !== catchUp.envelope.to) return grid;
+  return { ...grid, top: grid.top - STRIP_HEIGHT / 2, cellHeight: grid.cellHeight - STRIP_HEIGHT };
+}
+
+/** Draws the follower's former log below its snapshot, and marks the next index in its row and in the leader's. */
+export function drawCatchUp(
+  catchUp: SnapshotCatchUp,
+  grid: LogGrid,
+  rows: readonly LogRowData[],
+  { name, text }: Words,
+): TableNote {
+  const { envelope, oldLog } = catchUp;
+  const needed = oldLog.lastIndex + 1;
+  const label = text.trail.catchUp(name(envelope.to), needed, name(envelope.from));
+  if (!hasStrips(catchUp, grid)) return { marks: [], caption: label };
+
+  const getStripBox = (server: number, index: number): Box => {
+    const cell = getLogCellBox(
+      grid,
+      rows.findIndex(({ address }) => address === server),
+      index,
+    );
+    return { ...cell, y: cell.y + cell.height - STRIP_HEIGHT + 1, height: STRIP_HEIGHT };
+  };
+  const drawTag = (server: number, word: string): FigureMark[] => {
+    const cell = getStripBox(server, needed);
+    const wide = { ...cell, width: Math.max(cell.width, estimateTextWidth(word, FontSize.caption) + TAG_PADDING) };
+    // A wide tag must not reach the entries behind the snapshot.
+    const baseIndex = rows.find(({ address }) => address === server)?.member.raft.log.baseIndex ?? needed;
+    const fits = wide.x + wide.width <= getColumnEndX(grid, baseIndex);
+    const box = fits ? wide : cell;
+    const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    return [
+      { kind: 'rect', ...box, radius: 4, fill: 'accent-text' },
+      labelAt(middle, fits ? word : String(needed), FontSize.caption, { ink: 'paper' }),
+    ];
+  };
+
+  const marks = [...drawTag(envelope.from, text.trail.deleted), ...drawTag(envelope.to, text.trail.needed)];
+  for (let index = Math.max(grid.first, oldLog.baseIndex + 1); index < needed; index++) {
+    const box = getStripBox(envelope.to, index);
+    marks.push(groupAt(box, drawEntryCell({ ...box, term: oldLog.termAt(index) ?? 0, command: '', look: 'removed' })));
+  }
+  const meaning: Meaning = { kind: 'catchUp', server: envelope.to, index: needed };
+  return { marks: withMeaning(meaning, [describeMarks(marks, 'trail-snapshot', label)]), caption: label };
+}

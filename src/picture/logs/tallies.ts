@@ -1,0 +1,288 @@
+import type { Majorities, Pair, ShownTally } from '../../analysis/majorities/types.ts';
+import type { TallyHalf } from '../../analysis/tallies/tally.ts';
+import { at } from '../../base/assert.ts';
+import { clamp } from '../../base/clamp.ts';
+import type { ServerId } from '../../raft/configuration.ts';
+import {
+  describeAssumedRestarts,
+  describePair,
+  describeTallyHeading,
+  describeTallyResult,
+} from '../../texts/describe/majorities.ts';
+import { drawSeat, drawSeatTrack, type SeatState } from '../cluster/seat.ts';
+import { captionAt, type FigureInput, horizontalLine } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { ORIGIN } from '../layout/point.ts';
+import { estimateTextWidth, truncateWithEllipsis, wrapText } from '../layout/text-metrics.ts';
+import { circleMark, type FigureMark, groupAt, type TextMark } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getRowMiddleY, hasTwoLineHeader, type LogGrid } from './log-grid.ts';
+import type { TallyDrawing, TallyLayer } from './logs.ts';
+import { MIN_TALLY_COLUMN_WIDTH } from './tally-area.ts';
+
+/** Draws the tallies of a moment as columns of seats beside the logs. */
+
+const MAX_COLUMNS = 4;
+const MAX_COLUMN_WIDTH = 84;
+const LINE_HEIGHT = 14;
+const HEADING_GAP = 2;
+const RING_GAP = 3;
+const TRACK_PADDING = 5;
+const MAX_NAME_LETTERS = 8;
+
+interface TallyOptions extends Pick<FigureInput, 'name' | 'text' | 'hidden'> {
+  /** The number of columns for which the table keeps space. */
+  readonly reserved: number;
+  /** Whether the tallies must make do with that space. */
+  readonly isLimited: boolean;
+}
+
+interface Context extends TallyOptions {
+  readonly grid: LogGrid;
+  readonly pair: Pair | null;
+  readonly columnWidth: number;
+  readonly radius: number;
+}
+
+/** The column of a tally, or of one of its halves. `x` is its middle. */
+interface Column extends TallyHalf {
+  readonly tally: ShownTally;
+  readonly x: number;
+}
+
+function countColumns(tallies: readonly ShownTally[]): number {
+  return tallies.reduce((sum, { halves }) => sum + halves.length, 0);
+}
+
+export function countTallyColumns({ tallies }: Majorities): number {
+  return Math.min(MAX_COLUMNS, countColumns(tallies));
+}
+
+export function createTallyLayer(majorities: Majorities, options: TallyOptions): TallyLayer {
+  const { reserved, isLimited } = options;
+  const fitting = fitTallies(majorities, isLimited ? reserved : MAX_COLUMNS);
+  const minimum = fitting.tallies.at(-1)?.halves.length ?? 1;
+  return {
+    shown: countColumns(fitting.tallies),
+    reserved,
+    minimum,
+    draw: (grid) => drawTallies(fitting, grid, options),
+  };
+}
+
+/** Where not all fit, the subject's election stays, then a winner's, and then the election of a pair. */
+function fitTallies(majorities: Majorities, maxColumns: number): Majorities {
+  const { tallies, candidate } = majorities;
+  if (countColumns(tallies) <= maxColumns) return majorities;
+
+  const others = tallies.filter(({ server, of }) => server !== candidate || of === 'copies');
+  const dropped = others.find(({ of, status }) => of !== 'votes' || status !== 'succeeded') ?? others[0] ?? tallies[0];
+  return fitTallies({ candidate, tallies: tallies.filter((tally) => tally !== dropped), pair: null }, maxColumns);
+}
+
+function drawTallies(majorities: Majorities, grid: LogGrid, options: TallyOptions): TallyDrawing | null {
+  const area = grid.sideColumns.find(({ id }) => id === 'tallies');
+  const { tallies, pair } = fitTallies(majorities, (area?.width ?? 0) / MIN_TALLY_COLUMN_WIDTH);
+  if (area === undefined || tallies.length === 0) return null;
+
+  const columnWidth = Math.min(MAX_COLUMN_WIDTH, area.width / countColumns(tallies));
+  const context = { ...options, grid, pair, columnWidth, radius: clamp(grid.rowHeight * 0.3, 4.5, 11) };
+  const columns = tallies
+    .flatMap((tally) => tally.halves.map((half) => ({ ...half, tally })))
+    .map((column, nth): Column => ({ ...column, x: area.x + (nth + 0.5) * columnWidth }));
+  const byTally = tallies.map((tally) => columns.filter((column) => column.tally === tally));
+
+  const marks = [
+    ...columns.flatMap((column) => drawTracks(column, context)),
+    ...drawTies(byTally, context),
+    ...byTally.map((own, nth) => drawTally(own, nth, context)),
+  ];
+  const index = tallies[0]?.subject?.index;
+  const words = { name: options.name, texts: options.text };
+  const clauses = [pair && describePair(pair, tallies, words), describeAssumedRestarts(tallies, words)];
+  const sentence = clauses.filter((clause) => clause !== null).join(options.text.common.signs.saying);
+  if (sentence === '') return { marks, index, pairLine: null };
+
+  const attributes = { role: 'img', 'aria-label': sentence };
+  const line = drawPairLine(sentence, area.x, context);
+  return {
+    ...line,
+    index,
+    marks: [
+      ...marks,
+      groupAt(ORIGIN, line.marks, { className: 'tally-pair', attributes, meaning: { kind: 'remark' } }),
+    ],
+  };
+}
+
+function getSeatY(grid: LogGrid, id: ServerId): number {
+  return getRowMiddleY(grid, id - 1);
+}
+
+/** Draws a rounded band behind each run of neighbouring voters. */
+function drawTracks({ voters, x }: Column, { grid, radius: seatRadius }: Context): FigureMark[] {
+  const radius = Math.min(seatRadius + TRACK_PADDING, grid.rowHeight / 2);
+  const firsts = voters.filter((id) => !voters.includes(id - 1));
+  const lasts = voters.filter((id) => !voters.includes(id + 1));
+
+  return firsts.map((first, nth) => drawSeatTrack(x, getSeatY(grid, first), getSeatY(grid, at(lasts, nth)), radius));
+}
+
+function blamesTiedServers(pair: Pair | null): boolean {
+  return pair?.kind === 'votedTwice' || pair?.kind === 'votedDespiteEntry' || pair?.kind === 'lostEntry';
+}
+
+function drawTies([left = [], right = []]: readonly Column[][], { pair, grid, radius }: Context): FigureMark[] {
+  const style = {
+    stroke: blamesTiedServers(pair) && pair?.kind !== 'lostEntry' ? 'violation' : 'text',
+    thickness: 2.2,
+    className: 'tie',
+  } as const;
+  return (pair?.tied ?? []).flatMap((id) => {
+    const from = left.findLast(({ voters }) => voters.includes(id));
+    const to = right.find(({ voters }) => voters.includes(id));
+    if (from === undefined || to === undefined) return [];
+
+    const meaning: Meaning = { kind: 'tie', server: id, also: blamesTiedServers(pair) ? 'againstRaft' : undefined };
+    return horizontalLine(from.x + radius, to.x - radius, getSeatY(grid, id), { ...style, meaning });
+  });
+}
+
+function getSeatState({ tally, counted }: Column, id: ServerId, { hidden, pair }: Context): SeatState {
+  if (hidden.outcomes) return 'hidden';
+  if (counted.includes(id)) {
+    if (counted.indexOf(id) !== counted.lastIndexOf(id)) return 'repeated';
+    const isUnfounded = pair?.kind === 'noMajority' && pair.tally === tally && pair.servers.includes(id);
+    return isUnfounded ? 'unfounded' : 'counted';
+  }
+
+  if (tally.refused.includes(id)) return 'refused';
+  return tally.uncounted.includes(id) ? 'uncounted' : 'open';
+}
+
+/** Under a broken rule, a server that is no voter can be counted. Its seat stands outside the band. */
+function listSeated({ voters, counted }: Column, { hidden }: Context): readonly ServerId[] {
+  return hidden.outcomes ? voters : [...new Set([...voters, ...counted])];
+}
+
+function getTallyMeaning({ of, status, server, term, subject }: ShownTally): Meaning {
+  if (status === 'possible') return { kind: 'possibleTally', server };
+  if (of === 'copies') return { kind: 'copiesTally', index: subject?.index ?? 0, term };
+  return { kind: `${of}Tally`, server, term };
+}
+
+/** `position` is the tally's place in its pair. */
+function drawSeats(column: Column, position: number, context: Context): FigureMark[] {
+  const { tally, counted, x } = column;
+  const { grid, radius, pair, name, text } = context;
+  const heading = describeTallyHeading(tally, { name, texts: text }).line;
+  // A server that has lost an entry votes lawfully. What went wrong is its copy.
+  const blamedPosition = pair?.kind === 'lostEntry' ? 0 : 1;
+  const carriesBlame = blamesTiedServers(pair) && (position === blamedPosition || pair?.kind === 'votedTwice');
+
+  return listSeated(column, context).map((id) => {
+    const state = getSeatState(column, id, context);
+    const marks = drawSeat(state, tally.term, radius, counted.filter((other) => other === id).length);
+    let also = getTallyMeaning(tally).kind;
+    if (carriesBlame && pair?.tied.includes(id) === true) {
+      also = 'againstRaft';
+      marks.push(circleMark(radius + RING_GAP, { stroke: 'violation', thickness: 2.2, className: 'seat-at-fault' }));
+    } else if (pair === null && id === tally.deciding) {
+      also = 'decidingSeat';
+      marks.push(circleMark(radius + RING_GAP, { stroke: 'text', thickness: 1.5, className: 'seat-deciding' }));
+    }
+
+    const lacksCopy = state === 'open' && tally.of === 'copies';
+    return groupAt({ x, y: getSeatY(grid, id) }, marks, {
+      meaning: { kind: lacksCopy ? 'missingCopy' : `${state}Seat`, also, server: id, value: heading },
+      key: `${column.side} ${id} ${state}`,
+      className: `seat seat-${state}`,
+    });
+  });
+}
+
+const STRONG = { anchor: 'middle', ink: 'text', isStrong: true } as const;
+const RED = { ...STRONG, ink: 'violation' } as const;
+
+function drawHeading(tally: ShownTally, x: number, { grid, columnWidth, name, text }: Context): TextMark[] {
+  const heading = describeTallyHeading(tally, { name, texts: text });
+  const shorten = (label: string): string =>
+    estimateTextWidth(label, FontSize.caption) <= tally.halves.length * columnWidth - HEADING_GAP
+      ? label
+      : truncateWithEllipsis(heading.name, MAX_NAME_LETTERS);
+
+  const y = grid.top - 10;
+  if (!hasTwoLineHeader(grid)) return [captionAt(x, y, shorten(heading.line), STRONG)];
+  return [
+    captionAt(x, y - LINE_HEIGHT, shorten(heading.subject), STRONG),
+    captionAt(x, y, heading.kind, { anchor: 'middle' }),
+  ];
+}
+
+/** Returns the middle of a line below the seats. Without caption lines, two must share the line of the counts. */
+function getFooterY({ bottom, notes }: LogGrid, line: number): number {
+  return bottom + (notes > 0 ? COUNT_LINE_HEIGHT / 2 + 3 : LINE_HEIGHT / 2) + line * LINE_HEIGHT;
+}
+
+function drawTally(columns: readonly Column[], position: number, context: Context): FigureMark {
+  const { grid, pair, hidden, name, text } = context;
+  const { tally } = at(columns, 0);
+  const middle = columns.reduce((sum, { x }) => sum + x, 0) / columns.length;
+
+  const countStyle = pair?.kind === 'noMajority' && pair.tally === tally ? RED : STRONG;
+  const counts = columns.map(({ side, counted, voters, x }) => {
+    const count = text.table.counts[side](hidden.outcomes ? '?' : counted.length, voters.length);
+    return captionAt(x, getFooterY(grid, 0), count, countStyle);
+  });
+
+  const resultStyle = pair?.kind === 'olderTerm' && position === 0 ? RED : ({ anchor: 'middle' } as const);
+  const words = hidden.outcomes ? [] : describeTallyResult(tally, text);
+  const results = words.map((word, nth) =>
+    captionAt(words.length > 1 ? at(columns, nth).x : middle, getFooterY(grid, 1), word, resultStyle),
+  );
+
+  const { part, colon, saying } = text.common.signs;
+  const { subject, kind } = describeTallyHeading(tally, { name, texts: text });
+  const spokenHalves = columns.flatMap((column, nth) => [
+    [at(counts, nth).text, ...words.slice(Math.min(nth, words.length - 1), nth + 1)].join(part),
+    ...listSeated(column, context).map(
+      (id) => name(id) + colon + text.markKinds[`${getSeatState(column, id, context)}Seat`].name.toLowerCase(),
+    ),
+  ]);
+  const attributes = { role: 'img', 'aria-label': subject + part + kind + colon + spokenHalves.join(saying) };
+
+  const seats = columns.flatMap((column) => drawSeats(column, position, context));
+  const marks = [...drawHeading(tally, middle, context), ...seats, ...counts, ...results];
+  const className = tally.status === 'possible' ? 'tally-column tally-possible' : 'tally-column';
+  return groupAt(ORIGIN, marks, {
+    key: `${position} ${subject} ${kind}`,
+    className,
+    attributes,
+    meaning: getTallyMeaning(tally),
+  });
+}
+
+/** The line stands below the pair if there is a caption line for it, and otherwise to the left of its counts. */
+function drawPairLine(sentence: string, areaX: number, { grid, pair }: Context): Omit<TallyDrawing, 'index'> {
+  const style = { ...(pair?.isBroken === true ? RED : STRONG), anchor: 'end' } as const;
+  const width = estimateTextWidth(sentence, FontSize.label);
+  const firstCaptionY = grid.bottom + COUNT_LINE_HEIGHT + CAPTION_LINE_HEIGHT / 2;
+
+  if (grid.notes > 1 && width <= grid.width) {
+    const right = clamp((areaX + grid.width + width) / 2, width, grid.width);
+    const mark = captionAt(right, firstCaptionY + CAPTION_LINE_HEIGHT, sentence, { ...style, size: FontSize.label });
+    return { marks: [mark], pairLine: 'caption' };
+  }
+
+  const right = areaX - TRACK_PADDING;
+  const lines = wrapText(sentence, FontSize.caption, right);
+  if (grid.notes > 0 && lines.length === 1)
+    return { marks: [captionAt(right, firstCaptionY, sentence, style)], pairLine: 'caption' };
+
+  // A third line would leave the table. The ties and the red marks still show the point.
+  if (lines.length > 2) return { marks: [], pairLine: null };
+
+  const offset = lines.length === 1 ? 0.5 : 0;
+  const marks = lines.map((line, nth) => captionAt(right, getFooterY(grid, nth + offset), line, style));
+  return { marks, pairLine: 'counts' };
+}

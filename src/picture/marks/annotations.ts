@@ -1,0 +1,380 @@
+import { clamp } from '../../base/clamp.ts';
+import { formatCommandLabel, formatConfigurationLabel, formatOperation } from '../../engine/cluster/command-text.ts';
+import { type ClientMember, type ClusterHost, ELECTION_TIMER } from '../../engine/cluster/types.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import type { Server } from '../../raft/server.ts';
+import { formatCommandResult } from '../../texts/describe/events/message.ts';
+import {
+  type ClusterLayout,
+  getHostPosition,
+  isAreaFree,
+  isOnArrow,
+  type OccupiedAreas,
+} from '../cluster/cluster-layout.ts';
+import { type ClusterDrawContext, describePendingOperations, type TimeGauge } from '../cluster/hosts.ts';
+import { getOutwardAngle } from '../cluster/ring.ts';
+import { FontSize } from '../layout/font-size.ts';
+import {
+  type Box,
+  boxAround,
+  clampInsideBounds,
+  distanceToBox,
+  expandBox,
+  ORIGIN,
+  type Point,
+  polarToPoint,
+  type Size,
+} from '../layout/point.ts';
+import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { getMessageAppearance, withoutLabel } from '../messages/message-appearance.ts';
+import { drawMessageGlyph, getGlyphHalfSize, OUTLINE_STYLE } from '../messages/message-glyph.ts';
+import { listLanesOfHost } from '../messages/message-lane.ts';
+import {
+  type FigureMark,
+  groupAt,
+  labelAt,
+  roundToTenth,
+  type SvgAttributes,
+  strokedPathMark,
+  type TextMark,
+} from './mark.ts';
+import type { MarkRole, Meaning } from './meaning.ts';
+import { type Annotation, frameAsTag, isClearOfLanes, listClientTagPositions, type TagOption } from './tags.ts';
+
+const POINT_OWNER_RADIUS = 4;
+const MIN_DISTANCE_TO_CUT = 5;
+const RIVAL_MARGIN = 4;
+/** A line of text is this much taller than its tag, at the top and at the bottom. */
+const TEXT_OVERHANG = 2;
+/** Turning an annotation by one radian around its owner is as bad as moving it this far away. */
+const TURN_COST = 16;
+const DISK_BADGE_WIDTH = 32;
+const DISK_FILL_SIZE = 12;
+
+/** Candidate positions around an owner, best first: close to it, and close to the outward direction. */
+const CANDIDATE_OFFSETS = [3, 10]
+  .flatMap((further) => Array.from({ length: 24 }, (_, nth) => ({ further, turn: ((nth - 12) * Math.PI) / 12 })))
+  .sort((a, b) => a.further + TURN_COST * Math.abs(a.turn) - b.further - TURN_COST * Math.abs(b.turn));
+
+/** Places a picture's annotations without overlap. Those added first get the best positions. */
+export class AnnotationLayout {
+  readonly marks: FigureMark[] = [];
+  /** Shaded areas, which go below all lines. */
+  readonly backdrop: FigureMark[] = [];
+  readonly gauges: TimeGauge[] = [];
+  readonly taken: OccupiedAreas;
+  private readonly scene: ClusterLayout;
+
+  constructor(scene: ClusterLayout, taken: OccupiedAreas) {
+    this.scene = scene;
+    this.taken = taken;
+  }
+
+  /**
+   * Adds the first variant of an annotation that fits beside a host or point. Returns its centre, or null if none fits.
+   */
+  add(owner: Address | Point, className: string, forms: readonly Annotation[], meaning: MarkRole): Point | null {
+    // Overlap a cut line only as a last resort.
+    for (const cuts of [this.taken.cuts, []]) {
+      for (const form of forms) {
+        const box = this.findFreeBox(owner, form, cuts);
+        if (box === null) continue;
+        return this.place(box, className, form, meaning, { 'data-of': typeof owner === 'number' ? owner : undefined });
+      }
+    }
+    return null;
+  }
+
+  /** Adds an annotation at exactly this centre. Returns false if it does not fit there. */
+  addAt(middle: Point, className: string, form: Annotation, meaning: MarkRole): boolean {
+    const box = boxAround(middle, { width: form.width / 2, height: form.height / 2 });
+    const fits =
+      isAreaFree(box, this.taken) &&
+      !isOnArrow(box, this.taken) &&
+      this.taken.cuts.every((point) => distanceToBox(point, box) >= 5);
+    if (fits) this.place(box, className, form, meaning);
+    return fits;
+  }
+
+  /** Returns whether a tag at this centre covers nothing but its owner. */
+  hasRoomForTag(owner: Address, middle: Point, { width, height }: Size): boolean {
+    const position = getHostPosition(this.scene, owner);
+    const circles = this.taken.circles.filter(({ x, y }) => x !== position.x || y !== position.y);
+    const boxes = this.taken.boxes.filter((box) => distanceToBox(position, box) > 0);
+    const paper = expandBox(this.taken.paper, 0, -TEXT_OVERHANG);
+    const box = boxAround(middle, { width: width / 2, height: height / 2 });
+    return isAreaFree(box, { ...this.taken, paper, circles, boxes });
+  }
+
+  addTag({ middle, tag }: TagOption, className: string, label: string, meaning: Meaning): void {
+    const box = boxAround(middle, { width: tag.width / 2, height: tag.height / 2 });
+    this.place(box, className, tag, meaning, { 'data-of': meaning.server, role: 'img', 'aria-label': label });
+  }
+
+  private place(
+    box: Box,
+    className: string,
+    { marks }: Annotation,
+    meaning: MarkRole,
+    attributes: SvgAttributes = {},
+  ): Point {
+    const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    this.taken.boxes.push(expandBox(box, 2, 1));
+    this.marks.push(groupAt(middle, marks, { className: `ring-note ${className}`, attributes, meaning }));
+    return middle;
+  }
+
+  private findFreeBox(owner: Address | Point, { width, height }: Size, cuts: readonly Point[]): Box | null {
+    const { scene, taken } = this;
+    const isHost = typeof owner === 'number';
+    const position = isHost ? getHostPosition(scene, owner) : owner;
+    const radius = taken.circles.find(({ x, y }) => x === position.x && y === position.y)?.radius ?? POINT_OWNER_RADIUS;
+    const rivals = isHost ? scene.servers.map((address) => getHostPosition(scene, address)) : [];
+    const half = { width: width / 2, height: height / 2 };
+
+    // Text looks best directly beside, above or below its owner.
+    const outward = (Math.round(getOutwardAngle(scene.ring, position) / (Math.PI / 2)) * Math.PI) / 2;
+    const side = (component: number): number => clamp(2 * component, -1, 1);
+
+    for (const { further, turn } of CANDIDATE_OFFSETS) {
+      const { x, y } = polarToPoint(ORIGIN, 1, outward + turn);
+      const preferred = {
+        x: position.x + x * (radius + further) + side(x) * half.width,
+        y: position.y + y * (radius + further) + side(y) * half.height,
+      };
+      const box = boxAround(
+        clampInsideBounds(preferred, { width: half.width + 2, height: half.height + 2 }, scene.ring),
+        half,
+      );
+      if (!isAreaFree(box, taken) || cuts.some((point) => distanceToBox(point, box) < MIN_DISTANCE_TO_CUT)) continue;
+      if (isOnArrow(box, this.taken)) continue;
+      // It must be clearly closer to its owner than to any neighbour.
+      const distance = distanceToBox(position, box);
+      if (rivals.every((rival) => rival === position || distanceToBox(rival, box) > distance + RIVAL_MARGIN))
+        return box;
+    }
+    return null;
+  }
+}
+
+export const STRONG_TEXT = { ink: 'text', isStrong: true } as const;
+
+const FONT_SIZE = FontSize.label;
+const LINE_HEIGHT = 15;
+/** The position after a comma, except inside a list of names such as "P3, P4, P5". */
+const PHRASE_BOUNDARY = /(?<=, |，)(?![A-Z]\d+(?:,|$))/;
+
+/** Returns variants of a text annotation in order of preference: wrapped ever narrower. */
+export function buildTextAnnotationVariants(content: string, style: Partial<TextMark> = {}): Annotation[] {
+  if (content === '') return [];
+  // A narrow form breaks at a comma if it can, so that "waits for x=1, retry 2" keeps its phrases whole.
+  const phrases = content.split(PHRASE_BOUNDARY);
+  return [170, 110, 70, 44]
+    .map((maxWidth, nth) =>
+      nth === 0 ? wrapWholeWords(content, maxWidth) : phrases.flatMap((phrase) => wrapWholeWords(phrase, maxWidth)),
+    )
+    .filter((lines) => lines.length <= 4)
+    .map((lines) => buildTextLines(lines, style));
+}
+
+/** Adds truncated variants, for a name or value whose beginning is better than nothing. */
+export function buildTruncatableVariants(content: string, style: Partial<TextMark> = {}): Annotation[] {
+  if (content === '') return [];
+  const truncated = [14, 7].map((length) => buildTextLines([truncateWithEllipsis(content, length)], style));
+  return [...buildTextAnnotationVariants(content, style), ...truncated];
+}
+
+export function buildTextLines(lines: readonly string[], style: Partial<TextMark>): Annotation {
+  return {
+    width: Math.max(...lines.map((line) => estimateTextWidth(line.trim(), FONT_SIZE))),
+    height: lines.length * LINE_HEIGHT,
+    marks: lines.map((line, nth) => {
+      const position = { x: 0, y: (nth - (lines.length - 1) / 2) * LINE_HEIGHT };
+      return labelAt(position, line, FONT_SIZE, { ink: 'text-2', isStrong: false, hasHalo: true, ...style });
+    }),
+  };
+}
+
+/** Breaks a label after spaces and Chinese punctuation. Unlike `wrapText`, it never splits a word, or a comparison such as "term 1 < 2". */
+function wrapWholeWords(content: string, maxWidth: number): string[] {
+  const lines: string[] = [];
+  for (const word of content.split(/(?<=[ ，：、])(?<![<>] )(?![<>] |\d+ [<>])/)) {
+    const longer = `${lines.at(-1)}${word}`;
+    if (lines.length > 0 && estimateTextWidth(longer.trim(), FONT_SIZE) <= maxWidth) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+/** Attaches a client's status to its box. Where space is short, it leaves out the command. */
+export function addClientStatus(notes: AnnotationLayout, client: ClientMember, context: ClusterDrawContext): void {
+  const { address } = client;
+  const { whole, short, isEssential } = describeClientStatus(client, context);
+  const options = [whole, short]
+    .flatMap((status) => buildTextAnnotationVariants(status, { ink: 'text' }))
+    .map((form) => frameAsTag(form, 'line-strong'))
+    .flatMap((tag) => listClientTagPositions(context.scene, address, tag).map((middle) => ({ tag, middle })));
+
+  const hasRoom = ({ middle, tag }: TagOption): boolean => notes.hasRoomForTag(address, middle, tag);
+  const server = client.pending.first?.server ?? client.finished.get(client.finished.length - 1)?.server;
+  const lanes = listLanesOfHost(context.scene, address, server === undefined ? [] : [server]);
+  const chosen = options.find((option) => hasRoom(option) && isClearOfLanes(option, lanes)) ?? options.find(hasRoom);
+  if (chosen === undefined) return;
+
+  const box = boxAround(chosen.middle, { width: chosen.tag.width / 2, height: chosen.tag.height / 2 });
+  if (isEssential === true || !isOnArrow(box, notes.taken))
+    notes.addTag(chosen, 'client-words', whole, { kind: 'clientStatus', server: address, value: whole });
+}
+
+interface ClientStatus {
+  readonly whole: string;
+  /** Leaves out the command. */
+  readonly short: string;
+  /** Whether it is shown even if it has to cover an arrow, because nothing else in the picture says it. */
+  readonly isEssential?: boolean;
+}
+
+/** Describes what a client is waiting for, or else its most recent result. */
+function describeClientStatus(client: ClientMember, { text, hidden }: ClusterDrawContext): ClientStatus {
+  const waits = describePendingOperations(client, text.cluster);
+  if (waits !== '') return { whole: waits, short: text.marks.waiting };
+
+  const last = client.finished.get(client.finished.length - 1);
+  if (last === undefined || hidden.commitment) return { whole: '', short: '' };
+
+  const { operation, outcome, result } = last;
+  const isSet = operation.kind === 'set';
+  const command =
+    isSet || operation.kind === 'add' ? formatCommandLabel({ kind: 'client', operation }) : formatOperation(operation);
+  const hasResult = outcome === 'ok' && result !== null && !(isSet && result.ok);
+  const isEmpty = operation.kind === 'get' && result?.ok === true && result.value === null;
+  const answer =
+    hasResult && !isEmpty ? formatCommandResult(result, text) : text.notes.outcomes[isEmpty ? 'empty' : outcome];
+  return {
+    whole: command + text.common.signs.colon + answer,
+    short: outcome === 'unknown' ? text.marks.unknown : answer,
+    isEssential: outcome !== 'ok',
+  };
+}
+
+/** The symbol for an invariant violation. */
+export const VIOLATION_OCTAGON: Annotation = {
+  width: 22,
+  height: 22,
+  marks: [
+    { kind: 'path', d: 'M-4.1 -10h8.2l5.9 5.9v8.2l-5.9 5.9h-8.2l-5.9 -5.9v-8.2z', fill: 'violation-surface' },
+    labelAt(ORIGIN, '!', FontSize.body, { ink: 'on-violation' }),
+  ],
+};
+
+/** Names a frozen server, or a frozen election timer. If space is short, only a pause symbol remains. */
+export function addFrozenAnnotation(
+  notes: AnnotationLayout,
+  { address, up, paused, frozen, state }: ClusterHost,
+  { text }: ClusterDrawContext,
+): void {
+  if (!up || !(paused || (state.kind === 'server' && frozen[ELECTION_TIMER]))) return;
+  const words = buildTextAnnotationVariants(paused ? text.common.paused : text.marks.timerFrozen, STRONG_TEXT);
+  const symbol = { width: 10, height: 12, marks: [strokedPathMark('M-2.5 -4v8m5 -8v8')] };
+  notes.add(address, 'frozen-word', [...words, symbol], { kind: paused ? 'frozen' : 'frozenTimer', server: address });
+}
+
+/**
+ * Shows a server's configuration: `123`, joint `123|345`, or with learners `123+4`. Dashed until known to be committed.
+ */
+export function buildConfigurationBadge(
+  { configuration, configurationIndex, commitIndex }: Server,
+  { name, hidden }: ClusterDrawContext,
+): Annotation {
+  const label = formatConfigurationLabel(configuration, name).replace('C ', '');
+  if (hidden.commitment) return drawConfigurationBadge(label, 'neutral');
+  return drawConfigurationBadge(label, configurationIndex <= commitIndex ? 'committed' : 'uncommitted');
+}
+
+/** Either outline would say whether the configuration is committed, so a neutral badge has none. */
+const BADGE_STYLES = {
+  committed: { ...OUTLINE_STYLE, stroke: 'line-strong' },
+  uncommitted: { ...OUTLINE_STYLE, dash: [3, 2.5] },
+  neutral: { fill: 'tint-0' },
+} as const;
+
+export function drawConfigurationBadge(label: string, look: keyof typeof BADGE_STYLES): Annotation {
+  const box = boxAround(ORIGIN, { width: estimateTextWidth(label, FontSize.caption) / 2 + 6, height: 9 });
+  const frame = { kind: 'rect', ...box, radius: 9, ...BADGE_STYLES[look], className: 'configuration' } as const;
+  return { ...box, marks: [frame, labelAt(ORIGIN, label, FontSize.caption)] };
+}
+
+/** Adds an hourglass with the target of a leadership transfer. */
+export function addTransferBadge(notes: AnnotationLayout, raft: Server, { name }: ClusterDrawContext): void {
+  if (raft.role !== 'leader' || raft.transfer === null) return;
+  const target = name(raft.transfer.to);
+  const width = estimateTextWidth(target, FontSize.label) + 16;
+  const hourglass = strokedPathMark(`M${roundToTenth(1 - width / 2)} -7h10l-10 14h10z`, { thickness: 1.5 });
+  const marks = [hourglass, labelAt({ x: 8, y: 0 }, target, FontSize.label, { hasHalo: true })];
+  notes.add(raft.id, 'transfer-badge', [{ width, height: 18, marks }], {
+    kind: 'transfer',
+    server: raft.id,
+    to: raft.transfer.to,
+  });
+}
+
+/** Maximum number of queued writes that get their own bar. */
+const MAX_QUEUE_BARS = 4;
+export const DISK_ICON_PATH = 'M-7 -6c0 4 14 4 14 0c0 -4 -14 -4 -14 0v12c0 4 14 4 14 0v-12';
+
+/** Shows pending writes: a disk that fills up, a bar for each queued write, and the messages waiting for durability. */
+export function addDiskAnnotation(notes: AnnotationLayout, { address, writes }: ClusterHost): void {
+  const [write, ...queued] = writes;
+  if (write === undefined) return;
+
+  const bars = queued
+    .slice(0, MAX_QUEUE_BARS)
+    .map((_, nth) => strokedPathMark(`M11 ${7 - 4 * nth}h4`, { className: 'disk-queued' }));
+  const disk = [strokedPathMark(DISK_ICON_PATH, { thickness: 1.5 }), ...bars];
+  const forms: Annotation[] = [{ width: DISK_BADGE_WIDTH, height: 22, marks: disk }];
+
+  const sends = writes.flatMap((pending) => pending.sends);
+  if (sends[0] !== undefined) {
+    const appearance = withoutLabel(getMessageAppearance(sends[0].message));
+    const half = getGlyphHalfSize(appearance).width;
+    const count =
+      sends.length > 1
+        ? [labelAt({ x: -half - 3, y: 0 }, `${sends.length}×`, FontSize.caption, { anchor: 'end' })]
+        : [];
+    const extraWidth = 2 * half + 24 * count.length;
+    const waiting = groupAt({ x: -13 - half, y: 0 }, [...drawMessageGlyph(appearance), ...count]);
+    forms.unshift({
+      width: DISK_BADGE_WIDTH + extraWidth,
+      height: 28,
+      marks: [groupAt({ x: extraWidth / 2, y: 0 }, [...disk, waiting])],
+    });
+  }
+
+  const meaning: Meaning = { kind: 'pendingWrite', server: address };
+  for (const form of forms) {
+    const middle = notes.add(address, 'disk-badge', [form], meaning);
+    if (middle === null) continue;
+    const d = `M${roundToTenth(middle.x + form.width / 2 - DISK_BADGE_WIDTH / 2)} ${roundToTenth(middle.y + 8)}v-${DISK_FILL_SIZE}`;
+    const mark = {
+      kind: 'path',
+      d,
+      stroke: 'text-3',
+      thickness: DISK_FILL_SIZE,
+      className: 'disk-fill',
+      meaning,
+    } as const;
+    notes.gauges.push({ mark, length: DISK_FILL_SIZE, fractionAt: (_, atUs) => getWriteProgress(write, atUs) });
+    return;
+  }
+}
+
+interface Span {
+  readonly startedAtUs: number;
+  readonly dueAtUs: number;
+}
+
+/** Returns the progress of a disk write, from 0 to 1. */
+export function getWriteProgress({ startedAtUs, dueAtUs }: Span, atUs: number): number {
+  if (dueAtUs <= startedAtUs) return 1;
+  return clamp((atUs - startedAtUs) / (dueAtUs - startedAtUs), 0, 1);
+}

@@ -1,0 +1,79 @@
+import type { Address } from '../../engine/simulation/types.ts';
+import { type ClusterLayout, getHostPosition } from '../cluster/cluster-layout.ts';
+import { clientBox, SERVER_RADIUS } from '../cluster/ring.ts';
+import { boxAround, ORIGIN, type Point, type Size } from '../layout/point.ts';
+import { doesLaneCross, type MessageLane } from '../messages/message-lane.ts';
+import type { ColourToken, FigureMark } from './mark.ts';
+
+/** A tag is a framed label at its owner's shape: a candidate's votes or a client's status. */
+
+/** A label or badge beside a server, a client or a cut, centred on (0, 0). */
+export interface Annotation extends Size {
+  readonly marks: readonly FigureMark[];
+}
+
+/** A form of a tag at one of its possible centres. */
+export interface TagOption {
+  readonly tag: Annotation;
+  readonly middle: Point;
+}
+
+const TAG_PADDING = 3;
+/** Keeps the outlines of a client's box and its tag apart, so that they do not look like one shape. */
+const CLIENT_TAG_GAP = 3;
+/** On the smallest disc, a tag keeps this far from the centre, to leave name and term free. */
+const MIN_RIM_DISTANCE = 22;
+
+/** A tag avoids lanes whether or not messages are on them, so that it does not move when one is sent. */
+export function isClearOfLanes({ middle, tag }: TagOption, lanes: readonly MessageLane[]): boolean {
+  const box = boxAround(middle, { width: tag.width / 2, height: tag.height / 2 });
+  return !lanes.some((lane) => doesLaneCross(lane, box));
+}
+
+export function frameAsTag(
+  { width, height, marks }: Annotation,
+  stroke: ColourToken,
+  fill: ColourToken = 'paper',
+): Annotation {
+  const box = boxAround(ORIGIN, { width: width / 2 + TAG_PADDING, height: height / 2 });
+  const frame: FigureMark = { kind: 'rect', ...box, radius: 5, fill, stroke };
+  // A halo would erase parts of the frame.
+  const labels = marks.map((mark) => ({ ...mark, hasHalo: false }));
+  return { width: box.width, height, marks: [frame, ...labels] };
+}
+
+/** Returns the centres for a tag at the bottom and the top of a server's rim, and at its sides. */
+export function listRimPositions(
+  scene: ClusterLayout,
+  server: Address,
+  tag: Size,
+): Record<'bottom' | 'top' | 'left' | 'right', Point> {
+  const { x, y } = getHostPosition(scene, server);
+  const { scale, detail } = scene.ring;
+  const radius = SERVER_RADIUS * scale;
+  const down = detail.discLines === 1 ? radius : Math.max(MIN_RIM_DISTANCE, radius);
+  const across = radius + tag.width / 2 - TAG_PADDING;
+  return {
+    bottom: { x, y: y + down },
+    top: { x, y: y - down },
+    left: { x: x - across, y },
+    right: { x: x + across, y },
+  };
+}
+
+/** Returns the centres for a tag on each side of a client's box. The tag touches the box only as a last resort. */
+export function listClientTagPositions(scene: ClusterLayout, client: Address, tag: Size): Point[] {
+  return [CLIENT_TAG_GAP, 0].flatMap((gap) => listPositionsAtGap(scene, client, tag, gap));
+}
+
+/** The sides away from the client's messages come first. */
+function listPositionsAtGap(scene: ClusterLayout, client: Address, tag: Size, gap: number): Point[] {
+  const { x, y } = getHostPosition(scene, client);
+  const { center } = scene.ring;
+  const box = clientBox(ORIGIN, scene.ring);
+  const dx = (x < center.x ? -1 : 1) * ((box.width + tag.width) / 2 + gap);
+  const dy = (y < center.y ? -1 : 1) * ((box.height + tag.height) / 2 + gap);
+  const overhang = (tag.width - box.width) / 2;
+  const alignAt = (tagY: number): Point[] => [x, x - overhang, x + overhang].map((tagX) => ({ x: tagX, y: tagY }));
+  return [{ x: x + dx, y }, ...alignAt(y + dy), ...alignAt(y - dy), { x: x - dx, y }];
+}

@@ -1,0 +1,285 @@
+import { clamp } from '../../base/clamp.ts';
+import { createWeakCache } from '../../base/memoize.ts';
+import type { ClusterEnvelope, ClusterSpec, World } from '../../engine/cluster/types.ts';
+import { messagesInFlight } from '../../engine/simulation/world.ts';
+import { type DrawnMoment, getDrawnProgress } from '../../timeline/playback/message-progress.ts';
+import { isLeftoverVoteRequest, isScaffoldingMessage } from '../../timeline/source-map.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import {
+  type ClusterLayout,
+  findConnectedGroups,
+  getHostLabelAreas,
+  getLinkBetween,
+  isAreaFree,
+  orderServersOnRing,
+} from '../cluster/cluster-layout.ts';
+import type { ClusterDrawContext } from '../cluster/hosts.ts';
+import { buildPartitionLines } from '../cluster/partition-shapes.ts';
+import { angleTo, type Box, boxAround, boxesOverlap, distance, expandBox, type Point } from '../layout/point.ts';
+import {
+  DEFAULT_MESSAGE_APPEARANCE,
+  getPayloadAppearance,
+  type MessageAppearance,
+  toPlainMark,
+  withoutLabel,
+} from './message-appearance.ts';
+import { getGlyphEdgeDistance, getGlyphHalfSize, type MessagePointerKind } from './message-glyph.ts';
+import { getMessageLane, type MessageLane } from './message-lane.ts';
+import { getPointOnPath } from './message-path.ts';
+
+/**
+ * Places the messages in flight. A message's position depends only on its lane and the time, so messages may pass over
+ * each other. The others affect only how much of it is drawn.
+ */
+
+/** With more messages than this, each is a small mark without words or a line ahead. */
+const MAX_DETAILED_MESSAGES = 20;
+/** Nine candidates send 72 requests. Well beyond that, each lane has one stack that stands still. */
+const MAX_FLYING_MESSAGES = 96;
+const FLOOD_PROGRESS = 0.3;
+
+/** At both ends of a lane, there is space for a glyph like these. A small protocol writes its names on the glyphs. */
+const TYPICAL_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'x=1' };
+const TYPICAL_LESSON_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'PREPARE 1' };
+/** That space takes at most this share of a lane at each end. */
+const MAX_INSET_SHARE = 0.3;
+/** Keeps a glyph and the cross in front of it on their side of a cut. */
+const DISTANCE_TO_CUT = 26;
+
+/** A heartbeat whose flight takes less wall-clock time than this fades, down to `MIN_OPACITY`. */
+const UNHURRIED_FLIGHT_MS = 600;
+const MIN_OPACITY = 0.3;
+
+export interface MessageEmphasis {
+  /** The messages that the moment is about are on top. */
+  readonly isSubject?: (envelope: ClusterEnvelope) => boolean;
+  /** Those that would distract from it are small and faint, and show no words or answer. */
+  readonly isAside?: (envelope: ClusterEnvelope) => boolean;
+  /** Leaves those out altogether, unless they are held. */
+  readonly omitsAside?: boolean;
+  /** The delivered messages that get an accented arrow. The replies to their sender need no arrow of their own. */
+  readonly accented?: readonly ClusterEnvelope[];
+  /** Set beside accented arrows, whose label other names would compete with. */
+  readonly namesOnlySubject?: boolean;
+}
+
+/** The moment whose messages are drawn. */
+export interface MessageMoment extends DrawnMoment, MessageEmphasis {
+  readonly timeline: Timeline;
+  readonly world: World;
+  /** Virtual µs per wall-clock ms while the picture moves. Undefined at rest. */
+  readonly usPerMs?: number | undefined;
+}
+
+/** One message, or a stack of those that are at the same place on a lane. */
+export interface PlacedMessage {
+  readonly envelopes: readonly [ClusterEnvelope, ...ClusterEnvelope[]];
+  readonly look: MessageAppearance;
+  readonly pointer: MessagePointerKind | null;
+  readonly lane: MessageLane;
+  /** The position as a share of the lane, and as a point. */
+  readonly fraction: number;
+  readonly at: Point;
+  readonly hasLineAhead: boolean;
+  readonly opacity: number;
+}
+
+const cacheMessages = createWeakCache<World, readonly ClusterEnvelope[]>();
+
+export function listDrawnMessages(
+  world: World,
+  { scene, spec, omits, hidden }: ClusterDrawContext,
+): readonly ClusterEnvelope[] {
+  const omitsVotes = omits?.includes('votes') === true;
+  const isDrawn = (envelope: ClusterEnvelope): boolean => {
+    const { from, to, message } = envelope;
+    // A message has the colour of its sender's term.
+    if (hidden.term.includes(from)) return false;
+    if (isScaffoldingMessage(spec, envelope) || isLeftoverVoteRequest(spec, world, envelope)) return false;
+    return scene.places.has(from) && scene.places.has(to) && !(omitsVotes && message.type.startsWith('RequestVote'));
+  };
+  return cacheMessages(world, [scene, spec, omitsVotes, hidden], () => messagesInFlight(world).filter(isDrawn));
+}
+
+export function isCrowd(messages: readonly ClusterEnvelope[]): boolean {
+  return messages.length > MAX_DETAILED_MESSAGES;
+}
+
+export function isFlood(messages: readonly ClusterEnvelope[]): boolean {
+  return messages.length > MAX_FLYING_MESSAGES;
+}
+
+export function getGlyphBox({ at, look }: PlacedMessage): Box {
+  return boxAround(at, getGlyphHalfSize(look));
+}
+
+/** Returns the messages in flight, the most important one first. It belongs on top of the others. */
+export function layOutMessages(moment: MessageMoment, context: ClusterDrawContext): PlacedMessage[] {
+  const messages = listDrawnMessages(moment.world, context);
+
+  const stacks = new Map<string, { envelopes: [ClusterEnvelope, ...ClusterEnvelope[]]; fraction: number }>();
+  for (const envelope of messages.filter((each) => !isOmitted(each, moment))) {
+    const fraction = isFlood(messages) ? FLOOD_PROGRESS : getFractionOfLane(envelope, moment, context);
+    const key = `${envelope.from} ${envelope.to} ${fraction}`;
+    const stack = stacks.get(key);
+    if (stack === undefined) stacks.set(key, { envelopes: [envelope], fraction });
+    else stack.envelopes.push(envelope);
+  }
+
+  const placed = [...stacks.values()].map((stack) => placeStack(stack, moment, context));
+  placed.sort((a, b) => getRank(a, moment) - getRank(b, moment) || a.envelopes[0].sentStep - b.envelopes[0].sentStep);
+
+  const isAtRest = moment.usPerMs === undefined;
+  if (isCrowd(messages)) {
+    const withoutLines = placed.map((message) => ({ ...message, hasLineAhead: false }));
+    return keepFirstLabel(withoutLines, isAtRest && messages.some((envelope) => moment.isSubject?.(envelope)));
+  }
+  if (!context.scene.ring.detail.labelsAllMessages)
+    return isAtRest ? keepFirstLabel(placed, true) : placed.map(labelOneOfRound);
+  return isAtRest ? dropCoveredLabels(placed) : placed;
+}
+
+function isOmitted(envelope: ClusterEnvelope, { omitsAside, isAside }: MessageEmphasis): boolean {
+  return omitsAside === true && !envelope.held && isAside?.(envelope) === true;
+}
+
+/** The subject comes first, then requests, replies and heartbeats. */
+function getRank({ envelopes, look }: PlacedMessage, { isSubject }: MessageMoment): number {
+  const isOther = isSubject === undefined || !envelopes.some(isSubject);
+  return 4 * Number(isOther) + 2 * Number(look.kind === 'heartbeat') + Number(look.reply);
+}
+
+/** Makes plain marks of all messages, or of all but the first. */
+function keepFirstLabel(messages: readonly PlacedMessage[], keepsFirst: boolean): PlacedMessage[] {
+  return messages.map((message, nth) =>
+    keepsFirst && nth === 0 ? message : { ...message, look: toPlainMark(message.look) },
+  );
+}
+
+/** In motion, the first message keeps changing. Only the entries for the first follower keep their label, all the way. */
+function labelOneOfRound(message: PlacedMessage): PlacedMessage {
+  const { from, to } = message.envelopes[0];
+  const firstFollower = from === 1 ? 2 : 1;
+  const keepsLabel = message.look.kind === 'append' && !message.look.reply && to === firstFollower;
+  return keepsLabel ? message : { ...message, look: toPlainMark(message.look) };
+}
+
+function dropCoveredLabels(messages: readonly PlacedMessage[]): PlacedMessage[] {
+  const above: PlacedMessage[] = [];
+  for (const message of messages) {
+    const words = expandBox(getGlyphBox(message), -4);
+    const isCovered = above.some((other) => boxesOverlap(words, getGlyphBox(other)));
+    above.push(isCovered ? { ...message, look: withoutLabel(message.look) } : message);
+  }
+  return above;
+}
+
+function placeStack(
+  { envelopes, fraction }: Pick<PlacedMessage, 'envelopes' | 'fraction'>,
+  { world, usPerMs = 0, isAside, accented = [] }: MessageMoment,
+  context: ClusterDrawContext,
+): PlacedMessage {
+  const [{ from, to, roadUs }] = envelopes;
+  const lane = getMessageLane(context.scene, from, to);
+  const look = getCommonAppearance(envelopes, context);
+
+  let pointer: PlacedMessage['pointer'] = null;
+  if (envelopes.every(({ held }) => held)) pointer = 'held';
+  else if (getLinkBetween(world, context.scene, from, to)?.cut === true) pointer = 'stopped';
+
+  const mayFade = look.kind === 'heartbeat' && pointer !== 'held' && usPerMs > 0;
+  const opacity = mayFade ? clamp(roadUs / usPerMs / UNHURRIED_FLIGHT_MS, MIN_OPACITY, 1) : 1;
+
+  const at = getPointOnPath(lane, fraction);
+  const isFaint = isAside !== undefined && envelopes.every(isAside);
+  const isOnWayBack = look.reply && accented.some((request) => request.from === to);
+  const hasLineAhead = pointer !== 'stopped' && !isFaint && !isOnWayBack;
+  const placed = { envelopes, look, pointer, lane, fraction, at, hasLineAhead, opacity };
+  return isFaint ? { ...placed, look: { ...toPlainMark(look), answer: null }, opacity: MIN_OPACITY } : placed;
+}
+
+const cacheAppearance = createWeakCache<ClusterEnvelope, MessageAppearance>();
+
+/** A glyph does without its words if, anywhere on its way, they would cover those of a host or leave the picture. */
+export function getAppearanceOnLane(envelope: ClusterEnvelope, context: ClusterDrawContext): MessageAppearance {
+  return cacheAppearance(envelope, [context], () => {
+    const look = getPayloadAppearance(envelope.message, context);
+    if (look.label === '') return look;
+
+    const lane = getMessageLane(context.scene, envelope.from, envelope.to);
+    const inset = getInset(lane, context.spec);
+    const way = [inset, MAX_INSET_SHARE, 0.5, 1 - MAX_INSET_SHARE, 1 - inset].map((share) =>
+      getPointOnPath(lane, share),
+    );
+    const hostLabels = getHostLabelAreas(context.scene);
+    const fits = way.every((point) => isAreaFree(boxAround(point, getGlyphHalfSize(look)), hostLabels));
+    return fits ? look : withoutLabel(look);
+  });
+}
+
+/** A stack shows only what all its messages have in common. */
+function getCommonAppearance(
+  [first, ...others]: PlacedMessage['envelopes'],
+  context: ClusterDrawContext,
+): MessageAppearance {
+  let common = getAppearanceOnLane(first, context);
+  for (const other of others) {
+    const look = getAppearanceOnLane(other, context);
+    const isSameKind = (['kind', 'reply', 'answer', 'term'] as const).every((part) => look[part] === common[part]);
+    if (!isSameKind) return DEFAULT_MESSAGE_APPEARANCE;
+    if (look.label !== common.label) common = withoutLabel(common);
+  }
+  return common;
+}
+
+/** Returns the share of a lane at each end that its messages do not travel. */
+function getInset({ start, end, length }: MessageLane, { lesson }: ClusterSpec): number {
+  const glyph = lesson === undefined ? TYPICAL_GLYPH : TYPICAL_LESSON_GLYPH;
+  return Math.min(MAX_INSET_SHARE, getGlyphEdgeDistance(glyph, angleTo(start, end)) / length);
+}
+
+/** Returns where a message is, as a share of its lane. */
+export function getFractionOfLane(
+  envelope: ClusterEnvelope,
+  moment: Omit<MessageMoment, 'world'>,
+  { scene, spec }: ClusterDrawContext,
+): number {
+  const lane = getMessageLane(scene, envelope.from, envelope.to);
+  const inset = getInset(lane, spec);
+  const progress = getDrawnProgress(moment.timeline, moment, envelope);
+
+  const cut = envelope.doomed
+    ? cacheCut(envelope, [scene], () => findCutAhead(envelope, moment.timeline, scene))
+    : null;
+  if (cut === null) return inset + progress * (1 - 2 * inset);
+
+  // The engine drops the message after half its latency, and by then it has reached the cut.
+  const start = Math.min(inset, cut);
+  return start + Math.min(1, 2 * progress) * (cut - start);
+}
+
+const cacheCut = createWeakCache<ClusterEnvelope, number | null>();
+
+/**
+ * Returns the share of its lane that a message travels before a cut stops it, or null if it was not sent into one. The
+ * links at the time of sending decide, so that it keeps its speed if the cut heals meanwhile.
+ */
+function findCutAhead(
+  { from, to, sentStep }: ClusterEnvelope,
+  timeline: Timeline,
+  scene: ClusterLayout,
+): number | null {
+  const world = timeline.worldAt(sentStep);
+  const isOpen = (a: number, b: number): boolean => getLinkBetween(world, scene, a, b)?.cut !== true;
+  // The layout cannot look up the links from before a server joined.
+  if (world.hosts.length !== scene.hostIndex.size || isOpen(from, to)) return null;
+
+  const groups = findConnectedGroups(scene.servers, isOpen);
+  const hasSameSeats = orderServersOnRing(scene.servers, groups).join() === scene.order.join();
+  const cuts = hasSameSeats ? buildPartitionLines({ ...scene, groups }).flatMap(({ points }) => points) : [];
+
+  const { points, length } = getMessageLane(scene, from, to);
+  const reached = points.findIndex((point) => cuts.some((cut) => distance(cut, point) < DISTANCE_TO_CUT));
+  // A single cut link has its sign in the middle.
+  return reached >= 0 ? reached / (points.length - 1) : Math.max(0, 0.5 - DISTANCE_TO_CUT / length);
+}

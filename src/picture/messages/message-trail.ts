@@ -1,0 +1,103 @@
+import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
+import { getHostPosition } from '../cluster/cluster-layout.ts';
+import type { ClusterDrawContext } from '../cluster/hosts.ts';
+import { OUTER_RADIUS } from '../cluster/ring.ts';
+import { type Box, boxAround, distanceToBox, type Point, polarToPoint, type Size } from '../layout/point.ts';
+import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
+import type { FigureMark } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import { getMessageLane } from './message-lane.ts';
+import { drawArrowhead } from './message-marks.ts';
+import { formatTravelledPath, getDirectionOnPath, getPointOnPath, type MessagePath } from './message-path.ts';
+
+/** Arrows for messages that have already arrived, so that a stop can talk about a whole exchange. */
+
+export const TRAIL_TEXT = { ink: 'accent-text', isStrong: true } as const;
+
+/** Candidate positions of an arrow's name as fractions of its path, best first. */
+const NAME_FRACTIONS = [0.5, 0.35, 0.65, 0.2, 0.8];
+/** Leaves space for a later message on the same path. */
+const NAME_GAP = 7;
+/** Messages keep to the right, so a name on that side cannot be taken for that of an arrow in the other direction. */
+const NAME_SIDES = [90, -90];
+
+export function listReceived(events: readonly TraceEvent[], name: string): ClusterEnvelope[] {
+  return events.flatMap(({ fact }) => {
+    if (fact.type !== 'MessageReceived') return [];
+    const { message } = fact.envelope;
+    return message.type === 'Telling' && message.name === name ? fact.envelope : [];
+  });
+}
+
+interface MessageTrail {
+  readonly name: string;
+  readonly envelopes: readonly Pick<ClusterEnvelope, 'from' | 'to'>[];
+  readonly isDashed?: boolean;
+  readonly thickness?: number;
+  readonly className?: string;
+}
+
+interface TrailPath extends MessagePath {
+  readonly meaning: Meaning;
+}
+
+/** Returns the arrows of messages of one kind, and writes their name once, beside the longest that has space. */
+export function addMessageTrail(
+  notes: AnnotationLayout,
+  { name, envelopes, isDashed = false, thickness = 1.4, className = 'trail' }: MessageTrail,
+  { scene }: ClusterDrawContext,
+): FigureMark[] {
+  const paths = envelopes.map(
+    ({ from, to }): TrailPath => ({ ...getMessageLane(scene, from, to), meaning: { kind: 'arrived', from, to } }),
+  );
+  const bystanders = scene.servers.filter((server) =>
+    envelopes.every(({ from, to }) => server !== from && server !== to),
+  );
+  const clearance = OUTER_RADIUS * scene.ring.scale + NAME_GAP;
+  addName(
+    notes,
+    name,
+    paths.toSorted((a, b) => b.length - a.length),
+    (box) => bystanders.some((server) => distanceToBox(getHostPosition(scene, server), box) < clearance),
+  );
+
+  const style = { stroke: 'accent', thickness, className, ...(isDashed && { dash: [4, 4] }) } as const;
+  return paths.flatMap((path): FigureMark[] => [
+    { kind: 'path', d: formatTravelledPath(path, 1), ...style, meaning: path.meaning },
+    drawArrowhead(path, { stroke: 'accent', thickness, meaning: path.meaning }),
+  ]);
+}
+
+/** Lists the centres for a label beside a path. `side` is in degrees from the path's direction. */
+function listNamePositions(path: MessagePath, { width, height }: Size, side: number): Point[] {
+  return NAME_FRACTIONS.map((fraction) => {
+    const angle = ((getDirectionOnPath(path, fraction) + side) * Math.PI) / 180;
+    const reach = (Math.abs(Math.cos(angle)) * width + Math.abs(Math.sin(angle)) * height) / 2;
+    return polarToPoint(getPointOnPath(path, fraction), reach + NAME_GAP, angle);
+  });
+}
+
+function addName(
+  notes: AnnotationLayout,
+  name: string,
+  paths: readonly TrailPath[],
+  isAtBystander: (box: Box) => boolean,
+): void {
+  const labels = buildTextAnnotationVariants(name, TRAIL_TEXT);
+  const options = NAME_SIDES.flatMap((side) =>
+    labels.flatMap((label) =>
+      paths.flatMap((path) =>
+        listNamePositions(path, label, side).map((middle) => ({ middle, label, meaning: path.meaning })),
+      ),
+    ),
+  );
+
+  // A name that touches another server would be read as that server's.
+  const clear = options.filter(
+    ({ middle, label }) => !isAtBystander(boxAround(middle, { width: label.width / 2, height: label.height / 2 })),
+  );
+  for (const { middle, label, meaning } of [...clear, ...options]) {
+    if (notes.addAt(middle, 'trail-name', label, meaning)) return;
+  }
+  if (paths[0] !== undefined) notes.add(getPointOnPath(paths[0], 0.5), 'trail-name', labels, paths[0].meaning);
+}

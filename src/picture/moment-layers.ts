@@ -1,0 +1,162 @@
+import { findRaftState } from '../engine/cluster/hosts.ts';
+import { parseAddressOrThrow } from '../engine/cluster/names.ts';
+import type { ClusterEnvelope } from '../engine/cluster/types.ts';
+import { type Address, isClient } from '../engine/simulation/types.ts';
+import { isClaimChoice } from '../scenario/types.ts';
+import type { MomentView } from '../story/moment/moment-view.ts';
+import { getAnswerFocus, getSubjectIndex, isRefusedForLeader } from '../story/moment/subject.ts';
+import { describeDecision } from '../texts/describe/events/decision-labels.ts';
+import type { RingLayer } from './cluster/cluster.ts';
+import { addSubjectMarks } from './cluster/ring-subject.ts';
+import { createRingTrail } from './cluster/ring-trail.ts';
+import type { FigureInput } from './figure-input.ts';
+import { createHistoryLayer } from './logs/history-layer.ts';
+import { compareLastEntries, findLogComparison, type LogComparison } from './logs/log-facts.ts';
+import type { TableLayers } from './logs/logs.ts';
+import { createTallyLayer } from './logs/tallies.ts';
+import { getMessageAppearance } from './messages/message-appearance.ts';
+
+/** Turns what a moment shows into layers for the ring and the table. They are passed in, so that the first screen does not load their code. */
+
+/** A moving ring has no such layer. */
+export function createRingLayer(view: MomentView): RingLayer | undefined {
+  if (view.isMoving) return undefined;
+
+  const { subject, topic, messages } = view;
+  // A small protocol spells out every message, which would drown the one that an answer is about.
+  const isLessonAnswer = view.timeline.spec.lesson !== undefined && topic.kind === 'answer' && subject !== null;
+  const isAnswer = topic.kind === 'answer' && !view.hidden.outcomes;
+  // Such an answer has listed all that it is about. Of the messages in flight, only the reply to its event belongs to it.
+  const hasAnswerFocus = isAnswer && getAnswerFocus(topic) !== undefined;
+
+  const isSubject = ({ sentStep, to, message }: ClusterEnvelope): boolean => {
+    if (isLessonAnswer || sentStep !== subject?.step) return false;
+    return !hasAnswerFocus || (to === messages[0]?.from && getMessageAppearance(message).reply);
+  };
+  const isAside = (envelope: ClusterEnvelope): boolean => {
+    if (isLessonAnswer) return !messages.some((other) => isSameBroadcast(other, envelope));
+    if (hasAnswerFocus) return !isSubject(envelope);
+    if (subject === null || topic.kind === 'event' || isSubject(envelope) || envelope.held) return false;
+    // A later message on an accented arrow could be taken for the one that the arrow stands for.
+    const isOnAccent = messages.some(({ from, to }) => from === envelope.from && to === envelope.to);
+    return isOnAccent || getMessageAppearance(envelope.message).kind === 'heartbeat';
+  };
+
+  const addTrail = createRingTrail(view.trail);
+  return {
+    accented: messages,
+    isSubject,
+    isAside,
+    omitsAside: hasAnswerFocus && view.timeline.spec.lesson === undefined,
+    asideClients: hasAnswerFocus ? listAsideClients(view) : [],
+    subjectStep: subject?.step,
+    isAnswer,
+    namesOnlySubject:
+      (hasAnswerFocus || messages.length > 0) && topic.kind !== 'event' && view.timeline.spec.lesson === undefined,
+    addMarks: (notes, moment, context) => [
+      ...addSubjectMarks(notes, view, context),
+      ...addTrail(notes, moment, context),
+    ],
+  };
+}
+
+/**
+ * Lists the clients whose status would distract from an answer. If it is about some clients, those are all others.
+ * Otherwise they are the ones that only wait.
+ */
+function listAsideClients({ timeline, step, topic, messages }: MomentView): Address[] {
+  const choices = topic.kind === 'answer' ? (topic.stop.choices ?? []).filter(isClaimChoice) : [];
+  const askedAbout = choices.flatMap(({ holds }) => holds.match(/\bC[1-9]\b/g) ?? []).map(parseAddressOrThrow);
+  const involved = [...askedAbout, ...messages.map(({ to }) => to)].filter(isClient);
+
+  return timeline.worldAt(step).hosts.flatMap(({ address, state }) => {
+    if (state.kind !== 'client' || involved.includes(address)) return [];
+    return involved.length > 0 || state.pending.first !== undefined ? address : [];
+  });
+}
+
+function isSameBroadcast(a: ClusterEnvelope, b: ClusterEnvelope): boolean {
+  const haveSameName =
+    a.message.type === 'Telling' && b.message.type === 'Telling' && a.message.name === b.message.name;
+  return haveSameName && a.sentStep === b.sentStep;
+}
+
+interface TableLayerOptions extends Pick<FigureInput, 'name' | 'text'> {
+  /** The number of columns that the table keeps for tallies. */
+  readonly reservedColumns?: number;
+  /** Whether they must make do with these. */
+  readonly isLimited?: boolean;
+  /** Draws the sessions from the state alone, since reading the trace would slow fast playback. */
+  readonly isHurried?: boolean;
+}
+
+export function createTableLayers(view: MomentView, options: TableLayerOptions): TableLayers {
+  const { timeline, step, hidden, subject } = view;
+  const { name, text, reservedColumns = 0, isLimited = false, isHurried } = options;
+
+  return {
+    tallies: createTallyLayer(view.majorities, { name, text, hidden, reserved: reservedColumns, isLimited }),
+    history: createHistoryLayer({ timeline, step, hidden, name, text }, view.trail, isHurried),
+    comparison: findRequestedComparison(view, options) ?? findSubjectComparison(view, options),
+    ranges: view.emphasis.ranges?.map(({ server, first, last }) => ({
+      address: parseAddressOrThrow(server),
+      first,
+      last,
+    })),
+    subjectIndex: subject === null ? undefined : getSubjectIndex(subject),
+    broken: timeline.violations.filter((violation) => violation.step === step),
+  };
+}
+
+/** Returns the candidate and voter that a scene compares. For one server that would lose, the default is its first running refuser. */
+function findComparedServers({ timeline, step, emphasis, majorities }: MomentView): readonly [Address, Address] | null {
+  const { compare, tally, ranges } = emphasis;
+  if (compare !== undefined) return [parseAddressOrThrow(compare.candidate), parseAddressOrThrow(compare.voter)];
+
+  const [election] = majorities.tallies;
+  if (tally?.possible?.length !== 1 || ranges !== undefined || election?.status !== 'possible' || election.isEnough)
+    return null;
+  const refuser = timeline.worldAt(step).hosts.find(({ address, up }) => up && election.refused.includes(address));
+  return refuser === undefined ? null : [election.server, refuser.address];
+}
+
+function findRequestedComparison(view: MomentView, { name, text }: TableLayerOptions): LogComparison | undefined {
+  const [candidate, voter] = (findComparedServers(view) ?? []).flatMap(
+    (server) => findRaftState(view.timeline.worldAt(view.step), server) ?? [],
+  );
+  return candidate && voter && compareLastEntries(candidate, voter, name, text);
+}
+
+/** Returns the comparison of two entries that has decided the subject, for as long as both are where they were. */
+function findSubjectComparison(view: MomentView, { name, text }: TableLayerOptions): LogComparison | undefined {
+  const { timeline, step, topic, subject } = view;
+  if (subject === null || view.isMoving) return undefined;
+
+  // A voter that hears from a leader refuses whatever the logs are, and its label says so.
+  if (isRefusedForLeader(subject.namedFact)) return undefined;
+
+  const then = timeline.worldAt(subject.step);
+  const comparison = findLogComparison(timeline.eventsOf(subject.step), then, text.logs.verdicts);
+  if (comparison === null) return undefined;
+
+  // A routine comparison is news only to whoever looks at the event or the entry.
+  const focused = view.emphasis.entries ?? [];
+  const isAskedFor = topic.kind === 'event' || focused.some(({ index }) => index === comparison.own.index);
+  if (comparison.isRoutine === true && !isAskedFor) return undefined;
+  if (subject.step === step) {
+    // That a check has passed says less than what followed from it, and the table may stand without the cluster.
+    const outcome =
+      comparison.isRoutine === true && subject.namedFact?.type === 'ConsistencyChecked'
+        ? describeDecision(view, { name, text }).outcome
+        : undefined;
+    return { ...comparison, label: outcome ?? comparison.label };
+  }
+
+  const now = timeline.worldAt(step);
+  const isUnchanged = [comparison.own, comparison.theirs].every(({ address }) => {
+    const was = findRaftState(then, address)?.log;
+    const is = findRaftState(now, address)?.log;
+    return was?.lastIndex === is?.lastIndex && was?.lastTerm === is?.lastTerm;
+  });
+  return isUnchanged ? comparison : undefined;
+}

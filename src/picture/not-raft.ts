@@ -1,0 +1,44 @@
+import { getBrokenRule } from '../engine/broken-rules/broken-rules.ts';
+import { getVisibleBrokenRules, type Scenario } from '../scenario/types.ts';
+import type { Messages } from '../texts/index.ts';
+import { findFirstManualEditStep, listOverruledSteps } from '../timeline/editing/edit.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+
+/**
+ * Lists why a run is not correct Raft at a step: rules broken on purpose, and values or decisions set by hand. With
+ * `inFull`, it says what each rule does instead of naming it.
+ */
+export function listNotRaftReasons(
+  scenario: Scenario,
+  timeline: Timeline,
+  step: number,
+  text: Messages,
+  inFull = false,
+): string[] {
+  const rules = getVisibleBrokenRules(scenario).map((name) =>
+    inFull ? text.brokenRules[name] : text.ruleTitle(getBrokenRule(name).breaks),
+  );
+  const custom = Object.entries(scenario.rules ?? {}).map(
+    ([name, source]) => text.edits.customRule(name) + (inFull ? text.common.signs.colon + source : ''),
+  );
+
+  const reasons = [...new Set(rules), ...custom];
+  if (scenario.secret === true) reasons.push(text.secretBrokenRule);
+  if (findFirstManualEditStep(timeline, step) !== null) reasons.push(text.edits.byHand);
+  if (listOverruledSteps(timeline, step).length > 0) reasons.push(text.edits.forced);
+  return reasons;
+}
+
+/** Returns whether committed entries are sure to stay. Single-server changes without the 2015 fix can lose them. */
+export function isCommitGuaranteed(timeline: Timeline, notRaftReasons: readonly string[]): boolean {
+  const { membership, commitBeforeChange } = timeline.spec.raft;
+  return notRaftReasons.length === 0 && (membership !== 'single' || commitBeforeChange);
+}
+
+/** Formats the reasons why a run is not Raft as one line. Empty if the run is correct Raft. */
+export function formatNotRaftWarning(run: { readonly notRaft: readonly string[]; readonly text: Messages }): string {
+  const { notRaft, text } = run;
+  return notRaft.length === 0
+    ? ''
+    : text.topbar.notRaft + text.common.signs.colon + notRaft.join(text.common.signs.name);
+}

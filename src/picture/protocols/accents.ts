@@ -1,0 +1,123 @@
+import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import type { LessonMoment } from '../cluster/cluster.ts';
+import { drawLostMessage } from '../cluster/connections.ts';
+import type { ClusterDrawContext } from '../cluster/hosts.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { boxAround, ORIGIN, type Point } from '../layout/point.ts';
+import { type AnnotationLayout, buildTextAnnotationVariants, buildTextLines } from '../marks/annotations.ts';
+import { circleMark, type FigureMark, labelAt, withMeaning } from '../marks/mark.ts';
+import type { Meaning } from '../marks/meaning.ts';
+import type { Annotation } from '../marks/tags.ts';
+import { getMessageLane } from '../messages/message-lane.ts';
+import { addMessageTrail, listReceived, TRAIL_TEXT } from '../messages/message-trail.ts';
+import { listSizes } from './cells.ts';
+import { listRecentEvents } from './recent-events.ts';
+
+/** The marks with which all small protocols stress what has decided a moment: an arrow, a number and a tag. */
+
+export const ACCENT_LINE = { stroke: 'accent', thickness: 2.4 } as const;
+export const REASON_FRAME = { kind: 'rect', radius: 6, fill: 'lit', stroke: 'accent', thickness: 1.3 } as const;
+
+const REASON: Meaning = { kind: 'processReason' };
+const REASON_TEXT = { ...TRAIL_TEXT, hasHalo: false } as const;
+const REASON_PADDING = { x: 6, y: 3 };
+const HOP_BADGE_RADIUS = 9;
+
+function frameReason({ width, height, marks }: Annotation): Annotation {
+  const box = boxAround(ORIGIN, { width: width / 2 + REASON_PADDING.x, height: height / 2 + REASON_PADDING.y });
+  return {
+    width: box.width,
+    height: box.height,
+    marks: withMeaning<FigureMark>(REASON, [{ ...REASON_FRAME, ...box }, ...marks]),
+  };
+}
+
+/** Builds a tag of one line, centred on (0, 0). */
+export function buildReasonTag(words: string): Annotation {
+  return frameReason(buildTextLines([words], REASON_TEXT));
+}
+
+/** Adds a tag at the first of the processes or points that has space for it, unless a question is open. */
+export function addReason(
+  notes: AnnotationLayout,
+  owners: readonly (Address | Point)[],
+  words: string,
+  { scene, hidden }: ClusterDrawContext,
+): void {
+  if (hidden.outcomes) return;
+
+  const variants = buildTextAnnotationVariants(words, REASON_TEXT).map((form) =>
+    listSizes(frameReason(form), scene.ring),
+  );
+  const tryAdding = (forms: readonly Annotation[]): boolean =>
+    owners.some((owner) =>
+      typeof owner === 'number'
+        ? notes.add(owner, 'reason', forms, REASON) !== null
+        : forms.some((form) => notes.addAt(owner, 'reason', form, REASON)),
+    );
+  // Another owner is better than a tall and narrow tag.
+  if (!tryAdding(variants.slice(0, 2).flat())) coverArrowsIfNeeded(notes, () => tryAdding(variants.flat()));
+}
+
+/** For an annotation that matters more than the arrows that it would cover. */
+export function coverArrowsIfNeeded(notes: AnnotationLayout, tryAdding: () => boolean): void {
+  if (tryAdding()) return;
+
+  const arrows = notes.taken.arrows.splice(0);
+  tryAdding();
+  notes.taken.arrows.push(...arrows);
+}
+
+/** Returns the arrows of delivered messages, names them once, and keeps later labels off them. */
+export function addAccentArrows(
+  notes: AnnotationLayout,
+  name: string,
+  envelopes: readonly Pick<ClusterEnvelope, 'from' | 'to'>[],
+  context: ClusterDrawContext,
+): FigureMark[] {
+  const { thickness } = ACCENT_LINE;
+  notes.taken.arrows.push(...envelopes.flatMap(({ from, to }) => getMessageLane(context.scene, from, to).points));
+  return addMessageTrail(notes, { name, envelopes, thickness, className: 'road-arrived' }, context);
+}
+
+/** Draws the message that the moment is about, with those of the same broadcast that have arrived before it. */
+export function addSubjectArrows(
+  notes: AnnotationLayout,
+  moment: LessonMoment,
+  context: ClusterDrawContext,
+): FigureMark[] {
+  const [subject] = moment.layer?.accented ?? [];
+  if (subject?.message.type !== 'Telling') return [];
+
+  const { name } = subject.message;
+  const others = listReceived(listRecentEvents(moment), name).filter(
+    ({ sentStep, to }) => sentStep === subject.sentStep && to !== subject.to,
+  );
+  return addAccentArrows(notes, name, [subject, ...others], context);
+}
+
+/** Draws the requests for whose replies a process has waited in vain. A tag says so, and the crosses need no word. */
+export function addLostRequests(
+  notes: AnnotationLayout,
+  losses: readonly TraceEvent[],
+  { timeline }: LessonMoment,
+  context: ClusterDrawContext,
+): FigureMark[] {
+  const paths = losses.flatMap((loss) => drawLostMessage(loss, notes, context, timeline, false));
+  for (const { fact } of losses) {
+    if (fact.type === 'MessageLost')
+      notes.taken.arrows.push(...getMessageLane(context.scene, fact.envelope.from, fact.envelope.to).points);
+  }
+  return paths.map((path) => ({ ...path, ...ACCENT_LINE, dash: [5, 6], meaning: { kind: 'lost' } }));
+}
+
+export function addHopNumber(notes: AnnotationLayout, middle: Point, hop: number): void {
+  const marks = [
+    circleMark(HOP_BADGE_RADIUS, { fill: 'accent' }),
+    labelAt(ORIGIN, String(hop), FontSize.label, { ink: 'paper' }),
+  ];
+  const badge = { width: 2 * HOP_BADGE_RADIUS, height: 2 * HOP_BADGE_RADIUS, marks };
+  const meaning: Meaning = { kind: 'hop', count: hop };
+  if (!notes.addAt(middle, 'hop', badge, meaning)) notes.add(middle, 'hop', [badge], meaning);
+}

@@ -1,0 +1,48 @@
+import type { Address } from '../../engine/simulation/types.ts';
+import { fillTemplate } from '../../texts/text.ts';
+import type { LessonMoment } from '../cluster/cluster.ts';
+import type { ClusterDrawContext } from '../cluster/hosts.ts';
+import type { AnnotationLayout } from '../marks/annotations.ts';
+import type { FigureMark } from '../marks/mark.ts';
+import { addLostRequests, addReason, addSubjectArrows } from './accents.ts';
+import { listLosses, listProcessEvents, listRecentEvents } from './recent-events.ts';
+
+/** Shows why a process has lost or won: a higher one has replied, none has, or there is none. */
+export function addBullyMarks(
+  notes: AnnotationLayout,
+  moment: LessonMoment,
+  context: ClusterDrawContext,
+): FigureMark[] {
+  const { name, text, hidden } = context;
+  const { reasons } = text.lessonTexts;
+  if (moment.layer === undefined || hidden.outcomes) return [];
+
+  const addArrows = (): FigureMark[] => addSubjectArrows(notes, moment, context);
+  const events = listRecentEvents(moment);
+  const turns = listProcessEvents(events, 'holdsElection', 'isOutbid', 'leads');
+  const latest = turns.at(-1);
+  if (latest === undefined || latest.deed === 'holdsElection') return addArrows();
+
+  const { process } = latest;
+  if (latest.deed === 'isOutbid') {
+    const arrows = addArrows();
+    const ranks = { higher: name(latest.values['by'] as Address), lower: name(process) };
+    addReason(notes, [process], fillTemplate(reasons.outranked, ranks), context);
+    return arrows;
+  }
+
+  const higher = context.scene.servers.filter((other) => other > process);
+  if (higher.length === 0) {
+    const arrows = addArrows();
+    const ranks = { higher: name(process), lower: name(process - 1) };
+    if (process > 1) addReason(notes, [process], fillTemplate(reasons.highest, ranks), context);
+    return arrows;
+  }
+
+  const startStep = turns.findLast((turn) => turn.deed === 'holdsElection' && turn.process === process)?.step ?? 0;
+  const losses = listLosses(events, 'ELECTION', process).filter(({ step }) => step >= startStep);
+  const lost = addLostRequests(notes, losses, moment, context);
+  const silent = higher.map((other) => name(other)).join(text.betweenNames);
+  addReason(notes, [process, ...higher], fillTemplate(reasons.noReply, { silent }), context);
+  return moment.layer.isAnswer ? lost : [...lost, ...addArrows()];
+}

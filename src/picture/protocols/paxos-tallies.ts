@@ -1,0 +1,248 @@
+import { clamp } from '../../base/clamp.ts';
+import { listPaxosChosenValues } from '../../engine/protocols/process-state.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { getLessonFormatters } from '../../texts/protocols/formatters.ts';
+import { fillTemplate } from '../../texts/text.ts';
+import { layOutCluster } from '../cluster/cluster-layout.ts';
+import { drawSeat, drawSeatTrack } from '../cluster/seat.ts';
+import { captionAt, type FigureInput, horizontalLine } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { ORIGIN, type Size } from '../layout/point.ts';
+import { truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { type Figure, type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
+import { drawParagraph } from '../story/painter.ts';
+import { buildReasonTag } from './accents.ts';
+import { describeMessagesInFlight } from './in-flight.ts';
+import { findPaxosMajorities, type PaxosMajorities, type PaxosTally, type SharedServer } from './paxos-attempts.ts';
+
+/** The main picture of Paxos: a row for each server, and a column of seats for each count, as beside Raft's logs. */
+
+type TalliesInput = Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'hidden'>;
+
+const NAME_WIDTH = 80;
+const MAX_NAME_LETTERS = 9;
+const MAX_VALUE_LETTERS = 7;
+const LINE_HEIGHT = 16;
+/** The space reserved above and below the rows. */
+const MARGINS = { header: 76, footer: 112 };
+/**
+ * Used where height is limited, as on a slide. The heading gets one line, and the footer shows either the reason or the
+ * messages in transit.
+ */
+const COMPACT_MARGINS = { header: 58, footer: 76 };
+const ROW_HEIGHT = { min: 38, max: 60 };
+const MAX_SEAT_RADIUS = 12;
+const TRACK_PADDING = 5;
+const TIE_THICKNESS = 3;
+/** A pair and the acceptances that follow it, so that the columns keep their width as these appear. */
+const MIN_COLUMNS = 3;
+
+const SEAT_KINDS = {
+  counted: 'countedSeat',
+  uncounted: 'pendingPromise',
+  refused: 'outbidSeat',
+  open: 'silentSeat',
+} as const;
+
+const CENTRED = { anchor: 'middle' } as const;
+const STRONG = { ...CENTRED, ink: 'text', isStrong: true, size: FontSize.label } as const;
+
+interface Context extends TalliesInput, PaxosMajorities {
+  readonly servers: readonly Address[];
+  readonly rowHeight: number;
+  readonly columnWidth: number;
+  readonly radius: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** The figure grows beyond `size.height` if its rows do not fit. */
+export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
+  const { timeline, step, text, hidden } = input;
+  const { width } = size;
+  const servers = timeline.worldAt(step).hosts.map(({ address }) => address);
+  const majorities = findPaxosMajorities(input);
+
+  const fullHeight = MARGINS.header + servers.length * ROW_HEIGHT.min + MARGINS.footer;
+  const headingLines = hidden.outcomes ? [] : drawChosenValues(input, width);
+  const isCompact = size.height < fullHeight && headingLines.length <= 1;
+  const { header: top, footer: footerHeight } = isCompact ? COMPACT_MARGINS : MARGINS;
+
+  const rowHeight = clamp((size.height - top - footerHeight) / servers.length, ROW_HEIGHT.min, ROW_HEIGHT.max);
+  const columnWidth = (width - NAME_WIDTH) / Math.max(MIN_COLUMNS, majorities.tallies.length);
+  const radius = Math.min(MAX_SEAT_RADIUS, rowHeight / 2 - TRACK_PADDING);
+  const bottom = top + servers.length * rowHeight;
+  const context = { ...input, ...majorities, servers, rowHeight, columnWidth, radius, top, bottom };
+
+  const marks = [...drawRows(context, size), ...majorities.tallies.map((tally, nth) => drawTally(tally, nth, context))];
+  const reason = hidden.outcomes ? '' : describeReason(context);
+  if (!hidden.outcomes) marks.push(...headingLines, ...majorities.shared.map((server) => drawTie(server, context)));
+  if (reason !== '') {
+    const middle = { x: width / 2, y: bottom + 3.6 * LINE_HEIGHT };
+    marks.push(groupAt(middle, buildReasonTag(reason).marks, { className: 'reason' }));
+  }
+
+  const footerTop = bottom + footerHeight - 2.3 * LINE_HEIGHT;
+  const footer = drawParagraph(describeMessagesInFlight(input), 0, footerTop, width, {
+    size: FontSize.caption,
+    ink: 'text-2',
+  });
+
+  // A height that followed the messages would rescale the picture as it plays.
+  const height = Math.max(bottom + footerHeight, size.height);
+  const isDisplaced = isCompact && reason !== '';
+  if (!isDisplaced && footerTop + footer.height <= height) marks.push(...footer.marks);
+  return {
+    title: text.lessons.drawings.majorities,
+    width,
+    height,
+    marks: withMeaning('decoration', marks),
+  };
+}
+
+function getSeatY(address: Address, { top, rowHeight }: Context): number {
+  return top + (address - 0.5) * rowHeight;
+}
+
+function getColumnX(column: number, { columnWidth }: Context): number {
+  return NAME_WIDTH + (column + 0.5) * columnWidth;
+}
+
+function shortenValue(value: string): string {
+  return truncateWithEllipsis(value, MAX_VALUE_LETTERS);
+}
+
+/** What Paxos has chosen is a fact that no single server may know yet. */
+function drawChosenValues({ timeline, step, text }: TalliesInput, width: number): readonly FigureMark[] {
+  const servers = timeline.worldAt(step).hosts.flatMap(({ state }) => (state.kind === 'process' ? [state.values] : []));
+  const chosen = listPaxosChosenValues(servers);
+  const sentence = getLessonFormatters().describePaxosChosenValues(chosen, text);
+  const ink = chosen.length > 1 ? 'violation' : 'text';
+  return drawParagraph(sentence, 0, 0, width, { size: FontSize.label, isStrong: true, ink }).marks;
+}
+
+/** A phone has no cluster beside the tallies, so a row says whether its server has crashed or is cut off. */
+function drawRows(context: Context, size: Size): FigureMark[] {
+  const { timeline, step, servers, majority, name, text } = context;
+  const { hosts, links } = timeline.worldAt(step);
+  const cutOff = layOutCluster(servers, links, size)
+    .groups.filter(({ length }) => length < majority)
+    .flat();
+
+  return hosts.flatMap(({ address, up, state }) => {
+    if (state.kind !== 'process') return [];
+
+    let status = getLessonFormatters().summarizeProcessState(state.values, state.leads, { name, texts: text });
+    if (cutOff.includes(address)) status = text.lessonTexts.majorities.cutOff;
+    if (!up) status = text.lessons.down;
+
+    const y = getSeatY(address, context);
+    const label = truncateWithEllipsis(name(address), MAX_NAME_LETTERS);
+    return [
+      horizontalLine(0, size.width, y + context.rowHeight / 2, { stroke: 'line' }),
+      captionAt(0, y - LINE_HEIGHT / 2, label, {
+        size: FontSize.name,
+        ink: 'text',
+        isStrong: true,
+        className: 'row-name',
+        meaning: { kind: 'process', server: address },
+      }),
+      captionAt(0, y + LINE_HEIGHT / 2, status, { meaning: { kind: 'processState', server: address } }),
+    ];
+  });
+}
+
+function getSeatState({ attempt, phase }: PaxosTally, address: Address): keyof typeof SEAT_KINDS {
+  if (attempt.counted[phase].has(address)) return 'counted';
+  if (phase === 'promises' && attempt.reports.has(address)) return 'uncounted';
+  return attempt.refused[phase].has(address) ? 'refused' : 'open';
+}
+
+function isOutbid(tally: PaxosTally, { servers, majority }: Context): boolean {
+  return servers.filter((address) => getSeatState(tally, address) !== 'refused').length < majority;
+}
+
+function describeResult(tally: PaxosTally, context: Context): string {
+  const { results, outbid } = context.text.lessonTexts.majorities;
+  if (context.hidden.outcomes) return '';
+  if (tally.attempt.counted[tally.phase].size >= context.majority) return results[tally.phase];
+  return isOutbid(tally, context) ? outbid : '';
+}
+
+function drawTally(tally: PaxosTally, column: number, context: Context): FigureMark {
+  const { attempt, phase } = tally;
+  const { servers, radius, top, bottom, name, text } = context;
+  const words = text.lessonTexts.majorities;
+  const x = getColumnX(column, context);
+
+  const seats = servers.map((address) => {
+    const state = getSeatState(tally, address);
+    const marks = drawSeat(state, attempt.number, radius);
+    if (state === 'refused' && !context.hidden.outcomes) {
+      const comparison = `${attempt.number} < ${attempt.refused[phase].get(address)}`;
+      marks.push(captionAt(0, LINE_HEIGHT, comparison, { ...STRONG, ink: 'accent-text', hasHalo: true }));
+    }
+    return groupAt({ x, y: getSeatY(address, context) }, marks, {
+      className: `seat seat-${state}`,
+      meaning: { kind: SEAT_KINDS[state], server: address, value: text.notes.attempt(attempt.number) },
+    });
+  });
+
+  const kind = fillTemplate(words.kinds[phase], { value: shortenValue(attempt.value ?? '') });
+  const count = text.table.counts.all(attempt.counted[phase].size, servers.length);
+  const captions = [
+    captionAt(x, top - 1.6 * LINE_HEIGHT, text.notes.attempt(attempt.number), {
+      ...STRONG,
+      size: FontSize.caption,
+    }),
+    captionAt(x, top - 0.6 * LINE_HEIGHT, kind, CENTRED),
+    captionAt(x, bottom + 0.9 * LINE_HEIGHT, count, STRONG),
+    captionAt(x, bottom + 1.9 * LINE_HEIGHT, describeResult(tally, context), CENTRED),
+  ].filter((caption) => caption.text !== '');
+
+  const { colon, saying } = text.common.signs;
+  const spokenSeats = servers.map(
+    (address) => name(address) + colon + text.markKinds[SEAT_KINDS[getSeatState(tally, address)]].name,
+  );
+  const label = [...captions.map((caption) => caption.text), ...spokenSeats].join(saying);
+  const track = drawSeatTrack(x, getSeatY(1, context), getSeatY(servers.length, context), radius + TRACK_PADDING);
+  return groupAt(ORIGIN, [track, ...seats, ...captions], {
+    className: 'paxos-tally',
+    meaning: { kind: `${phase}Tally`, server: attempt.proposer },
+    attributes: { role: 'img', 'aria-label': label },
+  });
+}
+
+/** Raft's shared server refuses. That of Paxos promises, and reports what it has accepted. */
+function drawTie({ address, reported, hasForgotten }: SharedServer, context: Context): FigureMark {
+  const { reports, nothing } = context.text.lessonTexts.majorities;
+  const from = getColumnX(0, context) + context.radius;
+  const to = getColumnX(1, context) - context.radius;
+  const y = getSeatY(address, context);
+  const style = { ...STRONG, ink: hasForgotten ? 'violation' : 'accent-text' } as const;
+
+  const marks = [
+    horizontalLine(from, to, y, { stroke: hasForgotten ? 'violation' : 'accent', thickness: TIE_THICKNESS }),
+    captionAt((from + to) / 2, y - 0.7 * LINE_HEIGHT, reports, style),
+    captionAt((from + to) / 2, y + 0.6 * LINE_HEIGHT, reported === null ? nothing : shortenValue(reported), style),
+  ];
+  return groupAt(ORIGIN, marks, { className: 'paxos-tie', meaning: { kind: 'reportedValue', server: address } });
+}
+
+/** Says what the proposer has made of the reports, or that attempts keep failing. */
+function describeReason(context: Context): string {
+  const { tallies, shared, name, text } = context;
+  const words = text.lessonTexts.majorities;
+  const latest = tallies.at(-1)?.attempt;
+  const failed = tallies.filter((tally) => tally.phase === 'acceptances' && isOutbid(tally, context));
+  if (latest?.value === undefined) return failed.length > 1 ? words.outbidAgain : '';
+  if (shared.length === 0) return '';
+
+  const values = {
+    proposer: name(latest.proposer),
+    value: shortenValue(latest.value),
+    wish: shortenValue(latest.wish),
+  };
+  if (latest.adoptedFrom === undefined) return fillTemplate(words.keepsOwn, values);
+  return latest.value === latest.wish ? '' : fillTemplate(words.adopts, values);
+}

@@ -1,0 +1,419 @@
+import { weakMemoize } from '../../base/memoize.ts';
+import { formatFixedMs, formatMs } from '../../base/time.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import type { WireMessage } from '../../engine/cluster/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
+import { getHostEventTimes } from '../../timeline/history/lane-times.ts';
+import { listMessageTransits, type MessageTransit } from '../../timeline/history/message-transits.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
+import { captionAt, type FigureInput, listLaneAddresses, verticalLine } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { type Box, boxAround, boxesOverlap, interpolatePoint, ORIGIN } from '../layout/point.ts';
+import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
+import { type Figure, type FigureMark, groupAt, roundToTenth, type ShapeStyle, withMeaning } from '../marks/mark.ts';
+import { getMessageAppearance, getMessageName, getPayloadAppearance } from '../messages/message-appearance.ts';
+import { drawLanes, truncateLineAtCut } from './lanes.ts';
+import {
+  buildDensityBarsPath,
+  buildDotsPath,
+  clipMessageLine,
+  createSpaceTimeFrame,
+  formatMessageLinePath,
+  getLaneY,
+  getTimeAtFraction,
+  getTimeAxisTicks,
+  type MessageLine,
+  type SpaceTimeFrame,
+  timeToX,
+  toMessageLine,
+  type VisibleStepRange,
+} from './layout.ts';
+import { type DiagramEventDot, layOutEventDots } from './stamps.ts';
+import { drawTimeBars, findBarsEndUs, type TimeBarsInput } from './time-bars.ts';
+import { getScriptScale, LINEAR_SCALE, type TimeScale } from './time-scale.ts';
+
+const DEFAULT_WIDTH = 760;
+const LANE_HEIGHT = 52;
+const TIGHT_LANE_GAP = 20;
+const LANE_LABEL_GAP = 16;
+const MIN_LABELLED_LINE_HEIGHT = 20;
+const TICK_LABEL_OFFSET = 12;
+const NOTES_OFFSET = 36;
+const NOTE_LINE_HEIGHT = 17;
+
+/** The run that a diagram shows, up to `step` and `atUs`. */
+type DiagramSource = TimeBarsInput & Pick<FigureInput, 'stamps' | 'keptMessages'>;
+
+/** The diagram's marks, plus the geometry of messages and events, which the page needs for highlighting and clicks. */
+export interface SpaceTimeDrawing {
+  readonly marks: readonly FigureMark[];
+  /** Drawn on top of everything, including the page's highlights. */
+  readonly labels: readonly FigureMark[];
+  readonly slants: readonly MessageLine[];
+  readonly stations: readonly DiagramEventDot[];
+}
+
+/** What a small protocol stresses: lines below the diagram's labels, and tags above everything. */
+export interface DiagramAccents {
+  readonly lines: readonly FigureMark[];
+  readonly tags: readonly FigureMark[];
+}
+
+/** Cached per frame and message, because during playback the frame and most messages stay the same. */
+const getMessageLineCache = weakMemoize((frame: SpaceTimeFrame) =>
+  weakMemoize((passage: MessageTransit) => toMessageLine(frame, passage)),
+);
+
+/**
+ * Draws a space-time diagram: one lane per server and client, time running to the right, and messages as slanted lines.
+ */
+export function drawSpaceTimeDiagram(
+  source: DiagramSource,
+  frame: SpaceTimeFrame,
+  stretch: VisibleStepRange,
+  labelsRequests = false,
+): SpaceTimeDrawing {
+  const { timeline, step, atUs, name, stamps, text } = source;
+  const until = Math.min(frame.right, timeToX(frame, atUs));
+  const stations = name.isLesson === true || stamps !== 'none' ? layOutEventDots(frame, source, stretch) : [];
+
+  const laneChanges = timeline.laneChanges.filter((change) => change.step <= step);
+  const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
+  const bars = drawTimeBars(source, frame, stretch);
+  const history = { laneChanges, cutChanges, endUs: atUs, barHeight: bars?.height };
+  const [lanes, signs] = drawLanes(frame, history, text.spacetime);
+  const slants = (stretch.passages ?? [])
+    .map(getMessageLineCache(frame))
+    .flatMap((slant) => clipMessageLine(truncateLineAtCut(slant, frame, history), frame.left, until) ?? []);
+
+  const layer = (className: string, inside: readonly FigureMark[]): FigureMark =>
+    groupAt(ORIGIN, inside, { className });
+  const marks = [
+    layer('st-axis', withMeaning('decoration', axisMarks(frame, text))),
+    ...(bars?.backdrop ?? []),
+    layer('st-lanes', lanes),
+    layer('st-slants', stretch.passages === null ? drawDensityBars(frame, source) : drawMessageLines(slants, source)),
+    layer('st-commits', withMeaning({ kind: 'commitDot' }, commitMarks(frame, stretch, source))),
+  ];
+  if (bars !== null) marks.push(layer('st-bars', bars.bars));
+
+  const getLabel = (message: WireMessage): string | null => getLineLabel(message, source, labelsRequests);
+  const texts = [
+    ...signs,
+    ...(bars?.labels ?? commandMarks(frame, slants)),
+    ...drawMessageLabels(frame, slants, stations, bars?.labelBoxes ?? [], getLabel),
+  ];
+  const labels = [
+    layer('st-words', withMeaning({ kind: 'messageLine' }, texts)),
+    layer('st-stamps', stations.map(drawEventDot)),
+  ];
+  return { marks, labels, slants, stations };
+}
+
+export function chooseTimeScale(timeline: Timeline, name: HostNamer): TimeScale {
+  return name.script === undefined ? LINEAR_SCALE : getScriptScale(timeline);
+}
+
+/** Returns the x at which the lanes start, to the right of the longest name. */
+export function computeLaneStartX(names: readonly string[]): number {
+  return Math.ceil(Math.max(...names.map((name) => estimateMaxTextWidth(name, FontSize.name)))) + 22;
+}
+
+export function drawLaneLabel(frame: SpaceTimeFrame, address: number, name: string): FigureMark {
+  const size = frame.laneGap < TIGHT_LANE_GAP ? FontSize.caption : FontSize.name;
+  return captionAt(frame.left - LANE_LABEL_GAP, getLaneY(frame, address), name, {
+    size,
+    meaning: { kind: 'lane', server: address },
+    anchor: 'end',
+    ink: 'text',
+    isStrong: true,
+  });
+}
+
+/** Padding between the last event and the right edge, in px. */
+const RIGHT_PADDING = 12;
+/** Minimum time span, so that the axis is visible even before any event. */
+const MIN_SPAN_US = 1000;
+/** Above this number of events, individual lines are unreadable and density bars are drawn instead. */
+const MAX_DRAWN_EVENTS = 1500;
+
+/** Bars that still last at the moment get up to half of the width. */
+function findFigureEndUs(subject: FigureInput): number {
+  const { recording, hidden, name, atUs, fromUs } = subject;
+  if (recording !== undefined) return recording.last.atUs;
+  if (hidden.outcomes || name.script !== undefined) return atUs;
+  // The comparison of two timestamps stands after the moment.
+  if (name.isLesson === true && subject.stamps !== 'none') return atUs + Math.round((atUs - fromUs) / 2);
+  return Math.min(findBarsEndUs(subject), atUs + (atUs - fromUs));
+}
+
+/** Builds a standalone space-time figure of the time range that leads up to a moment. */
+export function buildSpaceTimeFigure(
+  subject: FigureInput,
+  drawAccents?: (frame: SpaceTimeFrame, picture: SpaceTimeDrawing) => DiagramAccents,
+): Figure {
+  const { timeline, step, atUs, fromUs, name, text, room = DEFAULT_WIDTH } = subject;
+  const addresses = listLaneAddresses(subject);
+  const left = computeLaneStartX(addresses.map((address) => name(address))) + 8;
+  const scale = chooseTimeScale(timeline, name);
+  const startUs = scale.toAxis(fromUs);
+  const lengthUs = Math.max(MIN_SPAN_US, scale.toAxis(findFigureEndUs(subject)) - startUs);
+  const window = { fromUs: startUs, spanUs: Math.ceil((lengthUs * room) / (room - RIGHT_PADDING)) };
+  const frame = {
+    ...createSpaceTimeFrame({ width: left + room, height: addresses.length * LANE_HEIGHT + 60 }, addresses, window),
+    left,
+    scale,
+  };
+
+  const fromStep = timeline.index.stepAt(fromUs);
+  const passages = step - fromStep > MAX_DRAWN_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
+  const notes = [
+    name.isLesson === true ? text.spacetime.lessonLegend : text.spacetime.legend,
+    ...(passages === null ? [text.figureLabels.bars(step - fromStep)] : []),
+  ].flatMap((note) => (estimateMaxTextWidth(note, FontSize.caption) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
+
+  const picture = drawSpaceTimeDiagram(subject, frame, { fromStep, toStep: step, passages });
+  const accents = drawAccents?.(frame, picture);
+  const marks = [
+    ...picture.marks,
+    ...(accents?.lines ?? []),
+    ...picture.labels,
+    ...(accents?.tags ?? []),
+    ...addresses.map((address) => drawLaneLabel(frame, address, name(address))),
+    ...notes.map((note, nth) =>
+      captionAt(left, frame.bottom + NOTES_OFFSET + nth * NOTE_LINE_HEIGHT, note, { meaning: 'decoration' }),
+    ),
+  ];
+  const times = text.spacetime.now(`${formatFixedMs(fromUs)}–${formatFixedMs(atUs)}`);
+  const title = text.shell.spaceTime + (name.script === undefined ? text.common.signs.part + times : '');
+  return { title, width: frame.right + 8, height: frame.bottom + 30 + notes.length * 18, marks };
+}
+
+/** Width of a density bar, in px. */
+const BAR_WIDTH = 3;
+
+/** Draws a histogram of events above each lane, for ranges too dense to show individual events. */
+function drawDensityBars(frame: SpaceTimeFrame, { timeline, atUs }: DiagramSource): FigureMark[] {
+  const times = getHostEventTimes(timeline);
+  const { addresses, left, right, window, scale } = frame;
+  const bucketCount = Math.max(1, Math.floor((right - left) / BAR_WIDTH));
+  const passed = Math.floor(((scale.toAxis(atUs) - window.fromUs) / window.spanUs) * bucketCount);
+  const edgesUs = Array.from({ length: bucketCount + 1 }, (_, edge) => getTimeAtFraction(frame, edge / bucketCount));
+  const counts = addresses.map((address) =>
+    times.countPerBucket(address, edgesUs).map((count, bucket) => (bucket < passed ? count : 0)),
+  );
+  const maxCount = Math.max(1, ...counts.map((lane) => Math.max(...lane)));
+  const d = addresses
+    .map((address, lane) => buildDensityBarsPath(frame, address, counts[lane] ?? [], maxCount))
+    .join('');
+  return [{ kind: 'path', d, stroke: 'text-3', thickness: 2, meaning: { kind: 'density' } }];
+}
+
+interface Tick {
+  readonly x: number;
+  readonly label: string;
+}
+
+/** Lines that begin closer together than this many px share a tick. */
+const MIN_LINE_TICK_GAP = 36;
+
+function listTicks(frame: SpaceTimeFrame, text: FigureInput['text']): Tick[] {
+  const { lineStarts } = frame.scale;
+  if (lineStarts === undefined)
+    return getTimeAxisTicks(frame).map((us, nth) => ({
+      x: timeToX(frame, us),
+      label: text.spacetime.tick(formatMs(us), nth === 0),
+    }));
+
+  const groups: { x: number; first: number; last: number }[] = [];
+  for (const { line, atUs } of lineStarts) {
+    const x = timeToX(frame, atUs);
+    if (x < frame.left || x > frame.right) continue;
+
+    const previous = groups.at(-1);
+    if (previous !== undefined && x - previous.x < MIN_LINE_TICK_GAP) previous.last = line;
+    else groups.push({ x, first: line, last: line });
+  }
+  return groups.map(({ x, first, last }, nth) => {
+    const lines = first === last ? String(first) : `${first}–${last}`;
+    return { x, label: nth === 0 ? text.transport.line(lines) : lines };
+  });
+}
+
+function axisMarks(frame: SpaceTimeFrame, text: FigureInput['text']): FigureMark[] {
+  return listTicks(frame, text).flatMap(({ x, label }) => {
+    const middle = Math.min(x, frame.right - estimateMaxTextWidth(label, FontSize.caption) / 2);
+    const tickLabel = captionAt(middle, frame.bottom + TICK_LABEL_OFFSET, label, {
+      anchor: 'middle',
+      className: 'st-tick',
+    });
+    return [verticalLine(x, frame.top, frame.bottom, { stroke: 'line' }), tickLabel];
+  });
+}
+
+/** Line style by kind of message: votes are dashed, heartbeats are faint and dotted, and the rest are solid. */
+export const LINE_STYLES: { readonly [kind in ReturnType<typeof getMessageAppearance>['kind']]: ShapeStyle } = {
+  vote: { stroke: 'text-2', thickness: 1.3, dash: [7, 4], meaning: { kind: 'voteLine' } },
+  prevote: { stroke: 'text', thickness: 1.3, dash: [7, 3, 1.5, 3], meaning: { kind: 'voteLine' } },
+  heartbeat: { stroke: 'line-strong', thickness: 1.2, dash: [1.5, 4], meaning: { kind: 'heartbeatLine' } },
+  append: { stroke: 'text-2', thickness: 1.3 },
+  snapshot: { stroke: 'text', thickness: 2 },
+  timeoutNow: { stroke: 'text', thickness: 1.4 },
+  client: { stroke: 'text-2', thickness: 1.2 },
+};
+
+/** Lines of one kind are batched into one path per this many px, so that playback changes only the last paths. */
+const PATH_BATCH_WIDTH = 120;
+
+const getStroke = weakMemoize((slant: MessageLine) => {
+  const { kind } = getMessageAppearance(slant.passage.envelope.message);
+  return {
+    key: `${kind} ${Math.floor(slant.start.x / PATH_BATCH_WIDTH)}`,
+    look: LINE_STYLES[kind],
+    d: formatMessageLinePath(slant),
+  };
+});
+
+function getFocusStroke(slant: MessageLine, isKept: boolean): ReturnType<typeof getStroke> {
+  const { key, look, d } = getStroke(slant);
+  if (isKept) return { key: `${key} kept`, look: { stroke: 'text', thickness: 1.6 }, d };
+  return { key, look: { ...look, stroke: 'line-strong', thickness: 0.6 }, d };
+}
+
+/** Path fragments: a cross where a message was lost, and two bars where one is held. */
+const FATE_SYMBOLS = {
+  lost: 'l7 7m0 -7l-7 7',
+  held: 'm1 -1.5v10m5 0v-10',
+};
+
+/** Draws messages of the same style as one path, which keeps thousands cheap. A duplicate starts at a small circle. */
+function drawMessageLines(slants: readonly MessageLine[], { keptMessages }: DiagramSource): FigureMark[] {
+  const paths = new Map<string, { readonly look: ShapeStyle; d: string }>();
+  const signs: FigureMark[] = [];
+  const fates = { lost: '', held: '' };
+  for (const slant of slants) {
+    const { from, to, ordinal } = slant.passage.envelope;
+    const isKept = keptMessages?.some((kept) => kept.from === from && kept.to === to && kept.ordinal === ordinal);
+    const { key, look, d } = isKept === undefined ? getStroke(slant) : getFocusStroke(slant, isKept);
+    const path = paths.get(key) ?? { look, d: '' };
+    path.d += d;
+    paths.set(key, path);
+    const { passage, start, end } = slant;
+    if (isKept === false) continue;
+    if (passage.envelope.copy > 0)
+      signs.push({
+        kind: 'circle',
+        ...start,
+        radius: 3,
+        stroke: 'text',
+        thickness: 1.6,
+        meaning: { kind: 'duplicate' },
+      });
+    if (passage.fate === 'lost' || passage.fate === 'held')
+      fates[passage.fate] += `M${roundToTenth(end.x - 3.5)} ${roundToTenth(end.y - 3.5)}${FATE_SYMBOLS[passage.fate]}`;
+  }
+
+  for (const kind of ['lost', 'held'] as const) {
+    if (fates[kind] !== '')
+      signs.push({ kind: 'path', d: fates[kind], stroke: 'text', thickness: 1.7, meaning: { kind } });
+  }
+  const lines = [...paths].map(([key, { look, d }]): FigureMark => ({ kind: 'path', key, d, ...look }));
+  return [...withMeaning({ kind: 'messageLine' }, lines), ...signs];
+}
+
+/**
+ * Draws a dot for each commit, on the lane of the server that detected it. Uses one path, as there can be thousands.
+ */
+function commitMarks(
+  frame: SpaceTimeFrame,
+  { fromStep, toStep }: VisibleStepRange,
+  { timeline }: DiagramSource,
+): FigureMark[] {
+  const dots = timeline.commitments.between(fromStep, toStep).flatMap(({ step }) => {
+    const server = timeline.index.server(step);
+    return server === null ? [] : { x: timeToX(frame, timeline.index.atUs(step)), y: getLaneY(frame, server) };
+  });
+  const path = { kind: 'path', d: buildDotsPath(dots), isRound: true, stroke: 'text', thickness: 7 } as const;
+  return dots.length === 0 ? [] : [{ ...path, stroke: 'paper', thickness: 9 }, path];
+}
+
+/** Draws an event's dot, with its name and timestamp if there is space. */
+function drawEventDot({ step, x, y, endX, labelY, label }: DiagramEventDot): FigureMark {
+  const marks: FigureMark[] = [{ kind: 'circle', x, y, radius: 4.5, fill: 'text', stroke: 'paper' }];
+  const look = { size: FontSize.label, anchor: 'end', isCode: true, hasHalo: true } as const;
+  if (label !== '') marks.push({ kind: 'text', x: endX, y: labelY, text: label, ...look });
+  return groupAt(ORIGIN, marks, {
+    key: String(step),
+    attributes: { 'data-step': step },
+    meaning: { kind: 'eventDot' },
+  });
+}
+
+/** Labels client requests with their commands, where there is space. */
+function commandMarks(frame: SpaceTimeFrame, slants: readonly MessageLine[]): FigureMark[] {
+  let free = frame.left;
+  return slants.flatMap(({ passage, start }): FigureMark[] => {
+    const { message } = passage.envelope;
+    if (message.type !== 'ClientRequest') return [];
+    const text = formatCommandLabel({ kind: 'client', operation: message.operation });
+    const half = estimateMaxTextWidth(text, FontSize.caption) / 2;
+    const x = Math.min(start.x, frame.right - half);
+    if (x - half < free) return [];
+    free = x + half + 8;
+    return [{ kind: 'text', x, y: start.y - 7, text, size: FontSize.caption, anchor: 'middle', isCode: true }];
+  });
+}
+
+/** Candidate positions of a message's label as fractions of its line, best first. */
+const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.22, 0.78, 0.125, 0.875];
+
+/** Names a lesson's message and, if asked, a request between servers. Entries are named by what they carry. */
+function getLineLabel(message: WireMessage, source: DiagramSource, labelsRequests: boolean): string | null {
+  const { kind, reply, label } = getPayloadAppearance(message, { ...source, spec: source.timeline.spec });
+  if (message.type === 'Telling') return message.isQuiet ? null : label.startsWith(message.name) ? label : message.name;
+  if (!labelsRequests || reply || kind === 'client' || kind === 'heartbeat') return null;
+  return label === '' ? getMessageName(message, source.text) : label;
+}
+
+/** Labels messages without overlapping other labels. A broadcast is labelled only once. */
+function drawMessageLabels(
+  frame: SpaceTimeFrame,
+  slants: readonly MessageLine[],
+  stations: readonly DiagramEventDot[],
+  barLabels: readonly Box[],
+  getLabel: (message: WireMessage) => string | null,
+): FigureMark[] {
+  // Raft's lanes carry terms and roles, which a label must not cover.
+  const lanes = frame.addresses.map((address) =>
+    boxAround({ x: 0, y: getLaneY(frame, address) }, { width: frame.right, height: 2 }),
+  );
+  const taken = stations.length > 0 ? stations.map(getLabelBox) : lanes;
+  taken.push(...barLabels);
+  const labelled = new Set<string>();
+
+  return slants.flatMap(({ passage, start, end }): FigureMark[] => {
+    const { message, from, sentAtUs } = passage.envelope;
+    const label = getLabel(message);
+    if (label === null) return [];
+    const broadcastKey = `${from} ${sentAtUs} ${label}`;
+    if (labelled.has(broadcastKey) || Math.abs(end.y - start.y) < MIN_LABELLED_LINE_HEIGHT) return [];
+
+    // Half the label's size. The factor is above 0.5 because message names are in wide upper-case letters.
+    const half = { width: estimateMaxTextWidth(label, FontSize.caption) * 0.7, height: 8 };
+    const position = LABEL_FRACTIONS.map((fraction) => interpolatePoint(start, end, fraction)).find(({ x, y }) => {
+      const isInside = x - half.width > frame.left && x + half.width < frame.right;
+      return isInside && !taken.some((other) => boxesOverlap(boxAround({ x, y }, half), other));
+    });
+    if (position === undefined) return [];
+
+    taken.push(boxAround(position, half));
+    labelled.add(broadcastKey);
+    const y = position.y + 4;
+    return [{ kind: 'text', x: position.x, y, text: label, size: FontSize.caption, anchor: 'middle', hasHalo: true }];
+  });
+}
+
+function getLabelBox({ label, endX, labelY }: DiagramEventDot): Box {
+  const width = estimateMaxTextWidth(label, FontSize.label);
+  return { x: endX - width, y: labelY - 11, width, height: 14 };
+}

@@ -1,0 +1,371 @@
+import { clamp } from '../../base/clamp.ts';
+import { formatMs } from '../../base/time.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import {
+  getClockRate,
+  localToVirtualTime,
+  NOMINAL_CLOCK_RATE_PPM,
+  readClockAt,
+} from '../../engine/simulation/clock.ts';
+import { formatCommandResult } from '../../texts/describe/events/message.ts';
+import { listOperationPeriods, type OperationPeriod } from '../../timeline/history/operation-periods.ts';
+import {
+  type ClockSetting,
+  dependsOnDurations,
+  listLeaseOverlaps,
+  listServerPeriods,
+  type Period,
+} from '../../timeline/history/periods.ts';
+import { captionAt, type FigureInput } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { type Box, boxesOverlap } from '../layout/point.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { type FigureMark, roundToTenth, type ShapeStyle, type TextMark } from '../marks/mark.ts';
+import { type BarKind, getBarStyle } from './bar-style.ts';
+import {
+  getLaneY,
+  getTimeAtFraction,
+  getTimeAxisTicks,
+  type SpaceTimeFrame,
+  timeToX,
+  type VisibleStepRange,
+} from './layout.ts';
+
+/** Draws what lasts as bars along the lanes of a space-time diagram, and the ticks of the servers' own clocks. */
+
+/** The distance from a lane's middle to its bars and its clock's ticks. */
+const LANE_CLEARANCE = 8;
+const MIN_BAR_HEIGHT = 4;
+const MAX_BAR_HEIGHT = 22;
+const MIN_BAR_WIDTH = 2;
+const LABEL_HEIGHT = 14;
+const LABEL_PADDING = 4;
+const TICK_LENGTH = 6;
+const MIN_TICK_GAP = 3;
+
+export type TimeBarsInput = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'text' | 'hidden'>;
+
+export interface TimeBars {
+  /** Drawn below the lanes. */
+  readonly backdrop: readonly FigureMark[];
+  readonly bars: readonly FigureMark[];
+  readonly labels: readonly FigureMark[];
+  readonly labelBoxes: readonly Box[];
+  /** The height that the bars take above each lane. */
+  readonly height: number;
+}
+
+/** Returns null for a run in which durations decide nothing, and for a range too dense to show single messages. */
+export function drawTimeBars(source: TimeBarsInput, frame: SpaceTimeFrame, range: VisibleStepRange): TimeBars | null {
+  const { timeline } = source;
+  if (range.passages === null || !dependsOnDurations(timeline.spec)) return null;
+
+  const { periods, clocks } = listServerPeriods(timeline, range.fromStep, range.toStep);
+  const painter = new BarPainter(source, frame, periods);
+  painter.drawPeriods();
+  painter.drawOperations(listOperationPeriods(timeline, getTimeAtFraction(frame, 0), range.toStep));
+  painter.drawOverlaps();
+  if (clocks.some(({ clock }) => clock !== null)) painter.drawClocks(clocks);
+  return painter;
+}
+
+/** Returns the time up to which a diagram of this moment should reach, so that it shows where the bars end. */
+export function findBarsEndUs({ timeline, step, atUs }: Pick<TimeBarsInput, 'timeline' | 'step' | 'atUs'>): number {
+  if (!dependsOnDurations(timeline.spec)) return atUs;
+  const lasting = listServerPeriods(timeline, step, step).periods.filter(({ untilUs }) => untilUs > atUs);
+  // The end of a promise is worth the space only beside a lease that relies on it.
+  const hasLease = lasting.some(({ kind }) => kind === 'lease');
+  const ends = lasting.filter(({ kind }) => hasLease || kind !== 'promise').map(({ untilUs }) => untilUs);
+  return ends.filter(Number.isFinite).reduce((latest, endUs) => Math.max(latest, endUs), atUs);
+}
+
+function isAboutVotes({ kind }: Period): boolean {
+  return kind === 'lease' || kind === 'promise';
+}
+
+interface BarMeaning {
+  readonly kind: `${BarKind}Bar`;
+  readonly server: number;
+  /** The bar's longest label. */
+  readonly value: string;
+}
+
+class BarPainter implements TimeBars {
+  readonly backdrop: FigureMark[] = [];
+  readonly bars: FigureMark[] = [];
+  readonly labels: FigureMark[] = [];
+  readonly labelBoxes: Box[] = [];
+  readonly height: number;
+  private readonly source: TimeBarsInput;
+  private readonly frame: SpaceTimeFrame;
+  private readonly periods: readonly Period[];
+  /** Where leases or promises are above the lanes, the writes go below them. */
+  private readonly hasTwoTracks: boolean;
+
+  constructor(source: TimeBarsInput, frame: SpaceTimeFrame, periods: readonly Period[]) {
+    this.source = source;
+    this.frame = frame;
+    this.periods = periods;
+    this.hasTwoTracks = periods.some(isAboutVotes) && !periods.every(isAboutVotes);
+    const space = frame.laneGap - 2 * LANE_CLEARANCE - 2;
+    this.height = clamp(
+      this.hasTwoTracks ? space / 2 : Math.min(space, frame.laneGap * 0.42),
+      MIN_BAR_HEIGHT,
+      MAX_BAR_HEIGHT,
+    );
+  }
+
+  /** Returns the visible part of a bar, or null. How long it will last may be the answer to an open question. */
+  private getBox(address: number, fromUs: number, untilUs: number, isBelow = false): Box | null {
+    const { frame, source, height } = this;
+    const startUs = Math.max(fromUs, getTimeAtFraction(frame, 0));
+    const endUs = Math.min(untilUs, getTimeAtFraction(frame, 1), source.hidden.outcomes ? source.atUs : Infinity);
+    if (endUs < startUs || !frame.addresses.includes(address)) return null;
+
+    const x = timeToX(frame, startUs);
+    const y = getLaneY(frame, address) + (isBelow ? LANE_CLEARANCE : -LANE_CLEARANCE - height);
+    return { x, y, width: Math.max(MIN_BAR_WIDTH, timeToX(frame, endUs) - x), height };
+  }
+
+  private addBar(box: Box, style: ShapeStyle, meaning: BarMeaning, layer = this.bars): void {
+    const { name, text } = this.source;
+    const attributes = { role: 'img', 'aria-label': name(meaning.server) + text.common.signs.colon + meaning.value };
+    layer.push({ kind: 'rect', ...box, radius: 3, ...style, attributes, meaning });
+  }
+
+  /** Writes a label that starts at `x`, unless it would leave the frame or cover another. */
+  private addLabel(x: number, middle: number, label: string, style: Partial<TextMark>): boolean {
+    const box = { x, y: middle - LABEL_HEIGHT / 2, width: measureLabel(label), height: LABEL_HEIGHT };
+    const isInside = x >= this.frame.left && x + box.width <= this.frame.right + 1;
+    // A label with a halo stays legible where it is taller than its bar.
+    const hasHeight =
+      style.hasHalo === true ? this.frame.laneGap >= LABEL_HEIGHT + LANE_CLEARANCE : this.height >= LABEL_HEIGHT - 2;
+    if (!hasHeight || !isInside || this.labelBoxes.some((other) => boxesOverlap(box, other))) return false;
+
+    this.labelBoxes.push(box);
+    this.labels.push(captionAt(x + LABEL_PADDING, middle, label, { ink: 'text', className: 'st-bar-label', ...style }));
+    return true;
+  }
+
+  /** Writes the first label that fits into a bar. */
+  private addLabelInside(box: Box, labels: readonly string[], style: Partial<TextMark>): boolean {
+    const label = labels.find((candidate) => measureLabel(candidate) <= box.width);
+    if (label === undefined) return false;
+    return this.addLabel(box.x + (box.width - measureLabel(label)) / 2, box.y + box.height / 2, label, style);
+  }
+
+  drawPeriods(): void {
+    // A leader's lease is drawn over its own promise, which lasts longer.
+    const leases = this.periods.filter(({ kind }) => kind === 'lease');
+    const diskFreeUs = new Map<number, number>();
+    for (const period of this.periods) {
+      const { kind, address, fromUs, untilUs } = period;
+      if (kind === 'write') {
+        // A disk does one write at a time, so a queued write begins where the one before it ends.
+        const startUs = Math.max(fromUs, diskFreeUs.get(address) ?? 0);
+        diskFreeUs.set(address, untilUs);
+        if (startUs < untilUs) this.drawPeriod({ ...period, fromUs: startUs });
+      } else if (kind === 'promise') {
+        const cover = leases.findLast((lease) => lease.address === address && lease.fromUs < untilUs);
+        this.drawPeriod(period, Math.max(fromUs, cover?.untilUs ?? 0));
+      } else if (kind === 'timeout') this.drawPeriod(period);
+    }
+
+    for (const { address, term, countedFromUs, fromUs } of leases) {
+      const box = countedFromUs === undefined ? null : this.getBox(address, countedFromUs, fromUs);
+      if (box !== null) this.bars.push({ kind: 'rect', ...box, radius: 3, ...getBarStyle('round', term) });
+    }
+    for (const lease of leases) this.drawPeriod(lease);
+  }
+
+  private drawPeriod(period: Period, labelFromUs = period.fromUs): void {
+    const { kind, address, term, fromUs, untilUs, countedFromUs = fromUs } = period;
+    const { text, hidden, atUs } = this.source;
+    const isBelow = this.hasTwoTracks && !isAboutVotes(period);
+    const box = this.getBox(address, fromUs, untilUs, isBelow);
+    if (box === null) return;
+
+    const title = text.bars.kinds[kind];
+    const windowEndUs = getTimeAtFraction(this.frame, 1);
+    // In a window of the past, the steps that may have renewed or ended the bar have not been read.
+    const knownUntilUs = hidden.outcomes || windowEndUs < atUs ? Math.min(atUs, windowEndUs) : Number.MAX_SAFE_INTEGER;
+    const isEndKnown = untilUs <= knownUntilUs;
+    const hasTimeAxis = this.frame.scale.lineStarts === undefined;
+    const labels = [title, text.bars.shortKinds[kind]];
+    if (isEndKnown && hasTimeAxis && isAboutVotes(period))
+      labels.unshift(text.bars.until(title, formatRoundedMs(untilUs)));
+    else if (isEndKnown)
+      labels.unshift(...labels.map((label) => text.bars.lasts(label, formatRoundedMs(untilUs - countedFromUs))));
+    const meaning: BarMeaning = { kind: `${kind}Bar`, server: address, value: labels[0] ?? title };
+    this.addBar(box, getBarStyle(kind, term), meaning);
+    if (!hidden.outcomes && untilUs > windowEndUs) this.bars.push({ ...drawOpenEnd(box), meaning });
+
+    const uncovered = this.getBox(address, labelFromUs, untilUs, isBelow);
+    const style = kind === 'lease' ? ({ ink: `on-term-${term}`, isStrong: true } as const) : {};
+    if (uncovered !== null) this.addLabelInside(uncovered, labels, { ...style, meaning });
+    if (kind === 'timeout' && !hidden.outcomes) this.addSilenceLabel(period, box, meaning);
+  }
+
+  /** Says beside the bar of an election timeout why it ran out, since missing messages leave no mark. */
+  private addSilenceLabel({ address, fromUs, untilUs }: Period, box: Box, meaning: BarMeaning): void {
+    const { timeline, text } = this.source;
+    let heartbeats = 0;
+    timeline.visitEvents(timeline.index.stepAt(fromUs) + 1, timeline.index.stepAt(untilUs), (_, events) => {
+      heartbeats += events.filter(
+        ({ server, fact }) =>
+          server === address &&
+          fact.type === 'MessageReceived' &&
+          fact.envelope.message.type === 'AppendEntriesRequest',
+      ).length;
+    });
+    if (heartbeats > 0) return;
+
+    const label = text.bars.noHeartbeat(formatRoundedMs(untilUs - fromUs));
+    const style = { ink: 'accent-text', isStrong: true, hasHalo: true, meaning } as const;
+    this.addLabel(box.x + box.width + LABEL_PADDING, box.y + box.height / 2, label, style);
+  }
+
+  drawOperations(operations: readonly OperationPeriod[]): void {
+    const { atUs, hidden } = this.source;
+    const placed = new Map<string, { period: OperationPeriod; box: Box }>();
+    for (const period of operations) {
+      const box = this.getBox(period.address, period.fromUs, period.finished?.finishedAtUs ?? atUs);
+      if (box === null) continue;
+      // Thousands of operations can wait at once. Those that would look alike share a bar.
+      const key = [box.x, box.y, box.width, period.anomaly?.step ?? 0].map(Math.round).join();
+      placed.set(key, { period: hidden.commitment ? { ...period, anomaly: undefined } : period, box });
+    }
+
+    // Anomalies and the latest operations get their labels first.
+    const ordered = [...placed.values()].reverse();
+    ordered.sort((a, b) => Number(b.period.anomaly !== undefined) - Number(a.period.anomaly !== undefined));
+    const boxes = ordered.map(({ box }) => box);
+    for (const { period, box } of ordered) this.drawOperation(period, box, boxes);
+  }
+
+  private drawOperation(period: OperationPeriod, box: Box, allBoxes: readonly Box[]): void {
+    const { address, finished, anomaly } = period;
+    const label = describeOperation(period, this.source);
+    const kind = finished === null ? 'waiting' : 'operation';
+    const meaning: BarMeaning = { kind: `${kind}Bar`, server: address, value: label };
+    let bar = getBarStyle(kind, 0);
+    let style: Partial<TextMark> = { hasHalo: true, meaning };
+    if (anomaly !== undefined) {
+      const isViolation = anomaly.allowedBy === undefined;
+      bar = { ...bar, fill: 'lit', stroke: isViolation ? 'violation' : 'accent', thickness: 2.5 };
+      style = { ...style, ink: isViolation ? 'violation' : 'accent-text', isStrong: true };
+    }
+    this.addBar(box, bar, meaning);
+    if (this.addLabelInside(box, [label], style)) return;
+
+    const width = measureLabel(label);
+    for (const x of [box.x + box.width, box.x - width]) {
+      const isFree = allBoxes.every((other) => other === box || !boxesOverlap({ ...box, x, width }, other));
+      if (isFree && this.addLabel(x, box.y + box.height / 2, label, style)) return;
+    }
+    // The reply arrives on the lane at the bar's end, so the label ends before it.
+    const x = clamp(box.x + box.width - width - LANE_CLEARANCE, this.frame.left, this.frame.right - width);
+    this.addLabel(x, getLaneY(this.frame, address) + 1, label, style);
+  }
+
+  drawOverlaps(): void {
+    const { frame, height } = this;
+    const { timeline, step, atUs, name, text } = this.source;
+    const isWrong = timeline.spec.broken.length > 0 || timeline.violations.some((violation) => violation.step <= step);
+
+    for (const { address, leader, fromUs, untilUs } of listLeaseOverlaps(timeline, this.periods, step, atUs)) {
+      const bar = this.getBox(address, fromUs, untilUs);
+      if (bar === null || !frame.addresses.includes(leader)) continue;
+
+      const lanes = [address, leader].map((host) => getLaneY(frame, host));
+      const y = Math.min(...lanes) - LANE_CLEARANCE - height - 2;
+      const box = { ...bar, y, height: Math.max(...lanes) + LANE_CLEARANCE - y };
+      const label = text.bars.overlap(name(leader));
+      const meaning: BarMeaning = { kind: 'overlapBar', server: address, value: label };
+      this.addBar(
+        box,
+        { ...getBarStyle('overlap', 0), stroke: isWrong ? 'violation' : 'accent' },
+        meaning,
+        this.backdrop,
+      );
+
+      const width = measureLabel(label);
+      const x = clamp(box.x + (box.width - width) / 2, frame.left, frame.right - width);
+      const style = { ink: isWrong ? 'violation' : 'accent-text', isStrong: true, hasHalo: true, meaning } as const;
+      this.addLabel(x, y - LABEL_HEIGHT / 2 - 1, label, style);
+    }
+  }
+
+  /** The lanes with a true clock get ticks too, to compare with. */
+  drawClocks(clocks: readonly ClockSetting[]): void {
+    const { frame } = this;
+    const { name, text } = this.source;
+
+    for (const [nth, setting] of clocks.entries()) {
+      const { address, clock } = setting;
+      const next = clocks.find((other, position) => position > nth && other.address === address);
+      const fromUs = Math.max(setting.fromUs, getTimeAtFraction(frame, 0));
+      const untilUs = Math.min(next?.fromUs ?? Infinity, getTimeAtFraction(frame, 1));
+      if (untilUs <= fromUs || !frame.addresses.includes(address)) continue;
+
+      const y = getLaneY(frame, address);
+      const label = text.bars.clock(String(getClockRate(clock) / NOMINAL_CLOCK_RATE_PPM));
+      const attributes = { role: 'img', 'aria-label': name(address) + text.common.signs.colon + label };
+      const labelX = timeToX(frame, untilUs) - measureLabel(label);
+      const meaning: BarMeaning = { kind: 'clockBar', server: address, value: label };
+      const style = { isStrong: true, hasHalo: true, meaning };
+      const isLabelled = labelX >= timeToX(frame, fromUs) && this.addLabel(labelX, y, label, style);
+
+      const ticks = listClockTicks(frame, { ...setting, fromUs }, untilUs).filter((x) => !isLabelled || x < labelX);
+      const d = ticks.map((x) => `M${x} ${y}v${LANE_CLEARANCE + TICK_LENGTH}`).join('');
+      if (d !== '') this.backdrop.push({ kind: 'path', d, ...getBarStyle('clock', 0), attributes, meaning });
+    }
+  }
+}
+
+/** A true clock ticks twice for each tick of the axis. A script's axis shortens its gaps, so there no clock ticks. */
+function listClockTicks(frame: SpaceTimeFrame, { clock, fromUs }: ClockSetting, untilUs: number): number[] {
+  if (frame.scale.lineStarts !== undefined) return [];
+  const [firstUs = 0, secondUs = firstUs + frame.window.spanUs] = getTimeAxisTicks(frame);
+  const intervalUs = (secondUs - firstUs) / 2;
+
+  const first = Math.ceil(readClockAt(clock, fromUs) / intervalUs);
+  const count = Math.floor(readClockAt(clock, untilUs) / intervalUs) - first + 1;
+  if (count * MIN_TICK_GAP > frame.right - frame.left) return [];
+  return Array.from({ length: count }, (_, nth) =>
+    timeToX(frame, localToVirtualTime(clock, (first + nth) * intervalUs)),
+  );
+}
+
+/** Cuts the corners off a bar that goes on beyond the window, so that it ends in a point. */
+function drawOpenEnd({ x, y, width, height }: Box): FigureMark {
+  const half = roundToTenth(height / 2 + 1);
+  const start = `M${roundToTenth(x + width + 1)} ${roundToTenth(y - 1)}`;
+  return { kind: 'path', d: `${start}h${-half}l${half} ${half}l${-half} ${half}h${half}z`, fill: 'paper' };
+}
+
+function measureLabel(label: string): number {
+  return estimateTextWidth(label, FontSize.caption) + 2 * LABEL_PADDING;
+}
+
+function formatRoundedMs(us: number): string {
+  return formatMs(us < 10_000 ? us : Math.round(us / 1000) * 1000);
+}
+
+function describeOperation({ operation, finished, anomaly }: OperationPeriod, { text, hidden }: TimeBarsInput): string {
+  const { bars, common, notes } = text;
+  const command = formatCommandLabel({ kind: 'client', operation });
+  if (finished === null) return bars.waits(command);
+  if (hidden.commitment) return command;
+
+  const { outcome, result, read } = finished;
+  if (outcome !== 'ok' || result === null) return command + common.signs.colon + notes.outcomes[outcome];
+
+  let answer = command + common.signs.colon + formatCommandResult(result, text);
+  if (result.ok && operation.kind === 'set') answer = `${command} ✓`;
+  if (result.ok && operation.kind === 'get')
+    answer = result.value === null ? bars.readsNothing(operation.key) : bars.reads(`${operation.key}=${result.value}`);
+
+  if (anomaly === undefined) return answer;
+  return read === undefined ? bars.wrong(answer) : bars.stale(answer);
+}

@@ -1,0 +1,88 @@
+import { type ComponentProps, createElement, memo, type ReactNode } from 'react';
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import {
+  type ColourToken,
+  type FigureMark,
+  type SvgAttributes,
+  type SvgNode,
+  type SvgPaintResolver,
+  toSvgAttributeName,
+  toSvgNodes,
+} from '../marks/mark.ts';
+import type { MarkRole } from '../marks/meaning.ts';
+
+/**
+ * An SVG without a title, because its children have their own labels and a title would show as a tooltip everywhere.
+ */
+export function SvgCanvas(props: ComponentProps<'svg'>) {
+  return <svg {...props} />;
+}
+
+/** Puts a meaning on an element, where `drawn-marks.ts` finds it. Decoration has an empty one. */
+export function meaningProps(meaning: MarkRole | undefined): { readonly 'data-meaning'?: string } {
+  if (meaning === undefined) return {};
+  return { 'data-meaning': meaning === 'decoration' ? '' : JSON.stringify(meaning) };
+}
+
+function toCssColour(ink: ColourToken): string {
+  if (ink === 'paper') return 'var(--surface-page)';
+  if (ink === 'region') return 'var(--surface-region)';
+  const [, kind, term] = /^(term|on-term|tint)-(\d+)$/.exec(ink) ?? [];
+  if (kind === undefined) return `var(--${ink})`;
+  const hue = Number(term) % 8;
+  if (kind !== 'tint') return `var(--${kind}-${hue})`;
+  return `color-mix(in srgb, var(--term-${hue}) var(--uncommitted-tint), var(--surface-page))`;
+}
+
+const PAGE_PAINT: SvgPaintResolver = { colour: toCssColour, patternPrefix: 'mark-', codeFont: 'var(--font-mono)' };
+
+/**
+ * Renders a figure's marks inside an SVG. Styles are set as attributes, so any stylesheet rule overrides them. Most
+ * events leave most marks as they are, and comparing them is cheaper than rendering them.
+ */
+export const SvgMarks = memo(function SvgMarks({ marks }: { readonly marks: readonly FigureMark[] }) {
+  return marks.flatMap((mark) => toSvgNodes(mark, PAGE_PAINT)).map(toReactNode);
+}, isDeepEqual);
+
+function toReactNode({ tag, looks, onPage, inside }: SvgNode, nth: number): ReactNode {
+  const { key, className, attributes, meaning } = onPage;
+  const props = { key: key ?? `#${nth}`, className, ...looks, ...attributes, ...meaningProps(meaning) };
+  return createElement(tag, props, typeof inside === 'string' ? inside : inside?.map(toReactNode));
+}
+
+/** Renders marks into an element without React, for content that changes on every frame. */
+export function patchMarksIntoElement(parent: Element, marks: readonly FigureMark[]): void {
+  patch(
+    parent,
+    marks.flatMap((mark) => toSvgNodes(mark, PAGE_PAINT)),
+  );
+}
+
+const appliedAttributes = new WeakMap<Element, SvgAttributes>();
+
+/** Reuses elements and writes only changed attributes, because setting a colour is expensive for the browser. */
+function patch(parent: Element, nodes: readonly SvgNode[]): void {
+  for (const [nth, { tag, looks, onPage, inside = [] }] of nodes.entries()) {
+    const old = parent.children.item(nth);
+    const element = old?.localName === tag ? old : parent.insertBefore(createSvgElement(tag, {}), old);
+    const before = appliedAttributes.get(element) ?? {};
+    const next: SvgAttributes = { class: onPage.className, ...looks, ...meaningProps(onPage.meaning) };
+    appliedAttributes.set(element, next);
+    for (const name of Object.keys({ ...before, ...next })) {
+      if (next[name] === before[name]) continue;
+      if (next[name] === undefined) element.removeAttribute(toSvgAttributeName(name));
+      else element.setAttribute(toSvgAttributeName(name), String(next[name]));
+    }
+    if (typeof inside !== 'string') patch(element, inside);
+    else if (element.textContent !== inside) element.textContent = inside;
+  }
+  while (parent.children.length > nodes.length) parent.lastElementChild?.remove();
+}
+
+export function createSvgElement(tag: string, attributes: SvgAttributes): SVGElement {
+  const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
+  for (const [name, value] of Object.entries(attributes)) {
+    if (value !== undefined) element.setAttribute(toSvgAttributeName(name), String(value));
+  }
+  return element;
+}

@@ -1,0 +1,252 @@
+import { formatMs } from '../../../base/time.ts';
+import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
+import { findRaftState, listRaftStates } from '../../../engine/cluster/hosts.ts';
+import { type ClusterEnvelope, ELECTION_TIMER, type Fact } from '../../../engine/cluster/types.ts';
+import type { AppendEntriesRequest } from '../../../raft/messages.ts';
+import { findVoteObjection } from '../../../raft/rules/votes.ts';
+import type { Server } from '../../../raft/server.ts';
+import type { MomentView } from '../../../story/moment/moment-view.ts';
+import { isRefusedForLeader } from '../../../story/moment/subject.ts';
+import { ClusterView } from '../../../timeline/cluster-view.ts';
+import type { Timeline } from '../../../timeline/timeline.ts';
+import type { Messages } from '../../index.ts';
+import type { HostNamer } from '../../types.ts';
+
+/** The values on which an event turned, as labels for the cluster. */
+export interface DecisionLabels {
+  /** What the message carried. Replaces the name on its arrow. */
+  readonly message?: string;
+  /** What the server made of it. The event may be long past, so this must not read as the current state. */
+  readonly outcome?: string;
+}
+
+interface Words {
+  readonly name: HostNamer;
+  readonly text: Messages;
+}
+
+interface Context extends Words {
+  readonly timeline: Timeline;
+  readonly step: number;
+  /** The step that the picture shows, at or after the event's. */
+  readonly shownStep: number;
+  /** All facts of the step. */
+  readonly facts: readonly Fact[];
+  readonly received: ClusterEnvelope | undefined;
+  readonly before: Server;
+  readonly after: Server;
+}
+
+type FactOf<T extends Fact['type']> = Extract<Fact, { readonly type: T }>;
+
+/** Describes the fact that a scene has named as deciding. Most types of fact need no more than their message's name. */
+export function describeDecision({ timeline, subject, step: shownStep }: MomentView, words: Words): DecisionLabels {
+  if (subject?.namedFact === undefined || subject.host === null) return {};
+  const { step, host, namedFact } = subject;
+  if (namedFact.type === 'OperationFinished') return describeReply(namedFact, words);
+
+  const facts = timeline.eventsOf(step).map(({ fact }) => fact);
+  // The labels give Raft's reasons, which are not those of a broken rule.
+  if (facts.some((fact) => 'decision' in fact && fact.decision.brokenBy !== undefined)) return {};
+
+  const after = findRaftState(timeline.worldAt(step), host);
+  if (after === null) return {};
+  const before = findRaftState(timeline.worldAt(step - 1), host) ?? after;
+  const received = facts.find((fact) => fact.type === 'MessageReceived')?.envelope;
+  const context = { ...words, timeline, step, shownStep, facts, received, before, after };
+
+  return describeElectionFact(namedFact, context) ?? describeLogFact(namedFact, context) ?? {};
+}
+
+function describeElectionFact(fact: Fact, context: Context): DecisionLabels | null {
+  const labels = context.text.decisionLabels;
+
+  switch (fact.type) {
+    case 'MessageReceived':
+      return describeRaceWithTimer(fact.envelope, context);
+    case 'TermChanged':
+      return { outcome: labels.termChanged(fact.from, fact.to) };
+    case 'VoteDecided':
+      return describeVote(fact, context);
+    case 'PreVoteDecided':
+      return isRefusedForLeader(fact) ? { outcome: describeLeaderContact(context) } : null;
+    case 'CandidateIgnored':
+      return {
+        message: labels.voteRequest(fact.decision.values.requestTerm),
+        outcome: labels.ignored(describeLeaderContact(context)),
+      };
+    case 'VoteWithheld':
+      return { outcome: labels.voteWithheld };
+    case 'RoleChanged':
+      if (fact.edge === 'toldToStand') return { outcome: labels.electionAtOnce };
+      return fact.decision?.rule === 'removedLeaderRule' ? { outcome: labels.removalCommitted } : null;
+    default:
+      return null;
+  }
+}
+
+function describeLeaderContact({ before: { role, leaderId }, name, text }: Context): string {
+  return role === 'leader' || leaderId === null
+    ? text.decisionLabels.hasLeader
+    : text.decisionLabels.hearsLeader(name(leaderId));
+}
+
+function describeRaceWithTimer({ message, to, sentAtUs }: ClusterEnvelope, context: Context): DecisionLabels | null {
+  const { timeline, step, text } = context;
+  const dueUs = new ClusterView(timeline.spec, timeline.getStateBeforeStep(step)[1]).electionDueUs(to);
+  if (message.type !== 'RequestVoteRequest' || dueUs === null) return null;
+
+  const atUs = timeline.index.atUs(step);
+  return {
+    message: text.decisionLabels.voteRequestTook(formatWholeMs(atUs - sentAtUs)),
+    outcome: text.trail.timeLeft(formatWholeMs(dueUs - atUs)),
+  };
+}
+
+/** Where the logs decide a refusal, the table compares them. */
+function describeVote(
+  { candidate, granted, decision }: FactOf<'VoteDecided'>,
+  context: Context,
+): DecisionLabels | null {
+  const { timeline, step, facts, before, after, name } = context;
+  const labels = context.text.decisionLabels;
+  const { votedFor, currentTerm: term } = decision.values;
+
+  if (granted) {
+    const message = labels.voteRequest(term);
+    if (before.currentTerm === term) return votedFor === null ? { message, outcome: labels.notVotedYet(term) } : null;
+    if (before.log.lastIndex > 0) return { outcome: labels.notAhead(name(candidate)) };
+    return before.votedFor === null ? null : { message, outcome: labels.newVote(before.currentTerm, term) };
+  }
+  if (votedFor !== null && findVoteObjection(decision.values) === 'voted')
+    return { outcome: labels.alreadyVoted(name(votedFor), term) };
+
+  // That a refusal left the timer running matters once that timer has started an election.
+  const dueUs = new ClusterView(timeline.spec, timeline.worldAt(step)).electionDueUs(after.id);
+  const isReset = facts.some((fact) => fact.type === 'TimerSet' && fact.timer === ELECTION_TIMER);
+  const hasTimedOut = timeline.laneChanges.some(
+    (change) =>
+      change.address === after.id &&
+      change.role === 'candidate' &&
+      change.atUs === dueUs &&
+      change.step <= context.shownStep,
+  );
+  return !isReset && hasTimedOut ? { outcome: labels.timerKeptRunning } : null;
+}
+
+function describeLogFact(fact: Fact, context: Context): DecisionLabels | null {
+  const { after, received } = context;
+  const labels = context.text.decisionLabels;
+  const message = received?.message;
+  if (message?.type === 'AppendEntriesRequest') return describeAppend(fact, message, context);
+
+  switch (fact.type) {
+    case 'MatchAdvanced':
+      return { message: labels.okUpTo(fact.to) };
+    case 'CommitDecided': {
+      if (fact.decision.rule !== 'commitRule') return null;
+      const { index, entryTerm, currentTerm } = fact.decision.values;
+      const isHeldBack = fact.to === fact.from && entryTerm < currentTerm;
+      return isHeldBack ? { outcome: labels.olderEntry(index, entryTerm, currentTerm) } : null;
+    }
+    case 'StaleResponseIgnored':
+      if (message === undefined || !('term' in message) || message.term >= after.currentTerm) return null;
+      return {
+        message: labels.replyOfTerm(message.term),
+        outcome: labels.ignored(labels.olderTerm(message.term, after.currentTerm)),
+      };
+    case 'WindowFull':
+      if (fact.decision.rule !== 'pipelineWindowRule') return null;
+      return { outcome: labels.windowFull(fact.decision.values.underWay) };
+    case 'ChangeAnswered':
+      if (fact.decision?.rule !== 'commitBeforeChangeRule' || fact.status !== 'RETRY') return null;
+      return { outcome: labels.changeRefused(after.currentTerm) };
+    case 'CatchUpRoundEnded':
+      return { outcome: describeRounds(fact, context) };
+    case 'Restarted':
+      return describeRestart(context);
+    case 'CopyFiltered':
+      return { outcome: labels.skippedRepeat };
+    case 'EntriesAppended':
+      return describeFirstOwnEntry(context);
+    default:
+      return null;
+  }
+}
+
+function describeRestart({ timeline, step, after: { id, log }, text }: Context): DecisionLabels | null {
+  const labels = text.decisionLabels;
+  if (log.baseIndex > 0) return { outcome: labels.restartedFromSnapshot(log.baseIndex) };
+  if (log.lastIndex === 0) return null;
+
+  const entries = labels.entries(1, log.lastIndex);
+  const isAcknowledged = listRaftStates(timeline.worldAt(step)).some(
+    (other) => other.role === 'leader' && other.currentTerm === log.lastTerm && other.matchIndex[id] === log.lastIndex,
+  );
+  return { outcome: isAcknowledged ? labels.restartedWithAcknowledged(entries) : labels.restartedWith(entries) };
+}
+
+function describeFirstOwnEntry({ before, after, text }: Context): DecisionLabels | null {
+  if (before.log.lastIndex === 0 || before.log.lastTerm === after.log.lastTerm) return null;
+  return { outcome: text.decisionLabels.appendedAfter(after.log.lastTerm, before.log.lastTerm) };
+}
+
+function describeAppend(fact: Fact, request: AppendEntriesRequest, context: Context): DecisionLabels | null {
+  const { timeline, shownStep, before, after } = context;
+  const labels = context.text.decisionLabels;
+  const { prevLogIndex, entries, leaderCommit } = request;
+  const lastSent = prevLogIndex + entries.count;
+  const message =
+    entries.count === 0 ? labels.heartbeatAfter(prevLogIndex) : labels.entries(prevLogIndex + 1, lastSent);
+
+  switch (fact.type) {
+    case 'ConsistencyChecked':
+      if (!fact.matched)
+        return prevLogIndex > before.log.lastIndex ? { message, outcome: labels.noSuchEntry(prevLogIndex) } : null;
+      if (after.log.lastIndex <= lastSent) return { message };
+      return { message, outcome: labels.kept(labels.entries(lastSent + 1, after.log.lastIndex)) };
+    case 'EntriesAppended': {
+      const committedIndex = timeline.commitments.at(shownStep)?.index ?? 0;
+      if (after.commitIndex >= lastSent || committedIndex < lastSent) return { message };
+      return { message: labels.withCommit(message, leaderCommit), outcome: labels.notToldOfCommit(lastSent) };
+    }
+    case 'CommitDecided':
+      return {
+        message: labels.withCommit(message, leaderCommit),
+        ...(lastSent < leaderCommit && { outcome: labels.checkedUpTo(lastSent) }),
+      };
+    case 'Applied':
+      return after.log.baseIndex === 0 && fact.index > 1 ? { outcome: labels.appliedInOrder(fact.index) } : null;
+    default:
+      return null;
+  }
+}
+
+/** The search for the previous round happens during a render, so it goes no further back than this. */
+const MAX_SEARCHED_STEPS = 400;
+
+/** Sets a round of catching up beside the one before it. */
+function describeRounds(last: FactOf<'CatchUpRoundEnded'>, { timeline, step, after, text }: Context): string {
+  const earlier: FactOf<'CatchUpRoundEnded'>[] = [];
+  timeline.visitEvents(Math.max(1, step - MAX_SEARCHED_STEPS), step, (_, events) => {
+    for (const { server, fact } of events)
+      if (server === after.id && fact.type === 'CatchUpRoundEnded' && fact.round === last.round - 1) earlier.push(fact);
+  });
+
+  return [...earlier.slice(-1), last]
+    .map(({ round, tookUs }) => text.decisionLabels.round(round, formatWholeMs(tookUs)))
+    .join(text.common.signs.part);
+}
+
+function describeReply({ operation: finished }: FactOf<'OperationFinished'>, { text }: Words): DecisionLabels {
+  const { operation, result, reason } = finished;
+  if (reason === 'leadershipLost')
+    return { message: text.decisionLabels.leadershipLost(formatCommandLabel({ kind: 'client', operation })) };
+
+  const hasValue = operation.kind === 'get' && result?.ok === true && result.value !== null;
+  return hasValue ? { message: `${operation.key}=${result.value}` } : {};
+}
+
+function formatWholeMs(us: number): string {
+  return formatMs(Math.round(us / 1000) * 1000);
+}

@@ -1,0 +1,116 @@
+import type { RaftGuaranteeCaveats } from '../../../analysis/broken-rules/deviations.ts';
+import type { Fact } from '../../../engine/cluster/types.ts';
+import type { InvariantName } from '../../../engine/safety/invariants.ts';
+import { type Decision, evaluate, type RuleId } from '../../../raft/rules.ts';
+import { fillTemplate } from '../../text.ts';
+import type { TextTemplates } from '../../texts.ts';
+import { formatListWithAnd } from './event-context.ts';
+
+/**
+ * Explains decisions in runs that are not correct Raft. The returned templates still need their placeholders filled.
+ */
+
+type ExplanationKey = keyof TextTemplates['decisions']['whys'];
+type DeviationTexts = TextTemplates['decisions']['departures'];
+type DeviationKey = keyof DeviationTexts['behaviours'];
+
+/**
+ * Returns whether a decision deviates from its rule: the trace says so, or evaluating the rule gives another outcome.
+ */
+export function isDecisionOverruled({ rule, values, outcome, brokenBy }: Decision): boolean {
+  return brokenBy !== undefined || outcome !== evaluate(rule, values);
+}
+
+/** The text key for a server that decides "yes" against each rule, and for one that decides "no". */
+const DEVIATION_BY_RULE: { readonly [R in RuleId]?: readonly [yes: DeviationKey, no?: DeviationKey] } = {
+  voteRule: ['voteGiven', 'voteRefused'],
+  preVoteRule: ['preVoteGiven', 'preVoteRefused'],
+  electionRule: ['majorityAssumed', 'majorityMissed'],
+  preVoteMajorityRule: ['majorityAssumed', 'majorityMissed'],
+  logMatchingCheck: ['accepted', 'rejected'],
+  conflictRule: ['removed'],
+  followerCommitRule: ['commitsMore'],
+  commitRule: ['committed'],
+  completedWriteRule: ['writeCounted'],
+  pipelineRollbackRule: ['other', 'rejectionIgnored'],
+  retainedEntriesRule: ['logKept'],
+  removedLeaderRule: ['stepsDown'],
+  timeoutNowRule: ['startsElection'],
+  readIndexRule: ['answers'],
+  followerReadRule: ['answers'],
+  leaseRule: ['usesLease'],
+};
+
+/** Returns the template that says what Raft would do and what the server does instead. */
+export function getDeviationTemplate(
+  fact: Fact,
+  { rule, outcome, brokenBy }: Decision,
+  { decisions }: TextTemplates,
+): string {
+  const { behaviours } = decisions.departures;
+  if (brokenBy === 'refuseOutsiders') return behaviours.outsiderRefused;
+  if (fact.type === 'CommitDecided' && fact.to < fact.from) return behaviours.commitsLess;
+  return behaviours[DEVIATION_BY_RULE[rule]?.[outcome ? 0 : 1] ?? 'other'];
+}
+
+/** The explanations that only describe the compared values, and not how the server acts on them. */
+const VALUE_ONLY_EXPLANATIONS: ReadonlySet<ExplanationKey> = new Set<ExplanationKey>([
+  ...(['otherTerm', 'votedForItself', 'votedForOther', 'lastTermDecides', 'lengthDecides', 'logsEndAlike'] as const),
+  ...(['candidateLogIsEmpty', 'voterLogIsEmpty', 'preVoteOfOldTerm', 'leaderWorks', 'wouldVote'] as const),
+  ...(['electionWon', 'electionOpen', 'bothHalvesAgree', 'oneHalfIsMissing', 'preVotesOpen', 'startOfLog'] as const),
+  ...(['entryOfOldTerm', 'tooFewCopies', 'nothingCommittedByReader', 'leadershipIsUnconfirmed'] as const),
+  ...(['readIndexIsMissing', 'clientSawMore'] as const),
+]);
+
+/**
+ * Returns the template that describes an overruled decision's values, given Raft's explanation `why`. Empty if only the
+ * table shows them.
+ */
+export function getOverruledValuesTemplate(
+  why: ExplanationKey,
+  { rule, values, brokenBy }: Decision,
+  texts: TextTemplates,
+): string {
+  const templates = texts.decisions.departures.values;
+  if (brokenBy === 'refuseOutsiders') return templates.outsider;
+  if (rule === 'conflictRule') return values.newTerm === null ? templates.nothingSent : templates.noConflict;
+  const overrides: { readonly [W in ExplanationKey]?: string } = templates;
+  return overrides[why] ?? (VALUE_ONLY_EXPLANATIONS.has(why) ? getCautiousExplanation(why, texts) : '');
+}
+
+export function getCautiousExplanation(why: ExplanationKey, { decisions }: TextTemplates): string {
+  const overrides: { readonly [W in ExplanationKey]?: string } = decisions.departures.uncertain;
+  return overrides[why] ?? decisions.whys[why];
+}
+
+/** The invariant that each usual explanation concludes with. */
+const CONCLUDING_INVARIANT: { readonly [W in ExplanationKey]?: InvariantName } = {
+  termHasLeader: 'electionSafety',
+  electionWon: 'electionSafety',
+  previousEntryMatches: 'logMatching',
+  logFollowsSnapshot: 'logMatching',
+  entryOfOwnTerm: 'leaderCompleteness',
+  leadershipIsConfirmed: 'linearizability',
+  readIsFresh: 'linearizability',
+  leaseRuns: 'linearizability',
+};
+
+/** Replaces that conclusion with the broken rules that put the invariant at risk. Empty if none is known to. */
+export function describeEndangeredInvariant(
+  why: ExplanationKey,
+  { fallen, broken }: RaftGuaranteeCaveats,
+  texts: TextTemplates,
+): string {
+  const invariant = CONCLUDING_INVARIANT[why];
+  if (invariant === undefined) return '';
+  const { endangered, endangeredSomehow } = texts.decisions.departures;
+  const { title } = texts.invariants[invariant];
+  const isViolated = fallen.includes(invariant);
+  const direct = broken.filter(({ falls }) => falls.includes(invariant));
+  // If no broken rule threatens this invariant directly, blame those that threaten any, because one violation can cause
+  // others.
+  const blamed = direct.length === 0 && isViolated ? broken.filter(({ falls }) => falls.length > 0) : direct;
+  if (blamed.length === 0) return isViolated ? fillTemplate(endangeredSomehow, { title }) : '';
+  const labels = blamed.map(({ name }) => `“${texts.brokenRules[name]}”`);
+  return fillTemplate(endangered, { title, labels: formatListWithAnd(labels, texts) });
+}

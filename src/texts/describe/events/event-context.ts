@@ -1,0 +1,83 @@
+import type { Fact, FactType } from '../../../engine/cluster/types.ts';
+import type { Address } from '../../../engine/simulation/types.ts';
+import { fillTemplate, type PlaceholderNames, type TemplateValues } from '../../text.ts';
+import type { TextTemplates } from '../../texts.ts';
+import type { HostNamer } from '../../types.ts';
+import type { toTemplateValues } from '../template-values.ts';
+
+/** The context for describing an event: its host, the names of all hosts, and the language's texts. */
+export interface EventTextContext {
+  readonly who: string;
+  readonly self: Address | null;
+  readonly name: HostNamer;
+  readonly texts: TextTemplates;
+}
+
+type Title = keyof TextTemplates['eventTitles'];
+type Sentence = keyof TextTemplates['eventSentences'];
+
+/** The title and sentence chosen for an event, with their values. If there is no such sentence, the title is used. */
+export interface EventTextChoice {
+  readonly title: Title;
+  readonly sentence: Sentence | Title;
+  readonly values: TemplateValues;
+}
+
+type RequiredPlaceholders<T extends Title, S extends Sentence> = Exclude<
+  PlaceholderNames<TextTemplates['eventTitles'][T] | TextTemplates['eventSentences'][S]>,
+  'who'
+>;
+
+/** Chooses a title and a sentence, by default with the same key. The `who` placeholder is filled in from the event. */
+export function chooseEventText<T extends Title, S extends Sentence = T & Sentence>(
+  title: T,
+  values: TemplateValues<RequiredPlaceholders<T, S>>,
+  sentence?: S,
+): EventTextChoice {
+  return { title, sentence: sentence ?? title, values };
+}
+
+export type FactOfType<T extends FactType, F extends Fact = Fact> = F extends unknown
+  ? T extends F['type']
+    ? F
+    : never
+  : never;
+/** Chooses the texts for one type of fact. */
+export type EventDescriber<T extends FactType> = (fact: FactOfType<T>, context: EventTextContext) => EventTextChoice;
+export type EventDescriberMap = { readonly [T in FactType]?: EventDescriber<T> };
+
+/** The fact types whose title and sentence are keyed by the type and need only the fact's own fields. */
+export type SelfDescribingFactType = {
+  [T in FactType & Title]: RequiredPlaceholders<T, T & Sentence> extends keyof ReturnType<
+    typeof toTemplateValues<FactOfType<T>>
+  >
+    ? T
+    : never;
+}[FactType & Title];
+
+/** Formats host names as `S1`, `S1 and S2` or `S1, S2 and S3`. */
+export function formatHostList(
+  ids: readonly Address[],
+  { name, texts }: Pick<EventTextContext, 'name' | 'texts'>,
+): string {
+  return formatListWithAnd(ids.map(name), texts);
+}
+
+/** Joins names with commas and a final "and", in the given language. */
+export function formatListWithAnd(
+  names: readonly string[],
+  texts: Pick<TextTemplates, 'and' | 'betweenNames'>,
+): string {
+  const last = names.at(-1) ?? '';
+  return names.length < 2
+    ? last
+    : fillTemplate(texts.and, { others: names.slice(0, -1).join(texts.betweenNames), last });
+}
+
+/** Formats the sides of a partition, such as `S1, S2 | S3, S4, S5`. */
+export function formatPartitionGroups(
+  groups: readonly (readonly Address[])[],
+  { name, texts }: Pick<EventTextContext, 'name' | 'texts'>,
+): string {
+  return groups.map((group) => group.map(name).join(texts.betweenNames)).join(' | ');
+}

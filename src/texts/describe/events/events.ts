@@ -1,0 +1,88 @@
+import type { RaftGuaranteeCaveats } from '../../../analysis/broken-rules/deviations.ts';
+import type { Fact, FactType, TraceEvent } from '../../../engine/cluster/types.ts';
+import { getLessonFormatters } from '../../protocols/formatters.ts';
+import { fillTemplateUnchecked } from '../../text.ts';
+import type { TextTemplates } from '../../texts.ts';
+import type { EventText, HostNamer } from '../../types.ts';
+import { editEventDescribers } from '../edits.ts';
+import { getVariantValues, toTemplateValues } from '../template-values.ts';
+import { clientEventDescribers } from './client-events.ts';
+import { explainDecision } from './decisions.ts';
+import { getDeviationTemplate, isDecisionOverruled } from './deviations.ts';
+import {
+  chooseEventText,
+  type EventDescriber,
+  type EventDescriberMap,
+  type EventTextContext,
+  type SelfDescribingFactType,
+} from './event-context.ts';
+import { raftEventDescribers } from './raft-events.ts';
+import { simulationEventDescribers } from './simulation-events.ts';
+
+type DescribedFactType = Exclude<FactType, 'Did'>;
+
+/** Covers every fact type. A new type is a compile error here, unless its texts need only the fact's own fields. */
+const describers: {
+  readonly [T in Exclude<DescribedFactType, SelfDescribingFactType>]: EventDescriber<T>;
+} & EventDescriberMap = {
+  ...simulationEventDescribers,
+  ...raftEventDescribers,
+  ...clientEventDescribers,
+  ...editEventDescribers,
+};
+
+/**
+ * These sentences assume that a server's view of the others is correct. If the run is not Raft, the title is used
+ * instead.
+ */
+const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof TextTemplates['eventSentences']>([
+  ...(['wins', 'committed', 'commitLearnt', 'logsMatch', 'MatchAdvanced', 'MatchKept', 'TargetCaughtUp'] as const),
+  ...(['NextIndexLowered', 'roundConfirmed', 'ReadIndexGiven', 'readIndex', 'lease', 'StaleRequestRefused'] as const),
+]);
+
+/**
+ * Describes what happened in an event and, if a rule decided it, why. `doubts` is set if the run is not correct Raft.
+ */
+export function describeEvent(
+  event: Pick<TraceEvent, 'server' | 'fact'>,
+  name: HostNamer,
+  texts: TextTemplates,
+  doubts: RaftGuaranteeCaveats | null,
+): EventText {
+  const { server, fact } = event;
+  const context: EventTextContext = { self: server, who: server === null ? '' : name(server), name, texts };
+  const [title, sentence] =
+    fact.type === 'Did'
+      ? getLessonFormatters().describeLessonEvent(fact, context)
+      : describeFact(fact, context, doubts);
+  return { title, sentence, ruling: explainDecision(fact, context, doubts) };
+}
+
+function describeFact(
+  fact: Exclude<Fact, { type: 'Did' }>,
+  context: EventTextContext,
+  doubts: RaftGuaranteeCaveats | null,
+): readonly [string, string] {
+  const { eventTitles, eventSentences, fullStop, betweenSentences } = context.texts;
+  const describer: EventDescriber<FactType> | undefined = describers[fact.type];
+  const choice =
+    describer?.(fact, context) ?? chooseEventText(fact.type as 'Paused', toTemplateValues(fact, context.name));
+  const values = { ...choice.values, ...getVariantValues(context.name), who: context.who };
+  const title = fillTemplateUnchecked(eventTitles[choice.title], values);
+
+  const sentences: Readonly<Record<string, string>> = eventSentences;
+  const decision = 'decision' in fact ? fact.decision : undefined;
+  if (decision !== undefined && isDecisionOverruled(decision)) {
+    return [
+      title,
+      title +
+        fullStop +
+        betweenSentences +
+        fillTemplateUnchecked(getDeviationTemplate(fact, decision, context.texts), values),
+    ];
+  }
+
+  const sentence =
+    doubts !== null && SENTENCES_ASSUMING_RAFT.has(choice.sentence) ? undefined : sentences[choice.sentence];
+  return [title, sentence === undefined ? `${title}${fullStop}` : fillTemplateUnchecked(sentence, values)];
+}

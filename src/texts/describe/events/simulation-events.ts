@@ -1,0 +1,119 @@
+import { type ClusterEnvelope, type ClusterOrder, isClientOrder } from '../../../engine/cluster/types.ts';
+import { isClient } from '../../../engine/simulation/types.ts';
+import type { TemplateValues } from '../../text.ts';
+import {
+  describeClockRate,
+  describeServerOrder,
+  formatSwitches,
+  getActionLabelByName,
+  getMessageNoun,
+  getTimerLabel,
+  translateIgnoredReason,
+} from '../phrases.ts';
+import { formatDurationMs, formatDurationRange, toTemplateValues } from '../template-values.ts';
+import {
+  chooseEventText,
+  type EventDescriberMap,
+  type EventTextContext,
+  formatPartitionGroups,
+} from './event-context.ts';
+import { describeWireMessage } from './message.ts';
+
+/** Returns the placeholder values for an event's message, sender and receiver. */
+function getMessageValues(
+  { envelope }: { readonly envelope: ClusterEnvelope },
+  { name, texts }: EventTextContext,
+): TemplateValues<'from' | 'to' | 'message'> {
+  const { from, to, message } = envelope;
+  return { from: name(from), to: name(to), message: getMessageNoun(message, texts) };
+}
+
+const PPM_PER_PERCENT = 10_000;
+
+/** Describers for the events of messages, hosts and the network, independent of the protocol. */
+export const simulationEventDescribers = {
+  MessageSent: (fact, context) => {
+    const thing = describeWireMessage(fact.envelope.message, context.texts);
+    return chooseEventText('MessageSent', { ...getMessageValues(fact, context), thing });
+  },
+  MessageReceived: (fact, context) => {
+    const values = {
+      ...getMessageValues(fact, context),
+      thing: describeWireMessage(fact.envelope.message, context.texts),
+    };
+    return chooseEventText('MessageReceived', values, fact.byHand ? 'deliveredByHand' : 'MessageReceived');
+  },
+  MessageLost: (fact, context) => chooseEventText('MessageLost', getMessageValues(fact, context), fact.reason),
+  MessageWaits: (fact, context) => chooseEventText('MessageWaits', getMessageValues(fact, context)),
+  MessageHeld: (fact, context) => chooseEventText('MessageHeld', getMessageValues(fact, context)),
+  MessageReleased: (fact, context) => chooseEventText('MessageReleased', getMessageValues(fact, context)),
+  MessageDelayed: (fact, context) =>
+    chooseEventText('MessageDelayed', { ...getMessageValues(fact, context), duration: formatDurationMs(fact.byUs) }),
+  MessageDuplicated: (fact, context) => chooseEventText('MessageDuplicated', getMessageValues(fact, context)),
+  MessageShortened: (fact, context) => {
+    const values = { ...getMessageValues(fact, context), keep: fact.keep };
+    return chooseEventText('MessageShortened', values, fact.keep === 0 ? 'shortenedToNothing' : 'MessageShortened');
+  },
+
+  Started: (_, { self, name }) => {
+    if (self !== null && isClient(self)) return chooseEventText('Started', {}, 'clientStarts');
+    return name.isLesson === true ? chooseEventText('Started', {}) : chooseEventText('Started', {}, 'startsAsFollower');
+  },
+  TimerSet: ({ timer, delayUs }, context) =>
+    chooseEventText('TimerSet', { timer: getTimerLabel(timer, context), duration: formatDurationMs(delayUs) }),
+  TimerFired: ({ timer, byHand }, context) => {
+    const values = { timer: getTimerLabel(timer, context) };
+    return byHand ? chooseEventText('TimerFired', values, 'timerFiredByHand') : chooseEventText('TimerFired', values);
+  },
+  TimerFrozen: ({ timer }, context) => chooseEventText('TimerFrozen', { timer: getTimerLabel(timer, context) }),
+  TimerUnfrozen: ({ timer }, context) => chooseEventText('TimerUnfrozen', { timer: getTimerLabel(timer, context) }),
+  ClockSet: ({ ratePpm }, { texts }) => chooseEventText('ClockSet', { rate: describeClockRate(ratePpm, texts) }),
+  ClockJumped: ({ byUs }) => {
+    const values = { duration: formatDurationMs(Math.abs(byUs)) };
+    return byUs > 0 ? chooseEventText('clockForward', values) : chooseEventText('clockBack', values);
+  },
+  DiskChanged: ({ speed }) => {
+    if (speed === 'hangs') return chooseEventText('diskHangs', {});
+    return speed === null
+      ? chooseEventText('diskWorks', {})
+      : chooseEventText('diskChanged', { duration: formatDurationRange(speed) });
+  },
+  SwitchesSet: ({ switches }, { texts }) =>
+    chooseEventText('SwitchesSet', { switches: formatSwitches(switches, texts) }),
+  Crashed: ({ lostWrites }, { name }) => {
+    if (name.isLesson === true) return chooseEventText('Crashed', {}, 'processCrashed');
+    return lostWrites === 0
+      ? chooseEventText('Crashed', {})
+      : chooseEventText('Crashed', { count: lostWrites }, 'crashedWhileWriting');
+  },
+  Restarted: (_, { name }) =>
+    chooseEventText('Restarted', {}, name.isLesson === true ? 'processRestarted' : 'Restarted'),
+
+  Partitioned: ({ groups }, context) =>
+    chooseEventText('Partitioned', { sides: formatPartitionGroups(groups, context) }),
+  LinkChanged: (fact, { name }) => {
+    const { lowUs, highUs, lossPpm, duplicatePpm } = fact.link;
+    const rates = { loss: lossPpm / PPM_PER_PERCENT, duplicates: duplicatePpm / PPM_PER_PERCENT };
+    const values = { ...toTemplateValues(fact, name), ...rates };
+    return lowUs === highUs
+      ? chooseEventText('LinkChanged', { ...values, duration: formatDurationMs(lowUs) })
+      : chooseEventText(
+          'LinkChanged',
+          { ...values, shortest: formatDurationMs(lowUs), longest: formatDurationMs(highUs) },
+          'linkNowRanges',
+        );
+  },
+  OrderGiven: (fact, context) => {
+    const order = fact.order as ClusterOrder;
+    if (isClientOrder(order)) return chooseEventText('commandGiven', {});
+    if (order.type === 'Edit') return chooseEventText('editOrdered', {});
+    return order.type === 'Act'
+      ? chooseEventText('actGiven', order)
+      : chooseEventText('OrderGiven', { order: describeServerOrder(order, context) });
+  },
+  ActionIgnored: ({ action, reason }, { who, texts }) => {
+    if (action === 'tell' && reason === 'no server leads') return chooseEventText('commandNotSent', {});
+    const values = { action: getActionLabelByName(action, texts), reason: translateIgnoredReason(reason, texts) };
+    return chooseEventText('ActionIgnored', values, who === '' ? 'ActionIgnored' : 'ignoredOnServer');
+  },
+} satisfies EventDescriberMap;

@@ -1,0 +1,259 @@
+import { isAction } from '../../../analysis/driver/procedures/actions.ts';
+import { explainWhoCanWin } from '../../../analysis/driver/procedures/winners.ts';
+import { listPresentWinners, type Remark } from '../../../analysis/driver/remarks.ts';
+import type { LineParts, RunStop } from '../../../analysis/questions/answer.ts';
+import { formatAddress } from '../../../engine/cluster/names.ts';
+import type { AttachedScript } from '../../../engine/cluster/types.ts';
+import { scenarioToSpec } from '../../../scenario/spec.ts';
+import { type NarrationLine, splitLines } from '../../../script/source-lines.ts';
+import { isAnsweredByVerdicts } from '../../../script/verdict-questions.ts';
+import { formatCheckAsQuestion } from '../../../script/writing/format-question.ts';
+import { getNamerAt } from '../../host-namer.ts';
+import { fillTemplate } from '../../text.ts';
+import type { TextTemplates } from '../../texts.ts';
+import { type DescribedLine, type DescribedScript, describeRemark } from './script.ts';
+
+/** Turns the lines of a script into the stops of a scene. They are derived when it is shown, and never stored. */
+
+/** The texts of a stop are keyed by language, with English as the fallback. These are in the reader's language. */
+const toText = (text: string) => ({ en: text });
+
+export function listScriptStops(script: DescribedScript, texts: TextTemplates): RunStop[] {
+  const { narration, reachability, names } = script.compiled;
+  const hasOnlyLogs = script.lines.length === 0 && reachability !== null;
+  const { broken = [], rules } = script.scenario;
+  const isRaft = broken.length === 0 && rules === undefined;
+  const stops: RunStop[] = [];
+  let previous = { line: 0, lastStep: 0 };
+
+  for (const played of script.lines) {
+    const before = narration.filter(({ line }) => line > previous.line && line < played.line);
+    // What is committed does not tell who wins, but the table of verdicts does.
+    const hidesNothing = played.question === 'canWin' && !isAnsweredByVerdicts(script.compiled, played.line);
+    const createStop = (said: string | null): RunStop => ({
+      ...createLineStop(played, splitLine(played, said, names), names, texts),
+      ...(hidesNothing && { focus: { hides: 'nothing' } }),
+      ...(hidesNothing && isRaft && focusOnElection(played)),
+    });
+
+    stops.push(...narrate(before, previous.lastStep, createStop));
+    previous = played;
+  }
+
+  if (hasOnlyLogs) stops.push(createLogsStop(script, texts));
+  // What follows a refused line belongs to lines that are not played.
+  if (script.lines.at(-1)?.status === 'refused') return stops;
+
+  const trailing = narration.filter(({ line }) => line > previous.line);
+  stops.push(...narrate(trailing, previous.lastStep, null));
+  const lastSaid = trailing.findLastIndex(({ kind }) => kind === 'say');
+  const last = stops.pop();
+  return last === undefined ? [] : [...stops, withNotes(last, trailing.slice(lastSaid + 1))];
+}
+
+/**
+ * The answer to "can A win?" shows the votes that A would get with all servers back. That is left out where it could
+ * contradict the answer, which is about things as they stand.
+ */
+function focusOnElection({ clauses, remarks, answer }: DescribedLine): Pick<RunStop, 'answerFocus'> {
+  const [asked, ...others] = clauses.flatMap(({ instructions }) => instructions);
+  if (asked?.kind !== 'canWin' || others.length > 0) return {};
+
+  const hasRemark = (key: Remark['key']): boolean => remarks.some((remark) => remark.key === key);
+  const isPlainWin = answer === 'yes' && hasRemark('canWin');
+  const isPlainDefeat = hasRemark('cannotWin') && !hasRemark('canWinLater');
+  return isPlainWin || isPlainDefeat ? { answerFocus: { tally: { possible: [formatAddress(asked.server)] } } } : {};
+}
+
+/** Lists the stops of a stored script from one of its lines on, without verdicts: those would be about another run. */
+export function listOutdatedStops(stored: AttachedScript, firstLine: number, texts: TextTemplates): RunStop[] {
+  const { lines, narration } = splitLines(stored.text);
+  const stops: RunStop[] = [];
+  let previous = stored.lines.findLast(({ line }) => line < firstLine) ?? { line: 0, lastStep: 0 };
+
+  for (const { line, lastStep } of stored.lines.filter((each) => each.line >= firstLine)) {
+    const before = narration.filter((each) => each.line > previous.line && each.line < line);
+    const written = lines.find((each) => each.line === line)?.text ?? '';
+    const outcome = texts.scriptTexts.stops.outdated;
+    stops.push(
+      ...narrate(before, previous.lastStep, (said) => ({
+        afterStep: lastStep,
+        line,
+        text: toText(said ?? written),
+        outcome,
+      })),
+    );
+    previous = { line, lastStep };
+  }
+
+  const trailing = narration.filter(({ line }) => line > previous.line);
+  return [...stops, ...narrate(trailing, previous.lastStep, null)];
+}
+
+/**
+ * The last `say:` before a line replaces its headline, and any other is a stop of its own at `step`. A note belongs to
+ * the next stop that follows it, but between a `say:` and its line it belongs to that line.
+ */
+function narrate(
+  narration: readonly NarrationLine[],
+  step: number,
+  createStop: ((said: string | null) => RunStop) | null,
+): RunStop[] {
+  const headline = createStop === null ? undefined : narration.findLast(({ kind }) => kind === 'say');
+  const stops: RunStop[] = [];
+  const notes: NarrationLine[] = [];
+
+  for (const each of narration) {
+    if (each.kind === 'note') notes.push(each);
+    else if (each !== headline)
+      stops.push(withNotes({ afterStep: step, line: each.line, text: toText(each.text) }, notes.splice(0)));
+  }
+
+  if (createStop !== null) stops.push(withNotes(createStop(headline?.text ?? null), notes));
+  return stops;
+}
+
+function withNotes(stop: RunStop, notes: readonly NarrationLine[]): RunStop {
+  if (notes.length === 0) return stop;
+  const all = [stop.notes?.en ?? '', ...notes.map(({ text }) => text)];
+  return { ...stop, notes: toText(all.join(' ').trim()) };
+}
+
+const QUESTION_OPENING = /^(?:who|what|which|is|are|was|were|can|could|will|would|does|do|did|show)(?:['’]s)? /i;
+
+function splitLine(played: DescribedLine, said: string | null, names: readonly string[]): LineParts {
+  const { text, clauses, status } = played;
+  const stated = clauses.filter(({ mood }) => mood === 'statement').flatMap(({ instructions }) => instructions);
+  const asked = clauses.filter(({ mood }) => mood !== 'statement').flatMap(({ instructions }) => instructions);
+  const parts: LineParts = {
+    action: stated.some(isAction) ? capitalize(text, names) : '',
+    said: said ?? '',
+    question: '',
+    asked,
+    future: findAskedFuture(played),
+    letsTimePass: stated.some(({ kind }) => kind === 'settle'),
+  };
+  if (status !== 'answered') return parts;
+
+  // "x=1 is not committed?" is answered like "Is x=1 committed?", so only that wording fits the key.
+  const isCheck = played.question !== null && played.answer !== null && !QUESTION_OPENING.test(text);
+  const reworded = isCheck ? formatCheckAsQuestion(asked, names) : null;
+  return { ...parts, question: reworded ?? capitalize(text, names) };
+}
+
+function findAskedFuture({ remarks, question, clauses }: DescribedLine): LineParts['future'] {
+  if (remarks.some(({ key }) => key === 'fate' || key === 'safeEntries')) return 'any';
+
+  const isTrial = question === 'canWin' || question === 'whoCanWin' || clauses[0]?.mood === 'trial';
+  return isTrial ? 'sameFaults' : null;
+}
+
+/** A server's name and a command such as x=1 keep their spelling. */
+function capitalize(line: string, names: readonly string[]): string {
+  const word = /^[a-z]+(?=[ ,:'’]|$)/.exec(line)?.[0];
+  const isOrdinary = word !== undefined && !names.includes(word) && !/^\w+ *=/.test(line);
+  return isOrdinary ? line.charAt(0).toUpperCase() + line.slice(1) : line;
+}
+
+function createLineStop(
+  played: DescribedLine,
+  parts: LineParts,
+  names: readonly string[],
+  texts: TextTemplates,
+): RunStop {
+  const { line, lastStep: afterStep, status, verdict } = played;
+  if (status === 'answered') return createQuestionStop(played, parts, texts);
+
+  const outcome = status === 'done' ? verdict : fillTemplate(texts.scriptTexts.stops.refused, { reason: verdict });
+  const headline = status === 'refused' ? describeRefusedLine(played, names, texts) : parts.said || played.text;
+  return { afterStep, line, text: toText(headline), outcome, isAttempt: status !== 'done', parts };
+}
+
+/** A refused line and its `say:` state something that has not happened, so neither can be the headline. */
+function describeRefusedLine({ clauses, text }: DescribedLine, names: readonly string[], texts: TextTemplates): string {
+  const { stops } = texts.scriptTexts;
+  const [first, ...rest] = clauses.flatMap(({ instructions }) => instructions);
+  // With a term, voters or further steps, the line can fail although the server wins.
+  const isPlainElection =
+    first?.kind === 'elect' && first.term === null && first.others.length === 0 && rest.length === 0;
+  const server = isPlainElection ? names[first.server - 1] : undefined;
+  return server === undefined
+    ? fillTemplate(stops.lineFails, { line: text })
+    : fillTemplate(stops.notElected, { server });
+}
+
+function createQuestionStop(played: DescribedLine, parts: LineParts, texts: TextTemplates): RunStop {
+  const { said, question, action } = parts;
+  const form = createAnswerForm(played, texts);
+  // The safe entries are a prefix of the log, so the form takes a single index.
+  const withInstruction = (asked: string): string =>
+    form.key?.kind === 'index' ? fillTemplate(texts.scriptTexts.stops.chooseLastSafe, { question: asked }) : asked;
+
+  // Only the line says what exactly is asked, so it stays above the author's words.
+  const unsaidAction = action === question ? '' : action;
+  return {
+    afterStep: played.lastStep,
+    line: played.line,
+    text: toText(said === '' ? unsaidAction : question),
+    question: toText(withInstruction(said || question)),
+    because: toText(played.verdict),
+    parts: { ...parts, question: withInstruction(question) },
+    ...form,
+  };
+}
+
+/** Logs alone are a question. */
+function createLogsStop({ compiled, scenario }: DescribedScript, texts: TextTemplates): RunStop {
+  const remarks = explainWhoCanWin(compiled.forkDriver());
+  const context = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
+  const because = remarks.map((remark) => describeRemark(remark, context)).join(texts.betweenSentences);
+
+  return {
+    afterStep: 0,
+    line: compiled.setup.at(-1)?.line ?? 0,
+    text: toText(''),
+    question: toText(texts.scriptTexts.stops.whoCanWin),
+    because: toText(because),
+    parts: {
+      action: '',
+      said: '',
+      question: texts.scriptTexts.stops.whoCanWin,
+      asked: [{ kind: 'whoCanWin' }],
+      future: 'sameFaults',
+      letsTimePass: false,
+    },
+    ...createWinnersForm(remarks),
+  };
+}
+
+type AnswerForm = Pick<RunStop, 'choices' | 'tap' | 'key'>;
+
+const FATES = ['safe', 'open', 'doomed', 'lost'] as const;
+
+/** A question whose answer is unknown, depends on something or is no choice gets no form, and so no key. */
+function createAnswerForm({ remarks, answer, question }: DescribedLine, texts: TextTemplates): AnswerForm {
+  const { stops } = texts.scriptTexts;
+  const offer = (choices: readonly string[], right: number): AnswerForm =>
+    right < 0 ? {} : { choices: choices.map(toText), key: { kind: 'choice', right, holding: 1 } };
+
+  if (question === 'whoCanWin') return createWinnersForm(remarks);
+
+  const table = remarks.find((remark) => remark.key === 'safeEntries')?.table;
+  if (question === 'listSafe' && table !== undefined) {
+    const isDecided = table.rows.every(({ cells }) => cells.every(({ verdict }) => verdict !== 'unknown'));
+    return isDecided ? { tap: { index: '' }, key: { kind: 'index', index: table.safeIndex } } : {};
+  }
+
+  const [fate, ...moreFates] = remarks.filter((remark) => remark.key === 'fate');
+  if (question === null || moreFates.length > 0) return {};
+  if (fate === undefined) return offer([stops.yes, stops.no], ['yes', 'no'].indexOf(answer ?? ''));
+
+  const choices = FATES.map((each) => stops.fates[each]);
+  const { verdict } = fate.fate;
+  return verdict === 'unknown' ? {} : offer(choices, FATES.indexOf(verdict));
+}
+
+function createWinnersForm(remarks: readonly Remark[]): AnswerForm {
+  const servers = listPresentWinners(remarks);
+  return servers === null ? {} : { tap: { servers: '' }, key: { kind: 'servers', servers } };
+}

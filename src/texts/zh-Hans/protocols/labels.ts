@@ -1,0 +1,19 @@
+import type { Messages } from '../../table.ts';
+
+/** 小协议说的话，随第一个小协议一起加载。 */
+export const lessonTexts = {} as Messages['lessonTexts'];
+
+export const lessons: Messages['lessons'] = {
+  processes: '进程',
+  drawings: { clocks: '时钟', majorities: '计票' },
+  process: '进程',
+  clock: '它的时钟',
+  start: '运行从这里开始。',
+  nothing: '–',
+  down: '已崩溃',
+  paused: '已暂停',
+  coordinates: '担任协调者',
+  remembers: '它记得什么',
+  remembersNothing: '还什么也没有。',
+  time: (ms) => `${ms} ms`,
+};

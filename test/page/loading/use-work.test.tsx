@@ -1,0 +1,49 @@
+import { act, renderHook } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Work } from '../../../src/base/work.ts';
+import { useWork } from '../../../src/page/loading/use-work.ts';
+
+/** The fake clock advances only while work runs. */
+let nowMs = 0;
+
+beforeEach(() => {
+  nowMs = 0;
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
+
+function workUntil(endMs: number): () => Work<string> {
+  return function* () {
+    for (; nowMs < endMs; nowMs++) yield;
+    return 'done';
+  };
+}
+
+it('returns the result of short work in the first render', () => {
+  const start = workUntil(2);
+  expect(renderHook(() => useWork(start)).result.current).toBe('done');
+});
+
+it('does nothing while paused, and then finishes long work', async () => {
+  const start = workUntil(50);
+  const { result, rerender } = renderHook((isPaused) => useWork(start, { isPaused, renderSliceMs: 0 }), {
+    initialProps: true,
+  });
+  await act(() => vi.runAllTimersAsync());
+  expect([result.current, nowMs]).toEqual([null, 0]);
+  rerender(false);
+  await act(() => vi.runAllTimersAsync());
+  expect([result.current, nowMs]).toEqual(['done', 50]);
+});
+
+it('stops when the component unmounts', async () => {
+  const start = workUntil(50);
+  renderHook(() => useWork(start, { renderSliceMs: 0 })).unmount();
+  await vi.runAllTimersAsync();
+  expect(nowMs).toBe(0);
+});

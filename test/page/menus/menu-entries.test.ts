@@ -1,0 +1,95 @@
+import { LIBRARY } from 'virtual:library';
+import { expect, it } from 'vitest';
+import { isClient } from '../../../src/engine/simulation/types.ts';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { listCommands } from '../../../src/page/commands/commands.ts';
+import { listServerAddresses } from '../../../src/page/commands/topology.ts';
+import { buildMenuEntries, type MenuEntry } from '../../../src/page/menus/menu-entries.ts';
+import { createCommandContext } from '../../../src/page/store/command.ts';
+import { isSelection } from '../../../src/page/store/view/open-menu.ts';
+import type { MenuTarget } from '../../../src/page/store/view/view-types.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekToMs, world } from '../page.tsx';
+
+const { menus } = en;
+const context = () => createCommandContext(world(), app());
+const small = (target: MenuTarget) => buildMenuEntries(target, context(), { isSmall: true });
+const labels = (target: MenuTarget) => small(target).map(({ label }) => label);
+
+/** Returns the ids of all commands, including those in submenus. An open submenu has one extra entry for going back. */
+function collectIds(entries: readonly MenuEntry[], max = 12): string[] {
+  expect(entries.length).toBeLessThanOrEqual(max);
+  return entries.flatMap((entry) => ('entries' in entry ? collectIds(entry.entries, 11) : entry.id));
+}
+
+function expectShortAndComplete(): void {
+  const refs = messagesInFlight(world());
+  const targets: MenuTarget[] = [
+    ...(['page', 'cluster', 'speed'] as const).map((kind) => ({ kind })),
+    ...world().hosts.map(({ address: id }) => ({ kind: isClient(id) ? 'client' : 'server', id }) as const),
+    ...refs.map((ref) => ({ kind: 'message', ref }) as const),
+    { kind: 'link', from: 1, to: 2 },
+    { kind: 'entry', index: 1, term: 1 },
+    { kind: 'event', step: app().cursor.step, i: 0 },
+  ];
+  for (const target of targets) {
+    // A phone has no button for the script editor, and its main menu has that entry on top of the twelve.
+    const entries = buildMenuEntries(target, context(), { hasPlaces: true });
+    const ids = collectIds(entries.filter(({ id }) => id !== 'scriptOnPhone'));
+    if (isSelection(target) || target.kind === 'cluster')
+      expect(small(target).length).toBeLessThanOrEqual(target.kind === 'event' ? 8 : 5);
+    if (isSelection(target)) for (const { id } of listCommands(target, context())) expect(ids).toContain(id);
+  }
+}
+
+it('has at most twelve entries in a menu and five in a small one (eight for an event), and loses no command, with all extensions on', () => {
+  const raft = {
+    membership: 'joint',
+    leadershipTransfer: true,
+    snapshotEntries: 2,
+    reads: 'readIndex',
+    preVote: true,
+    pipelining: true,
+  } as const;
+  openDefaultRun({ servers: 9, raft }, 400);
+  const order = { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } as const;
+  applyActions({ do: 'cut', from: 1, to: 2 }, { do: 'crash', server: 4 }, { do: 'fireTimer', server: 3, timer: 0 });
+  for (let nth = 0; nth < 30; nth++) applyActions({ do: 'tell', address: 101, order });
+  for (const atMs of [401, 420, 700]) {
+    seekToMs(atMs);
+    expectShortAndComplete();
+  }
+});
+
+it('keeps those limits for the processes of every small protocol', async () => {
+  for (const { id } of LIBRARY) {
+    if ((await openSceneAt(id)).lesson === undefined) continue;
+    goToNextStop(2);
+    expectShortAndComplete();
+  }
+});
+
+it('replaces a command with its opposite in the same position', () => {
+  openDefaultRun({}, 300);
+  const server = { kind: 'server', id: 3 } as const;
+  const link = { kind: 'link', from: 1, to: 3 } as const;
+  expect(labels(server)).toEqual([menus.crash, menus.pause, menus.cutOff, menus.timeOut, menus.more]);
+  expect(labels(link)).toEqual([menus.cutBoth, menus.groups.oneWay, menus.editLink, menus.more]);
+  applyActions({ do: 'crash', server: 3 }, { do: 'partition', groups: [[3], [1, 2, 4, 5]] });
+  expect(labels(server)).toEqual([menus.restart, menus.pause, menus.healServer, menus.timeOut, menus.more]);
+  expect(labels(link).slice(0, 2)).toEqual([menus.healBoth, menus.healAll]);
+});
+
+it.each(['off', 'single'] as const)(
+  'adds a server from the background menu, with membership changes %s',
+  (membership) => {
+    openDefaultRun({ raft: { membership } }, 300);
+    const add = small({ kind: 'cluster' })[2];
+    if (add !== undefined && 'run' in add) add.run();
+    expect(listServerAddresses(world())).toHaveLength(6);
+    expect([app().cursor.atUs, app().scenario.raft?.membership]).toEqual([
+      300_000,
+      membership === 'off' ? 'joint' : 'single',
+    ]);
+  },
+);

@@ -1,0 +1,88 @@
+import { assert, describe, expect, it } from 'vitest';
+import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
+import { getPoll } from '../../../src/analysis/tallies/tally.ts';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { buildClusterAnnotations } from '../../../src/picture/cluster/cluster.ts';
+import { isAreaFree, layOutCluster } from '../../../src/picture/cluster/cluster-layout.ts';
+import { buildNetworkFigure } from '../../../src/picture/cluster/connections.ts';
+import { SERVER_RADIUS } from '../../../src/picture/cluster/ring.ts';
+import type { FigureInput } from '../../../src/picture/figure-input.ts';
+import { boxAround, distance, distanceToBox, expandBox, type Size } from '../../../src/picture/layout/point.ts';
+import { getGlyphHalfSize } from '../../../src/picture/messages/message-glyph.ts';
+import { layOutMessages } from '../../../src/picture/messages/message-layout.ts';
+import { nameRestingMessages } from '../../../src/picture/messages/message-names.ts';
+import { defaultScenario } from '../../../src/scenario/defaults.ts';
+import { sampleSize } from '../../level.ts';
+import { createFigureInputAt } from '../moments.ts';
+
+/** Checks the layout's own geometry at many more moments than test/browser/covered.spec.ts can visit. */
+
+const SIZES = [
+  { screen: 'the debugger', width: 300, height: 270 },
+  { screen: 'a phone', width: 374, height: 300 },
+  { screen: 'the room', width: 380, height: 290 },
+  { screen: 'a laptop', width: 640, height: 490 },
+];
+const MOMENTS = sampleSize(19, 150);
+const STRIDE_US = Math.floor(450_000 / MOMENTS);
+
+function findProblems({ timeline, name, text }: FigureInput, atUs: number, size: Size): string[] {
+  const step = timeline.index.stepAt(atUs);
+  const world = timeline.worldAt(step);
+  const addresses = world.hosts.map(({ address }) => address);
+  const context = {
+    scene: layOutCluster(addresses, world.links, size),
+    spec: timeline.spec,
+    name,
+    text,
+    hidden: NOTHING_HIDDEN,
+  };
+  const network = buildNetworkFigure(world.links, context);
+  const { notes } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
+  const problems: string[] = [];
+  const candidates = world.hosts.filter(({ up, state }) => up && state.kind === 'server' && getPoll(state.raft));
+  const tallies = notes.marks.filter(({ className }) => className?.endsWith('tally'));
+  if (tallies.length < candidates.length) problems.push('a candidate has no votes');
+  const { places, scale } = context.scene.ring;
+  for (const tally of tallies) {
+    assert(tally.kind === 'group' && tally.marks[0]?.kind === 'rect');
+    const { width, height } = tally.marks[0];
+    const frame = boxAround(tally, { width: width / 2, height: height / 2 });
+    const isOnRim = places.some((server) => distanceToBox(server, frame) < SERVER_RADIUS * scale);
+    if (!isOnRim) problems.push('votes float beside their candidate');
+  }
+
+  const moment = { timeline, world, step, atUs };
+  const messages = layOutMessages(moment, context);
+  if (messages.flatMap(({ envelopes }) => envelopes).length !== messagesInFlight(world).length)
+    problems.push('a message is missing');
+  for (const { at } of messages) {
+    if (places.some((server) => distance(server, at) < SERVER_RADIUS * scale))
+      problems.push('a message is on a server');
+  }
+
+  const names = nameRestingMessages({ messages, moment, context, taken: notes.taken });
+  notes.taken.boxes.push(...messages.map(({ at, look }) => boxAround(at, getGlyphHalfSize(look))));
+  for (const { name: words, box } of names) {
+    if (!isAreaFree(expandBox(box, -3), notes.taken)) problems.push(`"${words}" is covered`);
+    notes.taken.boxes.push(box);
+  }
+  return problems.map((problem) => `${atUs} µs: ${problem}`);
+}
+
+describe.each([3, 4, 5, 6, 7, 8, 9])('%i servers, with a contested election, commands and a partition', (servers) => {
+  const names = Array.from({ length: servers }, (_, nth) => `S${nth + 1}`);
+  const actions = [
+    { at: 260, do: 'submit', client: 'C1', command: 'set x 1' },
+    { at: 300, do: 'partition', groups: [names.slice(0, 2), names.slice(2)] },
+    { at: 320, do: 'submit', client: 'C1', command: 'set y 2' },
+    { at: 400, do: 'crash', server: 'S2' },
+  ] as const;
+  const raft = { electionTimeoutMs: [150, 190] } as const;
+
+  it.each(SIZES)('omit no message and cover no name on $screen', (size) => {
+    const run = createFigureInputAt({ ...defaultScenario, servers, seed: servers, raft, actions }, 600);
+    const times = Array.from({ length: MOMENTS }, (_, nth) => 150_000 + nth * STRIDE_US);
+    expect(times.flatMap((atUs) => findProblems(run, atUs, size))).toEqual([]);
+  });
+});

@@ -1,0 +1,30 @@
+import { assert, expect, it } from 'vitest';
+import { drawThumbnail } from '../../../src/picture/cluster/thumbnail.ts';
+import { COURSE_CHAPTERS } from '../../../src/scenario/library/course.ts';
+import { loadSceneScenario } from '../../../src/scenario/library/scene.ts';
+import { en } from '../../../src/texts/en/index.ts';
+
+async function draw(id: string): Promise<string> {
+  const scene = await loadSceneScenario(id);
+  assert(scene.ok);
+  return JSON.stringify(drawThumbnail(scene.value, en));
+}
+
+it.each([
+  ['shared-voter', 'tie'],
+  ['rival-changes', 'tally-column'],
+  ['too-far-behind', 'snapshot-card'],
+  ['fast-clocks', 'st-bars'],
+])('shows the point of %s', async (id, className) => {
+  expect(await draw(id)).toContain(`"className":"${className}"`);
+});
+
+it('gives each chapter of the course a picture of its own, without counts or locks', async () => {
+  const pictures = await Promise.all(COURSE_CHAPTERS.map(({ scene }) => draw(scene)));
+  expect(new Set(pictures).size).toBe(COURSE_CHAPTERS.length);
+  expect(pictures.join()).not.toMatch(/"text":"\d of|"className":"lock"/);
+});
+
+it('leaves no blank label on a snapshot', async () => {
+  expect(await draw('too-far-behind')).not.toContain('"fill":"paper"');
+});

@@ -1,0 +1,46 @@
+import { assert } from 'vitest';
+import { findSceneEnd, simulateToLastStop } from '../../src/analysis/questions/locate-stops.ts';
+import { at } from '../../src/base/assert.ts';
+import { createFigureInput, type FigureInput } from '../../src/picture/figure-input.ts';
+import type { FigureMark } from '../../src/picture/marks/mark.ts';
+import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
+import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import { getStops, type Scenario } from '../../src/scenario/types.ts';
+import { compileScript } from '../../src/script/compile.ts';
+import { en } from '../../src/texts/en/index.ts';
+import { Timeline } from '../../src/timeline/timeline.ts';
+
+export function flatten(marks: readonly FigureMark[]): FigureMark[] {
+  return marks.flatMap((mark) => (mark.kind === 'group' ? [mark, ...flatten(mark.marks)] : mark));
+}
+
+export function readTexts(marks: readonly FigureMark[]): string[] {
+  return flatten(marks).flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+}
+
+/** Returns the moment of a stop's answer, or the end of the run. */
+export function getMoment(scenario: Scenario, stop?: number): FigureInput {
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  if (scenario.script !== undefined) {
+    timeline.extendTo({ steps: timeline.spec.actions.length });
+    const step = stop === undefined ? timeline.steps : at(timeline.spec.script?.lines ?? [], stop - 1).lastStep;
+    return createFigureInput(scenario, timeline, { step, atUs: timeline.index.atUs(step) }, 0, en);
+  }
+
+  const positions = simulateToLastStop(timeline, getStops(scenario));
+  const end = findSceneEnd(stop === undefined ? positions : [at(positions, stop - 1)]);
+  return createFigureInput(scenario, timeline, end, 0, en);
+}
+
+export async function atStop(name: string, stop: number): Promise<FigureInput> {
+  const [id = '', variant = null] = name.split('/');
+  const scene = await loadSceneScenario(id, variant);
+  assert(scene.ok);
+  return getMoment(scene.value, stop);
+}
+
+export function afterScript(...lines: string[]): FigureInput {
+  const compiled = compileScript(lines.join('\n'));
+  assert(compiled.ok);
+  return getMoment(compiled.value.scenario);
+}
