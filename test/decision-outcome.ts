@@ -1,5 +1,5 @@
-import type { RuleId } from '../src/raft/rules.ts';
-import { en } from '../src/texts/en/index.ts';
+import type { RuleId } from '#raft/rules.ts';
+import { en } from '#texts/en/index.ts';
 
 /** Returns the English label of a rule's answer, such as "Grant the vote." */
 export function getOutcomeLabel(rule: RuleId, answer: 'yes' | 'no'): string {

@@ -1,7 +1,7 @@
-import { openClusterRun } from '../src/engine/cluster/cluster.ts';
-import type { ClusterSpec, TraceEvent } from '../src/engine/cluster/types.ts';
-import { runSwarm } from '../src/engine/safety/swarm/swarm.ts';
-import { scenarioToSpec } from '../src/scenario/spec.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec, TraceEvent } from '#engine/cluster/types.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 
 /** A run with the actions that only a user takes and the swarm never does. */
 const MANUAL_ACTIONS = scenarioToSpec({

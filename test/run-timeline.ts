@@ -1,9 +1,9 @@
-import type { ClusterSpec } from '../src/engine/cluster/types.ts';
-import { parseScenario } from '../src/scenario/parse.ts';
-import { formatScenarioProblem } from '../src/scenario/problem.ts';
-import { scenarioToSpec } from '../src/scenario/spec.ts';
-import type { Scenario } from '../src/scenario/types.ts';
-import { Timeline } from '../src/timeline/timeline.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 /** Parses the JSON of a scenario. Throws if it is invalid. */
 export function parseOrThrow(json: object): Scenario {

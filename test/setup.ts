@@ -1,11 +1,11 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
-import { TOOLS } from '../src/features/list.ts';
-import { narrator } from '../src/page/scene/narration.ts';
-import { appStore } from '../src/page/store/store.ts';
-import { registerTools } from '../src/page/store/tool.ts';
-import { createViewState } from '../src/page/store/view/view.ts';
+import { TOOLS } from '#features/list.ts';
+import { narrator } from '#page/scene/narration.ts';
+import { appStore } from '#page/store/store.ts';
+import { registerTools } from '#page/store/tool.ts';
+import { createViewState } from '#page/store/view/view.ts';
 
 // Simulates a large screen with a mouse. Modules query this when they load, so it is set before the imports.
 vi.hoisted(() => {

@@ -1,10 +1,10 @@
-import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
-import { RandomStream } from '../../src/engine/safety/swarm/random-stream.ts';
-import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
-import { SWITCHES, type Switch } from '../../src/raft/switches.ts';
-import { scheduledActionToJson } from '../../src/scenario/json/action-json.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { SWITCHES, type Switch } from '#raft/switches.ts';
+import { scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 
 /** A random stream of its own, independent of the swarm's. */
 const STREAM = 20;

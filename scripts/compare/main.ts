@@ -7,11 +7,11 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { SCENES } from 'virtual:scenes';
-import { BROKEN_RULE_NAMES } from '../../src/engine/broken-rules/broken-rules.ts';
-import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
-import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
-import { parseLink } from '../../src/scenario/links/link.ts';
-import { deflateCompression } from '../../src/scheduler/compression.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
+import { SWITCH_NAMES, SWITCHES } from '#raft/switches.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { parseLink } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { type SupportedFeatures, sampleScenario } from './draw.ts';
 import { play } from './play.ts';
 

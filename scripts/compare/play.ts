@@ -1,10 +1,10 @@
-import { hash64 } from '../../src/base/hash.ts';
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { traceEventToJson } from '../../src/scenario/json/trace-json.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { loadLesson } from '../../src/scenario/protocols.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import { hash64 } from '#base/hash.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { traceEventToJson } from '#scenario/json/trace-json.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { loadLesson } from '#scenario/protocols.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 
 /**
  * Simulates a scenario and returns the `stateHash` after every step; with `traced`, also the hash of the step's events.

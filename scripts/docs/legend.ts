@@ -1,10 +1,10 @@
-import { captionAt } from '../../src/picture/figure-input.ts';
-import { describeKind } from '../../src/picture/legend/describe-mark.ts';
-import { SAMPLE_SIZE, SAMPLES, SAMPLES_BY_SECTION } from '../../src/picture/legend/samples.ts';
-import { groupAt } from '../../src/picture/marks/mark.ts';
-import type { MarkKind } from '../../src/picture/marks/meaning.ts';
-import { figureToSvg } from '../../src/picture/svg/svg.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { captionAt } from '#picture/figure-input.ts';
+import { describeKind } from '#picture/legend/describe-mark.ts';
+import { SAMPLE_SIZE, SAMPLES, SAMPLES_BY_SECTION } from '#picture/legend/samples.ts';
+import { groupAt } from '#picture/marks/mark.ts';
+import type { MarkKind } from '#picture/marks/meaning.ts';
+import { figureToSvg } from '#picture/svg/svg.ts';
+import { en } from '#texts/en/index.ts';
 
 /** The manual's legend, from the table of kinds. */
 

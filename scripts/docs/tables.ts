@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { type BrokenRuleName, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
-import { FACT_FIELDS } from '../../src/engine/cluster/fact-fields.ts';
-import { INVARIANTS } from '../../src/engine/safety/invariants.ts';
-import { getRuleCode, getRuleSources, type RuleName } from '../../src/raft/rules/catalog.ts';
-import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
-import { PRESETS } from '../../src/scenario/presets.ts';
-import { LINES } from '../../src/script/grammar/lines.ts';
-import { SETUP_LINES } from '../../src/script/setup/lines.ts';
-import { NARRATION_LINES } from '../../src/script/source-lines.ts';
+import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { FACT_FIELDS } from '#engine/cluster/fact-fields.ts';
+import { INVARIANTS } from '#engine/safety/invariants.ts';
+import { getRuleCode, getRuleSources, type RuleName } from '#raft/rules/catalog.ts';
+import { SWITCH_NAMES, SWITCHES } from '#raft/switches.ts';
+import { PRESETS } from '#scenario/presets.ts';
+import { LINES } from '#script/grammar/lines.ts';
+import { SETUP_LINES } from '#script/setup/lines.ts';
+import { NARRATION_LINES } from '#script/source-lines.ts';
 import LAYERS from '../layers.json' with { type: 'json' };
 import { listLegendSections } from './legend.ts';
 

@@ -2,24 +2,24 @@
  * Runs the same scenarios on every JavaScript engine: `npm run more -- javascript-engines` runs this bundle in Node,
  * Chromium, Firefox, SpiderMonkey and JavaScriptCore and compares the output. It must not use Node or browser APIs.
  */
-import { hash64 } from '../../src/base/hash.ts';
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec } from '../../src/engine/cluster/types.ts';
-import { accountsProtocol } from '../../src/engine/protocols/accounts.ts';
-import { bullyElectionProtocol } from '../../src/engine/protocols/bully.ts';
-import { chordProtocol } from '../../src/engine/protocols/chord.ts';
-import { averagingClocksProtocol, driftingClocksProtocol } from '../../src/engine/protocols/clocks.ts';
-import { namedEventsProtocol } from '../../src/engine/protocols/events.ts';
-import { bitTorrentProtocol } from '../../src/engine/protocols/file-parts.ts';
-import { fileSearchProtocol } from '../../src/engine/protocols/file-search.ts';
-import { resolveLessonSetting } from '../../src/engine/protocols/index.ts';
-import { lockServerProtocol } from '../../src/engine/protocols/lock-server.ts';
-import { paxosProtocol } from '../../src/engine/protocols/paxos.ts';
-import type { LessonProtocol, LessonSetting } from '../../src/engine/protocols/process.ts';
-import { primaryBackupProtocol } from '../../src/engine/protocols/replicas.ts';
-import { ringElectionProtocol } from '../../src/engine/protocols/ring.ts';
-import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import { hash64 } from '#base/hash.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { accountsProtocol } from '#engine/protocols/accounts.ts';
+import { bullyElectionProtocol } from '#engine/protocols/bully.ts';
+import { chordProtocol } from '#engine/protocols/chord.ts';
+import { averagingClocksProtocol, driftingClocksProtocol } from '#engine/protocols/clocks.ts';
+import { namedEventsProtocol } from '#engine/protocols/events.ts';
+import { bitTorrentProtocol } from '#engine/protocols/file-parts.ts';
+import { fileSearchProtocol } from '#engine/protocols/file-search.ts';
+import { resolveLessonSetting } from '#engine/protocols/index.ts';
+import { lockServerProtocol } from '#engine/protocols/lock-server.ts';
+import { paxosProtocol } from '#engine/protocols/paxos.ts';
+import type { LessonProtocol, LessonSetting } from '#engine/protocols/process.ts';
+import { primaryBackupProtocol } from '#engine/protocols/replicas.ts';
+import { ringElectionProtocol } from '#engine/protocols/ring.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { hashInternalState } from '../../test/engine/cluster/internal-hash.ts';
 
 const STEPS = 400;

@@ -1,7 +1,4 @@
-import {
-  ExhaustiveSearch,
-  type ExhaustiveSearchBounds,
-} from '../../src/features/find-run/model/exhaustive/exhaustive.ts';
+import { ExhaustiveSearch, type ExhaustiveSearchBounds } from '#features/find-run/model/exhaustive/exhaustive.ts';
 import { createTestSpec } from '../../test/engine/safety/spec.ts';
 
 // npm run more -- all-runs: exhaustively explores small clusters that run correct Raft. No run may violate an invariant

@@ -3,12 +3,12 @@ import {
   type BrokenRuleName,
   getBrokenRule,
   preservesLiveness,
-} from '../../src/engine/broken-rules/broken-rules.ts';
-import type { FoundRun } from '../../src/features/find-run/model/moves.ts';
-import { createRandomSearch } from '../../src/features/find-run/model/random.ts';
-import { listStartPointsForBrokenRule } from '../../src/features/find-run/model/starts.ts';
-import { emptyClusterScenario } from '../../src/scenario/defaults.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
+} from '#engine/broken-rules/broken-rules.ts';
+import type { FoundRun } from '#features/find-run/model/moves.ts';
+import { createRandomSearch } from '#features/find-run/model/random.ts';
+import { listStartPointsForBrokenRule } from '#features/find-run/model/starts.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { createRandomHarmSearch, crossCheckFoundStall } from '../../test/features/find-run/model/harm.ts';
 
 // npm run more -- broken-rules

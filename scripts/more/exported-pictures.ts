@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BrowserType, chromium, firefox, type LaunchOptions } from '@playwright/test';
-import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '../../src/features/export/formats/picture.ts';
+import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '#features/export/formats/picture.ts';
 import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from '../../test/picture/moments.ts';
 
 // npm run more -- exported-pictures: checks exported figures of thirty moments in the programs that users open them

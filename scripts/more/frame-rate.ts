@@ -2,8 +2,8 @@
 // The builds take turns, so that a change in the machine's load affects them alike. Prints figures and asserts nothing.
 import type { Browser } from '@playwright/test';
 import { preview } from 'vite';
-import { defaultScenario } from '../../src/scenario/defaults.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { createMomentLink } from '../../test/browser/moments.ts';
 import { startChromium } from '../lib/chromium.mjs';
 

@@ -1,9 +1,9 @@
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { appendLinkScreen, encodeListLink, encodeRunLink } from '../../src/scenario/links/link.ts';
-import { createScenarioPatch } from '../../src/scenario/links/link-screen.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { deflateCompression } from '../../src/scheduler/compression.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { appendLinkScreen, encodeListLink, encodeRunLink } from '#scenario/links/link.ts';
+import { createScenarioPatch } from '#scenario/links/link-screen.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { GOLDEN_LINK_SOURCES, type GoldenLinkSource } from '../../test/golden/links.ts';
 import { simulateToStep } from '../../test/golden/world-at.ts';
 

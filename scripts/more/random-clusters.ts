@@ -1,12 +1,12 @@
 import { parseArgs } from 'node:util';
-import { formatFixedMs } from '../../src/base/time.ts';
-import { BROKEN_RULE_NAMES } from '../../src/engine/broken-rules/broken-rules.ts';
-import { formatAddress } from '../../src/engine/cluster/names.ts';
-import type { ClusterSpec } from '../../src/engine/cluster/types.ts';
-import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../src/engine/safety/healing.ts';
-import { SWARM_FAULTS } from '../../src/engine/safety/swarm/faults.ts';
-import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
-import { formatViolation } from '../../src/package/cli/violations.ts';
+import { formatFixedMs } from '#base/time.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
+import { SWARM_FAULTS } from '#engine/safety/swarm/faults.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { formatViolation } from '#package/cli/violations.ts';
 import { COVERAGE_SITUATIONS, CoverageTally } from '../../test/engine/safety/swarm/tally.ts';
 import { parseSeedRange } from '../lib/seed-range.ts';
 

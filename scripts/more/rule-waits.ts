@@ -1,6 +1,6 @@
 // npm run more -- rule-waits: times the rule exercise from the click to the counterexample. Asserts nothing.
 import { preview } from 'vite';
-import { messages } from '../../src/features/rules/texts/en/index.ts';
+import { messages } from '#features/rules/texts/en/index.ts';
 import { STUDENT_RULES } from '../../test/features/find-run/model/student-rules.ts';
 import { startChromium } from '../lib/chromium.mjs';
 

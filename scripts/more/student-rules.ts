@@ -1,11 +1,11 @@
 // npm run more -- student-rules [--public] [--seed N]: judges custom rules, and times each verdict. As on the command
 // line, a seed skips the stored scripts.
 import { parseArgs } from 'node:util';
-import { runToCompletion } from '../../src/base/work.ts';
-import { tellCounterexample } from '../../src/features/find-run/model/counterexample-stories.ts';
-import { judgeRules } from '../../src/features/find-run/model/rule-verdict.ts';
-import { tryStoredScripts } from '../../src/features/find-run/model/stored-scripts.ts';
-import { writeVerdictScript } from '../../src/features/find-run/model/verdict-script.ts';
+import { runToCompletion } from '#base/work.ts';
+import { tellCounterexample } from '#features/find-run/model/counterexample-stories.ts';
+import { judgeRules } from '#features/find-run/model/rule-verdict.ts';
+import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
+import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
 import { replayCounterexample } from '../../test/features/find-run/model/find-counterexample.ts';
 import { PUBLIC_RULES, STUDENT_RULES } from '../../test/features/find-run/model/student-rules.ts';
 

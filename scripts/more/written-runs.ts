@@ -1,9 +1,9 @@
-import { runToCompletion } from '../../src/base/work.ts';
-import { BROKEN_RULE_NAMES, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
-import { writeCounterexample } from '../../src/features/find-run/model/counterexample-script.ts';
-import { emptyClusterScenario } from '../../src/scenario/defaults.ts';
-import { mergeSpecIntoScenario } from '../../src/scenario/spec.ts';
-import { writeRun } from '../../src/script/transcription/write-run.ts';
+import { runToCompletion } from '#base/work.ts';
+import { BROKEN_RULE_NAMES, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { writeCounterexample } from '#features/find-run/model/counterexample-script.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { mergeSpecIntoScenario } from '#scenario/spec.ts';
+import { writeRun } from '#script/transcription/write-run.ts';
 import { createRandomHarmSearch } from '../../test/features/find-run/model/harm.ts';
 import { compareKnownAndTold } from '../../test/script/transcription/known-and-told.ts';
 import { interruptReplication, listRaftSceneRuns, playFreely } from '../../test/script/transcription/runs.ts';

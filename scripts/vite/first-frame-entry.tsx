@@ -1,10 +1,10 @@
 // Runs in jsdom at build time (first-frame.ts), and renders the first visit with the page's own components.
 import { createRoot } from 'react-dom/client';
-import { measureViewport } from '../../src/page/layout/use-layout.ts';
-import { openFirstVisitRun } from '../../src/page/scene/first-run.ts';
-import { waitForCompletePicture } from '../../src/page/shell/first-frame.ts';
-import { AppShell } from '../../src/page/shell/shell.tsx';
-import { appStore } from '../../src/page/store/store.ts';
+import { measureViewport } from '#page/layout/use-layout.ts';
+import { openFirstVisitRun } from '#page/scene/first-run.ts';
+import { waitForCompletePicture } from '#page/shell/first-frame.ts';
+import { AppShell } from '#page/shell/shell.tsx';
+import { appStore } from '#page/store/store.ts';
 
 /** Returns a copy of the rendered page. No frame loop runs, so the run plays but stays at its first moment. */
 export async function renderFirstVisit(): Promise<HTMLElement> {

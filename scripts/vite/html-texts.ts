@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
-import type english from '../../src/texts/en/html.json';
-import { type Language, listLanguages } from '../../src/texts/languages.ts';
+import type english from '#texts/en/html.json';
+import { type Language, listLanguages } from '#texts/languages.ts';
 
 /** Returns the texts that a language shows without the application's code. */
 export function readHtmlTexts(language: Language): typeof english {

@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite';
-import { scenarioJsonSchema } from '../../src/scenario/schema/json-schema.ts';
+import { scenarioJsonSchema } from '#scenario/schema/json-schema.ts';
 
 /** Emits the JSON Schema of the scenario format next to the page, for editors (docs/reference/scenario-format.md). */
 export function scenarioSchemaPlugin(): Plugin {

@@ -1,5 +1,5 @@
 // What a link shows until its run or page is there. src/page/shell/first-frame.ts removes it.
-import { listLanguages } from '../../src/texts/languages.ts';
+import { listLanguages } from '#texts/languages.ts';
 import { readHtmlTexts } from './html-texts.ts';
 
 /** The first pattern that matches the hash says what is opening. */

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
-import { escapeHtml } from '../../src/base/escape-html.ts';
+import { escapeHtml } from '#base/escape-html.ts';
 import { bundleForNode } from '../lib/bundle.mjs';
 import { scenes } from '../lib/scenes.mjs';
 import { BUILD_TARGET } from './browsers.ts';

@@ -1,8 +1,8 @@
+import type { TaskLoader } from '#package/cli/link-argument.ts';
+import type { Subcommand } from '#package/cli/subcommand.ts';
 import { classCliCommand } from '../../plugins/class/src/command.ts';
 import { logsCliCommand } from '../../plugins/diagnose/src/command.ts';
 import { experimentCliCommand } from '../../plugins/experiment/src/command.ts';
-import type { TaskLoader } from '../package/cli/link-argument.ts';
-import type { Subcommand } from '../package/cli/subcommand.ts';
 import { pictureCliCommand } from './export/command.ts';
 import { searchCliCommand } from './find-run/command.ts';
 import { practiseTaskLoader } from './practise/command.ts';

@@ -1,7 +1,7 @@
+import type { ToolPlugin } from '#page/api/state.ts';
 import { classTool } from '../../plugins/class/src/tool.tsx';
 import { diagnoseTool } from '../../plugins/diagnose/src/tool.tsx';
 import { experimentTool } from '../../plugins/experiment/src/tool.tsx';
-import type { ToolPlugin } from '../page/api/state.ts';
 import { articleTool } from './article/tool.tsx';
 import { debuggerTool } from './debugger/tool.tsx';
 import { editorTool } from './editor/tool.tsx';

@@ -1,4 +1,4 @@
-import { parseDurationMs } from '../base/time.ts';
+import { parseDurationMs } from '#base/time.ts';
 import type { PlayedMoment, RunAction, RunViolation } from './run.ts';
 
 /** A position to seek to: right after an event, or at a virtual time. */

@@ -1,13 +1,13 @@
-import { formatScenario } from '../scenario/format.ts';
-import { decodeFileText } from '../scenario/json/json-text.ts';
-import { readDemonstrationFile } from '../scenario/library/demonstrations.ts';
-import { loadSceneScenario } from '../scenario/library/scene.ts';
-import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '../scenario/parse.ts';
-import { loadLesson } from '../scenario/protocols.ts';
-import { isScript } from '../script/detect.ts';
-import { readScript } from '../texts/describe/script/script.ts';
-import { en } from '../texts/en/index.ts';
-import { loadLessonTexts } from '../texts/protocols/load.ts';
+import { formatScenario } from '#scenario/format.ts';
+import { decodeFileText } from '#scenario/json/json-text.ts';
+import { readDemonstrationFile } from '#scenario/library/demonstrations.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '#scenario/parse.ts';
+import { loadLesson } from '#scenario/protocols.ts';
+import { isScript } from '#script/detect.ts';
+import { readScript } from '#texts/describe/script/script.ts';
+import { en } from '#texts/en/index.ts';
+import { loadLessonTexts } from '#texts/protocols/load.ts';
 import { createPlayedRun } from './played-run.ts';
 import { type PlayedRun, type Problem, type Scenario, ScenarioError } from './run.ts';
 

@@ -1,5 +1,5 @@
-import { formatScenarioProblem } from '../scenario/problem.ts';
-import type { Scenario } from '../scenario/types.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import type { Scenario } from '#scenario/types.ts';
 
 export type { Scenario };
 

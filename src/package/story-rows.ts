@@ -1,8 +1,8 @@
-import { usToMs } from '../base/time.ts';
-import { getFirstStep, type StoryRow } from '../story/rows.ts';
-import { listStepNumbers } from '../story/story.ts';
-import type { StoryTextContext } from '../texts/describe/story/context.ts';
-import { describeStoryItem, toPlainText } from '../texts/describe/story/story.ts';
+import { usToMs } from '#base/time.ts';
+import { getFirstStep, type StoryRow } from '#story/rows.ts';
+import { listStepNumbers } from '#story/story.ts';
+import type { StoryTextContext } from '#texts/describe/story/context.ts';
+import { describeStoryItem, toPlainText } from '#texts/describe/story/story.ts';
 import type { RunStoryRow } from './run.ts';
 
 /** Converts a row to its published form, which `story --json` prints and a run's `story()` returns. */

@@ -1,8 +1,8 @@
 import './styles/base.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { whileBusy } from '../scheduler/busy.ts';
-import { loadMessages } from '../texts/index.ts';
+import { whileBusy } from '#scheduler/busy.ts';
+import { loadMessages } from '#texts/index.ts';
 import { ignoreComposingKeys } from './input/composition.ts';
 import { dismissPopovers } from './input/light-dismiss.ts';
 import { measureViewport } from './layout/use-layout.ts';
@@ -52,7 +52,7 @@ async function loadDeferredModules(isHome: boolean, hash: string): Promise<void>
   if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
   const [deferred, { TOOLS }] = await Promise.all([
     loadWithRetry('rest', () => import('./shell/deferred.ts')),
-    loadWithRetry('rest', () => import('../features/list.ts')),
+    loadWithRetry('rest', () => import('#features/list.ts')),
     loadWithRetry('rest', narrator.load),
   ]);
 

@@ -1,8 +1,8 @@
-import { getBrokenRule } from '../engine/broken-rules/broken-rules.ts';
-import { getVisibleBrokenRules, type Scenario } from '../scenario/types.ts';
-import type { Messages } from '../texts/index.ts';
-import { findFirstManualEditStep, listOverruledSteps } from '../timeline/editing/edit.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { getVisibleBrokenRules, type Scenario } from '#scenario/types.ts';
+import type { Messages } from '#texts/index.ts';
+import { findFirstManualEditStep, listOverruledSteps } from '#timeline/editing/edit.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /**
  * Lists why a run is not correct Raft at a step: rules broken on purpose, and values or decisions set by hand. With

@@ -1,4 +1,4 @@
-import type { TaggedUnion } from '../base/variants.ts';
+import type { TaggedUnion } from '#base/variants.ts';
 import type { Command, DirectRead, Order, RequestTag } from './command.ts';
 import type { ServerId } from './configuration.ts';
 import type { SnapshotData } from './extensions/state.ts';

@@ -1,5 +1,5 @@
-import { clamp } from '../base/clamp.ts';
-import { List } from '../base/list.ts';
+import { clamp } from '#base/clamp.ts';
+import { List } from '#base/list.ts';
 import type { Command } from './command.ts';
 import type { Configuration } from './configuration.ts';
 

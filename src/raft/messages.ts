@@ -1,4 +1,4 @@
-import type { TaggedUnion } from '../base/variants.ts';
+import type { TaggedUnion } from '#base/variants.ts';
 import type { RequestTag } from './command.ts';
 import type { Configuration, ServerId } from './configuration.ts';
 import type { SnapshotPart } from './extensions/state.ts';

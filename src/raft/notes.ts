@@ -9,7 +9,7 @@ import {
   numberField,
   optionalField,
   textField,
-} from '../base/variants.ts';
+} from '#base/variants.ts';
 import type { DirectRead, Order, RequestTag } from './command.ts';
 import type { ChangeStatus, Configuration, ServerId } from './configuration.ts';
 import type { FlowState } from './extensions/state.ts';

@@ -1,4 +1,4 @@
-import type { List } from '../base/list.ts';
+import type { List } from '#base/list.ts';
 import { type Configuration, isVoter, membersOf, type ServerId, union, votersOf } from './configuration.ts';
 import {
   type InFlight,

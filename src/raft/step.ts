@@ -1,4 +1,4 @@
-import { assertNever } from '../base/assert.ts';
+import { assertNever } from '#base/assert.ts';
 import { appendEntriesReceived } from './basic/append-entries.ts';
 import {
   becomeLeaderWithMajority,

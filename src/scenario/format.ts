@@ -1,4 +1,4 @@
-import { formatAddress } from '../engine/cluster/names.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
 import { scenarioSchema } from './schema/schema.ts';
 import { canonicalValue } from './schema/schema-walk.ts';
 import { getServerFlagOverrides } from './spec.ts';

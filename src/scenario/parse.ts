@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { fail, ok, type Result } from '../base/result.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import { findScenarioNotes } from './checks/notes.ts';
 import { checkReferences } from './checks/references.ts';
 import { findScenarioWarnings } from './checks/warnings.ts';

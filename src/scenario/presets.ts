@@ -1,4 +1,4 @@
-import { pickSwitches, SWITCH_NAMES, SWITCHES, type Switches, type SwitchName } from '../raft/switches.ts';
+import { pickSwitches, SWITCH_NAMES, SWITCHES, type Switches, type SwitchName } from '#raft/switches.ts';
 import type { RaftJson } from './types.ts';
 
 /**

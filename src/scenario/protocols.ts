@@ -1,8 +1,8 @@
-import { assert } from '../base/assert.ts';
-import { bitsToRange, RandomPurpose, randomBits } from '../base/random.ts';
-import { formatAddress } from '../engine/cluster/names.ts';
-import type { ProtocolFactory, ProtocolName } from '../engine/protocols/index.ts';
-import type { LessonProtocol } from '../engine/protocols/process.ts';
+import { assert } from '#base/assert.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { ProtocolFactory, ProtocolName } from '#engine/protocols/index.ts';
+import type { LessonProtocol } from '#engine/protocols/process.ts';
 import { SCENARIO_DEFAULTS } from './schema/published.ts';
 import { type Scenario, serverCount } from './types.ts';
 
@@ -20,7 +20,7 @@ export function setLessonTextsLoader(load: () => Promise<void>): void {
 export async function loadLesson({ lesson }: Pick<Scenario, 'lesson'>): Promise<void> {
   if (lesson === undefined) return;
   const load = async (): Promise<ProtocolFactory> =>
-    (await import('../engine/protocols/index.ts')).loadProtocol(lesson.protocol);
+    (await import('#engine/protocols/index.ts')).loadProtocol(lesson.protocol);
   const [factory] = await Promise.all([loaded.get(lesson.protocol) ?? load(), loadTexts()]);
   loaded.set(lesson.protocol, factory);
 }

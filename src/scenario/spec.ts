@@ -1,13 +1,13 @@
-import type { Mutable } from '../base/mutable.ts';
-import { createSnapshotData } from '../engine/cluster/machine.ts';
-import { parseAddressOrThrow } from '../engine/cluster/names.ts';
-import type { ClusterSpec, InitialMessage, InitialServer, InitialSnapshot } from '../engine/cluster/types.ts';
-import { NOMINAL_CLOCK_RATE_PPM } from '../engine/simulation/clock.ts';
-import { CLIENT_ADDRESS_BASE, type NetworkLink } from '../engine/simulation/types.ts';
-import { configurationOfVoters, type ServerId } from '../raft/configuration.ts';
-import { Log } from '../raft/log.ts';
-import type { InstallSnapshotRequest, Message } from '../raft/messages.ts';
-import { FLAG_NAMES, type Flags, pickSwitches, SWITCH_NAMES } from '../raft/switches.ts';
+import type { Mutable } from '#base/mutable.ts';
+import { createSnapshotData } from '#engine/cluster/machine.ts';
+import { parseAddressOrThrow } from '#engine/cluster/names.ts';
+import type { ClusterSpec, InitialMessage, InitialServer, InitialSnapshot } from '#engine/cluster/types.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { CLIENT_ADDRESS_BASE, type NetworkLink } from '#engine/simulation/types.ts';
+import { configurationOfVoters, type ServerId } from '#raft/configuration.ts';
+import { Log } from '#raft/log.ts';
+import type { InstallSnapshotRequest, Message } from '#raft/messages.ts';
+import { FLAG_NAMES, type Flags, pickSwitches, SWITCH_NAMES } from '#raft/switches.ts';
 import { compileRules } from './conditions/rule.ts';
 import {
   entryFromJson,

@@ -1,6 +1,6 @@
 import type * as v from 'valibot';
-import { formatAddress, parseAddressOrThrow } from '../engine/cluster/names.ts';
-import type { Address } from '../engine/simulation/types.ts';
+import { formatAddress, parseAddressOrThrow } from '#engine/cluster/names.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { scenarioSchema } from './schema/schema.ts';
 
 /** The scenario types, derived from the schema, and shared accessors for scenarios. */

@@ -1,4 +1,4 @@
-import type { AsyncWork, Work } from '../base/work.ts';
+import type { AsyncWork, Work } from '#base/work.ts';
 import { delay, runWork } from './run-work.ts';
 
 /** Builds an update. It is called only for updates that are sent. `spentMs` is the job's running time, without pauses. */

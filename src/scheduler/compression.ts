@@ -1,5 +1,5 @@
-import type { Compression } from '../base/compression.ts';
-import { fail, ok, type Result } from '../base/result.ts';
+import type { Compression } from '#base/compression.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 
 /** The platform's raw deflate, used for links. Output can differ between engines, so never compare encoded links. */
 export const deflateCompression: Compression = { deflate, inflate };

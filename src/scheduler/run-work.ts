@@ -1,4 +1,4 @@
-import type { AsyncWork, Work } from '../base/work.ts';
+import type { AsyncWork, Work } from '#base/work.ts';
 import { markBusy } from './busy.ts';
 
 /** How long work may block rendering and input, in wall-clock milliseconds. */

@@ -1,13 +1,13 @@
-import { buildLogTableAt } from '../analysis/driver/entry-fate.ts';
-import type { LogTable, LogTableRow } from '../analysis/driver/fate-types.ts';
-import { listPresentWinners } from '../analysis/driver/remarks.ts';
-import { observeMoment } from '../analysis/logs/observed-moment.ts';
-import { listCounted, tallyVotes } from '../analysis/tallies/tally.ts';
-import type { Work } from '../base/work.ts';
-import type { ServerId } from '../raft/configuration.ts';
-import { canExchange } from '../story/network.ts';
-import { ClusterView } from '../timeline/cluster-view.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { buildLogTableAt } from '#analysis/driver/entry-fate.ts';
+import type { LogTable, LogTableRow } from '#analysis/driver/fate-types.ts';
+import { listPresentWinners } from '#analysis/driver/remarks.ts';
+import { observeMoment } from '#analysis/logs/observed-moment.ts';
+import { listCounted, tallyVotes } from '#analysis/tallies/tally.ts';
+import type { Work } from '#base/work.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { canExchange } from '#story/network.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { PlayedLine } from './compile.ts';
 
 /**

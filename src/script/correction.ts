@@ -1,5 +1,5 @@
-import { editDistance, isWithinEdits } from '../base/closest-name.ts';
-import { LIMITS } from '../scenario/schema/schema.ts';
+import { editDistance, isWithinEdits } from '#base/closest-name.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
 import { listAddedServers } from './added-servers.ts';
 import { castExample, castServers } from './example-cast.ts';
 import { type PartialMatch, readClauses } from './grammar/clauses.ts';

@@ -1,7 +1,7 @@
-import type { Work } from '../base/work.ts';
-import { emptyClusterScenario } from '../scenario/defaults.ts';
-import { LIMITS } from '../scenario/schema/schema.ts';
-import type { Scenario } from '../scenario/types.ts';
+import type { Work } from '#base/work.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { type CompiledDraft, compileDraft } from './compile.ts';
 import { normalizeScriptText } from './source-lines.ts';
 

@@ -1,4 +1,4 @@
-import { formatAddress } from '../engine/cluster/names.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
 
 /** Puts a script's own servers into the examples of the table of lines, and into advice. */
 

@@ -1,9 +1,9 @@
-import type { Clause } from '../analysis/driver/instructions.ts';
-import type { Line } from '../analysis/driver/play.ts';
-import { parseCondition } from '../scenario/conditions/compile.ts';
-import { listOperands } from '../scenario/conditions/operands.ts';
-import { MAX_PROBLEMS } from '../scenario/problem.ts';
-import { LIMITS } from '../scenario/schema/schema.ts';
+import type { Clause } from '#analysis/driver/instructions.ts';
+import type { Line } from '#analysis/driver/play.ts';
+import { parseCondition } from '#scenario/conditions/compile.ts';
+import { listOperands } from '#scenario/conditions/operands.ts';
+import { MAX_PROBLEMS } from '#scenario/problem.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
 import { explainUnreadLine } from './correction.ts';
 import { isAssignment, parseAssignment } from './grammar/assignment.ts';
 import { readClauses } from './grammar/clauses.ts';

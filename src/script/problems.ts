@@ -1,5 +1,5 @@
-import type { InstructionProblem } from '../analysis/driver/instruction-error.ts';
-import type { QueryProblem } from '../scenario/conditions/syntax.ts';
+import type { InstructionProblem } from '#analysis/driver/instruction-error.ts';
+import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import type { ExampleCast } from './example-cast.ts';
 
 export type ProblemKey =

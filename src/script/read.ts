@@ -1,9 +1,9 @@
-import type { DrawnClusterState } from '../analysis/reachability/reachability.ts';
-import { fail, ok, type Result } from '../base/result.ts';
-import type { Work } from '../base/work.ts';
-import type { BrokenRuleName } from '../engine/broken-rules/broken-rules.ts';
-import type { Switches } from '../raft/switches.ts';
-import type { Scenario } from '../scenario/types.ts';
+import type { DrawnClusterState } from '#analysis/reachability/reachability.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import type { Work } from '#base/work.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { Switches } from '#raft/switches.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { castServers } from './example-cast.ts';
 import { isAssignment } from './grammar/assignment.ts';
 import { type ParsedLine, parseLine, readEachLine } from './parse.ts';

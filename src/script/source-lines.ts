@@ -1,5 +1,5 @@
-import { stripMarkdownFence } from '../scenario/parse.ts';
-import { LIMITS } from '../scenario/schema/schema.ts';
+import { stripMarkdownFence } from '#scenario/parse.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
 import { convertLatexRow } from './latex-table.ts';
 import { isColumnTitle } from './setup/column-titles.ts';
 import { parseSetupLine } from './setup/lines.ts';

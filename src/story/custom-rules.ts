@@ -1,8 +1,8 @@
-import { BROKEN_BY_CUSTOM_RULE, type CustomRuleName, type RuleInputs } from '../engine/custom-rules/definitions.ts';
-import { parseRule, type RuleTest } from '../scenario/conditions/rule.ts';
-import type { Scenario } from '../scenario/types.ts';
-import { listDecisionsAt } from '../timeline/decisions.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { BROKEN_BY_CUSTOM_RULE, type CustomRuleName, type RuleInputs } from '#engine/custom-rules/definitions.ts';
+import { parseRule, type RuleTest } from '#scenario/conditions/rule.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { listDecisionsAt } from '#timeline/decisions.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 export type RuleSources = NonNullable<Scenario['rules']>;
 

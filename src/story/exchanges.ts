@@ -1,6 +1,6 @@
-import { getRaftState } from '../engine/cluster/hosts.ts';
-import type { WireMessage } from '../engine/cluster/types.ts';
-import type { Address } from '../engine/simulation/types.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { WireMessage } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import {
   changesTermOrRole,
   getReceived,

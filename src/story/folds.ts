@@ -1,7 +1,7 @@
-import { at } from '../base/assert.ts';
-import { getRaftState } from '../engine/cluster/hosts.ts';
-import type { Fact } from '../engine/cluster/types.ts';
-import type { Address } from '../engine/simulation/types.ts';
+import { at } from '#base/assert.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { Fact } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { isLogMismatch, isRefusal } from './reasons.ts';
 import type { StoryRow } from './rows.ts';
 import { isCommitRefused, isSignificant, isTurningPoint, isUserAction } from './significance.ts';

@@ -1,6 +1,6 @@
-import { createWeakCache } from '../base/memoize.ts';
-import { isWithinScript, listScriptLines } from '../timeline/source-map.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import { isWithinScript, listScriptLines } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { findMainFact } from './facts/row-facts.ts';
 import { findHeadline, type Headline } from './headlines.ts';
 import { listStoryRows } from './rows.ts';

@@ -1,7 +1,7 @@
-import { US_PER_MS } from '../base/time.ts';
-import { getSettledUs, simulateAhead } from '../timeline/playback/look-ahead.ts';
-import { isQuietStep } from '../timeline/step-index.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { US_PER_MS } from '#base/time.ts';
+import { getSettledUs, simulateAhead } from '#timeline/playback/look-ahead.ts';
+import { isQuietStep } from '#timeline/step-index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getMainStep } from './facts/row-facts.ts';
 import { BLOCK_STEPS, getFirstStep, getLastStep, listStoryRows } from './rows.ts';
 import { listRowsOf, listStepNumbers, type Story, type StoryItem } from './story.ts';

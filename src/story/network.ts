@@ -1,6 +1,6 @@
-import { groupBy } from '../base/arrays.ts';
-import type { World } from '../engine/cluster/types.ts';
-import { type Address, isClient } from '../engine/simulation/types.ts';
+import { groupBy } from '#base/arrays.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { StoryRow } from './rows.ts';
 import { findFact, type StoryStep } from './story-step.ts';
 

@@ -1,6 +1,6 @@
-import type { ClusterEnvelope } from '../engine/cluster/types.ts';
-import type { Address } from '../engine/simulation/types.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { findStoryStep } from './rows.ts';
 import { getReceived, getServerStates, type StoryStep } from './story-step.ts';
 

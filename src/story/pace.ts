@@ -6,8 +6,8 @@ import {
   RAMP_MS,
   type SpeedLimit,
   stretchTo,
-} from '../timeline/playback/speed-limits.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+} from '#timeline/playback/speed-limits.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { type Headline, listHeadlines } from './headlines.ts';
 
 /** Wall-clock ms for which a headline stands at least. */

@@ -1,7 +1,7 @@
-import { haveSameState } from '../analysis/broken-rules/broken-rule-effects.ts';
-import { type ClusterEngine, createEngine } from '../engine/cluster/cluster.ts';
-import type { ClusterRun, ClusterSpec, World } from '../engine/cluster/types.ts';
-import { runActionNow } from '../engine/simulation/actions.ts';
+import { haveSameState } from '#analysis/broken-rules/broken-rule-effects.ts';
+import { type ClusterEngine, createEngine } from '#engine/cluster/cluster.ts';
+import type { ClusterRun, ClusterSpec, World } from '#engine/cluster/types.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
 
 /**
  * Repeats the steps of a run under correct Raft, each from the run's own state. Many broken rules change only what a

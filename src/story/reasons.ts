@@ -1,11 +1,11 @@
-import { getRaftState } from '../engine/cluster/hosts.ts';
-import type { Address } from '../engine/simulation/types.ts';
-import { voteValues } from '../raft/basic/request-vote.ts';
-import { isQuorum, votersOf } from '../raft/configuration.ts';
-import type { AppendEntriesRequest, PreVoteRequest, RequestVoteRequest } from '../raft/messages.ts';
-import { findVoteObjection } from '../raft/rules/votes.ts';
-import type { Server } from '../raft/server.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { voteValues } from '#raft/basic/request-vote.ts';
+import { isQuorum, votersOf } from '#raft/configuration.ts';
+import type { AppendEntriesRequest, PreVoteRequest, RequestVoteRequest } from '#raft/messages.ts';
+import { findVoteObjection } from '#raft/rules/votes.ts';
+import type { Server } from '#raft/server.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from './exchanges.ts';
 import { type EntrySpan, findFact, getReceived, type StoryStep } from './story-step.ts';
 

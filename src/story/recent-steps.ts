@@ -1,9 +1,9 @@
-import { createWeakCache } from '../base/memoize.ts';
-import { triggerFromJson } from '../scenario/json/action-json.ts';
-import type { StopJson } from '../scenario/types.ts';
-import { isWithinScript, listScriptLines } from '../timeline/source-map.ts';
-import { StopFinder } from '../timeline/stop-finder.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import type { StopJson } from '#scenario/types.ts';
+import { isWithinScript, listScriptLines } from '#timeline/source-map.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { findHeadline } from './headlines.ts';
 
 /** The part of a run that the text at a moment tells of. The picture keeps what has happened in it. */

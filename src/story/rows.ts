@@ -1,11 +1,11 @@
-import { at } from '../base/assert.ts';
-import { createWeakCache, weakMemoize } from '../base/memoize.ts';
-import type { ClusterRun } from '../engine/cluster/types.ts';
-import { StepKind } from '../engine/simulation/simulation-core.ts';
-import type { Address } from '../engine/simulation/types.ts';
-import { isScaffoldingStep } from '../timeline/source-map.ts';
-import { isQuietStep } from '../timeline/step-index.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { at } from '#base/assert.ts';
+import { createWeakCache, weakMemoize } from '#base/memoize.ts';
+import type { ClusterRun } from '#engine/cluster/types.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { isScaffoldingStep } from '#timeline/source-map.ts';
+import { isQuietStep } from '#timeline/step-index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import {
   type Exchange,
   type ExchangeKind,

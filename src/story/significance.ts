@@ -1,7 +1,7 @@
-import { getRaftState } from '../engine/cluster/hosts.ts';
-import type { ClusterAction, Fact } from '../engine/cluster/types.ts';
-import { isClient } from '../engine/simulation/types.ts';
-import { majorityOf } from '../raft/configuration.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterAction, Fact } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { majorityOf } from '#raft/configuration.ts';
 import { getRequestOutcome } from './exchanges.ts';
 import {
   changesLog,

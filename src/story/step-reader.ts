@@ -1,14 +1,14 @@
-import { lowerBound } from '../base/arrays.ts';
-import { at } from '../base/assert.ts';
-import type { ClusterEnvelope, ClusterRun, ClusterStep, Fact } from '../engine/cluster/types.ts';
-import type { Violation } from '../engine/safety/invariants.ts';
-import { isSameMessage } from '../engine/simulation/choice.ts';
-import { StepKind } from '../engine/simulation/simulation-core.ts';
-import type { MessageRef } from '../engine/simulation/types.ts';
-import { isAgainstRaft, listDecisionsAt } from '../timeline/decisions.ts';
-import { findScriptLine, isWithinScript } from '../timeline/source-map.ts';
-import { isQuietStep } from '../timeline/step-index.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { lowerBound } from '#base/arrays.ts';
+import { at } from '#base/assert.ts';
+import type { ClusterEnvelope, ClusterRun, ClusterStep, Fact } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import type { MessageRef } from '#engine/simulation/types.ts';
+import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
+import { findScriptLine, isWithinScript } from '#timeline/source-map.ts';
+import { isQuietStep } from '#timeline/step-index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { RaftTwin } from './raft-twin.ts';
 import type { StoryStep, Transit } from './story-step.ts';
 

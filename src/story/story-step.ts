@@ -1,12 +1,12 @@
-import { clamp } from '../base/clamp.ts';
-import { formatCommand } from '../engine/cluster/command-text.ts';
-import { getRaftState } from '../engine/cluster/hosts.ts';
-import type { ClusterAction, ClusterEnvelope, ClusterHost, Fact, WireMessage } from '../engine/cluster/types.ts';
-import { firstChangedLogIndex } from '../engine/safety/change.ts';
-import type { Violation } from '../engine/safety/invariants.ts';
-import type { Address, NetworkLink } from '../engine/simulation/types.ts';
-import type { Entry, Log } from '../raft/log.ts';
-import type { Server } from '../raft/server.ts';
+import { clamp } from '#base/clamp.ts';
+import { formatCommand } from '#engine/cluster/command-text.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterAction, ClusterEnvelope, ClusterHost, Fact, WireMessage } from '#engine/cluster/types.ts';
+import { firstChangedLogIndex } from '#engine/safety/change.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import type { Address, NetworkLink } from '#engine/simulation/types.ts';
+import type { Entry, Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
 
 /**
  * One step of a run, with everything that a story says about it. Changes are read from the states before and after,

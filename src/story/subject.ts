@@ -1,6 +1,6 @@
-import type { Address } from '../engine/simulation/types.ts';
-import { computeCausalCones, getCausalSide } from '../timeline/causality/cones.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { computeCausalCones, getCausalSide } from '#timeline/causality/cones.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { hasWrongStep } from './folds.ts';
 import { getFirstStep, type StoryRow } from './rows.ts';
 import { type EntrySpan, getLeaderCommit, getLogChange, type StoryStep, winsElection } from './story-step.ts';

@@ -1,10 +1,10 @@
-import { findRaftState, listRaftStates } from '../engine/cluster/hosts.ts';
-import { type ClusterEnvelope, ELECTION_TIMER, type World } from '../engine/cluster/types.ts';
-import type { Address } from '../engine/simulation/types.ts';
-import { membersOf } from '../raft/configuration.ts';
-import { type Entry, entriesOf, type Log } from '../raft/log.ts';
-import { ClusterView } from '../timeline/cluster-view.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import { findRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import { type ClusterEnvelope, ELECTION_TIMER, type World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { membersOf } from '#raft/configuration.ts';
+import { type Entry, entriesOf, type Log } from '#raft/log.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { listStoryRows } from './rows.ts';
 import {
   findFact,

@@ -1,7 +1,7 @@
-import { createWeakCache, weakMemoize } from '../base/memoize.ts';
-import type { ClusterSpec } from '../engine/cluster/types.ts';
-import { getHostLabel, type Scenario } from '../scenario/types.ts';
-import { findScriptLine, getScriptLineText, isWithinScript } from '../timeline/source-map.ts';
+import { createWeakCache, weakMemoize } from '#base/memoize.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import { findScriptLine, getScriptLineText, isWithinScript } from '#timeline/source-map.ts';
 import type { HostNamer, ScriptLocator } from './types.ts';
 
 /** Names the hosts of a scenario by their labels, or else by their ids. */

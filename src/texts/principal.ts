@@ -1,4 +1,4 @@
-import type { FactType, TraceEvent } from '../engine/cluster/types.ts';
+import type { FactType, TraceEvent } from '#engine/cluster/types.ts';
 
 /** Event types from most to least significant for describing a step. Unlisted types come last, in trace order. */
 const EVENT_PRIORITY: readonly FactType[] = [

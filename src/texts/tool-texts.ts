@@ -1,5 +1,5 @@
-import { assert } from '../base/assert.ts';
-import { weakMemoize } from '../base/memoize.ts';
+import { assert } from '#base/assert.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import { getMessages, type Language, type Messages } from './index.ts';
 
 /** The result of an eager `import.meta.glob` over a tool's language folders, keyed by paths such as `./en/index.ts`. */

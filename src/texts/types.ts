@@ -1,5 +1,5 @@
-import type { Address } from '../engine/simulation/types.ts';
-import type { RuleId } from '../raft/rules.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { RuleId } from '#raft/rules.ts';
 
 /** Says where in its script a step of a run is. */
 export interface ScriptLocator {

@@ -1,4 +1,4 @@
-import type { RaftVoteCodeLine, SlideVoteCodeLine } from '../engine/cluster/vote-code.ts';
+import type { RaftVoteCodeLine, SlideVoteCodeLine } from '#engine/cluster/vote-code.ts';
 
 /**
  * The pseudocode is not translated, since it consists of field names and keywords. It is indented by two spaces per

@@ -7,10 +7,10 @@ import {
   isEditOrder,
   type TraceEvent,
   type WireMessage,
-} from '../engine/cluster/types.ts';
-import { StepKind } from '../engine/simulation/simulation-core.ts';
-import type { Address, NetworkLink } from '../engine/simulation/types.ts';
-import type { Role, Server } from '../raft/server.ts';
+} from '#engine/cluster/types.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import type { Address, NetworkLink } from '#engine/simulation/types.ts';
+import type { Role, Server } from '#raft/server.ts';
 import { type StepIndex, StepMark } from './step-index.ts';
 
 /** Returns the bitmask that classifies a step, derived from its kind and from the host's state before and after. */

@@ -1,8 +1,8 @@
-import { at } from '../base/assert.ts';
-import { createServerBehaviour, type ServerBehaviour } from '../engine/broken-rules/behaviour.ts';
-import { forceDecision } from '../engine/broken-rules/forced-answer.ts';
-import { getServerRaftConfig } from '../engine/cluster/cluster.ts';
-import { getRaftState, listServerHosts } from '../engine/cluster/hosts.ts';
+import { at } from '#base/assert.ts';
+import { createServerBehaviour, type ServerBehaviour } from '#engine/broken-rules/behaviour.ts';
+import { forceDecision } from '#engine/broken-rules/forced-answer.ts';
+import { getServerRaftConfig } from '#engine/cluster/cluster.ts';
+import { getRaftState, listServerHosts } from '#engine/cluster/hosts.ts';
 import {
   type ClientMember,
   type ClusterEnvelope,
@@ -13,20 +13,20 @@ import {
   TIMER_NAMES,
   type WireMessage,
   type World,
-} from '../engine/cluster/types.ts';
-import { readClockAt } from '../engine/simulation/clock.ts';
-import { type Address, CLIENT_ADDRESS_BASE, type NetworkLink } from '../engine/simulation/types.ts';
-import { messagesInFlight } from '../engine/simulation/world.ts';
-import type { Configuration, ServerId } from '../raft/configuration.ts';
-import { rememberStart } from '../raft/extensions/contact.ts';
-import type { Input } from '../raft/inputs-and-effects.ts';
-import type { Message } from '../raft/messages.ts';
-import type { Note } from '../raft/notes.ts';
-import { isAtLeastAsUpToDate } from '../raft/rules/votes.ts';
-import type { Decision, RuleId, RuleValues } from '../raft/rules.ts';
-import type { Leader, Server } from '../raft/server.ts';
-import type { RaftConfig } from '../raft/switches.ts';
-import { decideBy, Turn } from '../raft/turn.ts';
+} from '#engine/cluster/types.ts';
+import { readClockAt } from '#engine/simulation/clock.ts';
+import { type Address, CLIENT_ADDRESS_BASE, type NetworkLink } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Configuration, ServerId } from '#raft/configuration.ts';
+import { rememberStart } from '#raft/extensions/contact.ts';
+import type { Input } from '#raft/inputs-and-effects.ts';
+import type { Message } from '#raft/messages.ts';
+import type { Note } from '#raft/notes.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
+import type { Decision, RuleId, RuleValues } from '#raft/rules.ts';
+import type { Leader, Server } from '#raft/server.ts';
+import type { RaftConfig } from '#raft/switches.ts';
+import { decideBy, Turn } from '#raft/turn.ts';
 
 const TOTAL_LOSS_PPM = 1_000_000;
 

@@ -1,10 +1,10 @@
-import { lowerBound } from '../base/arrays.ts';
-import { at } from '../base/assert.ts';
-import { getBrokenRule } from '../engine/broken-rules/broken-rules.ts';
-import type { ClusterMember, ClusterSpec, ClusterStep, World } from '../engine/cluster/types.ts';
-import { isQuorum, type ServerId } from '../raft/configuration.ts';
-import { type Log, latestConfiguration } from '../raft/log.ts';
-import type { Durable } from '../raft/server.ts';
+import { lowerBound } from '#base/arrays.ts';
+import { at } from '#base/assert.ts';
+import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import type { ClusterMember, ClusterSpec, ClusterStep, World } from '#engine/cluster/types.ts';
+import { isQuorum, type ServerId } from '#raft/configuration.ts';
+import { type Log, latestConfiguration } from '#raft/log.ts';
+import type { Durable } from '#raft/server.ts';
 
 /** Records that the entries of `log` up to `index` are committed. */
 export interface CommitPoint {

@@ -1,15 +1,15 @@
-import { canBeFlipped } from '../engine/broken-rules/forced-answer.ts';
-import { createEngine } from '../engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterSpec } from '../engine/cluster/types.ts';
+import { canBeFlipped } from '#engine/broken-rules/forced-answer.ts';
+import { createEngine } from '#engine/cluster/cluster.ts';
+import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
 import {
   CUSTOM_RULE_NAMES,
   CUSTOM_RULES,
   type CustomRuleName,
   type RuleInputs,
-} from '../engine/custom-rules/definitions.ts';
-import type { ServerId } from '../raft/configuration.ts';
-import { type Decision, evaluate, type RuleId } from '../raft/rules.ts';
-import type { Server } from '../raft/server.ts';
+} from '#engine/custom-rules/definitions.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { type Decision, evaluate, type RuleId } from '#raft/rules.ts';
+import type { Server } from '#raft/server.ts';
 import type { Timeline } from './timeline.ts';
 
 /** A rule that a server asked in a step, whatever the outcome. Many that say no leave no event in the trace. */

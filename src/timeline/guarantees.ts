@@ -1,4 +1,4 @@
-import type { InvariantName, Violation } from '../engine/safety/invariants.ts';
+import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
 
 /**
  * The guarantees of Figure 3 and those that clients rely on. The other invariants restate Raft's own rules, so a rule

@@ -1,11 +1,11 @@
-import type { Work } from '../base/work.ts';
-import type { ClusterRun, TraceEvent } from '../engine/cluster/types.ts';
-import type { InvariantName } from '../engine/safety/invariants.ts';
-import { StepKind } from '../engine/simulation/simulation-core.ts';
-import type { Query } from '../scenario/conditions/compile.ts';
-import type { StepPrefilter } from '../scenario/conditions/narrow.ts';
-import { getHostsBefore, type QueryScope } from '../scenario/conditions/scope.ts';
-import type { QueryScalar } from '../scenario/conditions/values.ts';
+import type { Work } from '#base/work.ts';
+import type { ClusterRun, TraceEvent } from '#engine/cluster/types.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import type { Query } from '#scenario/conditions/compile.ts';
+import type { StepPrefilter } from '#scenario/conditions/narrow.ts';
+import { getHostsBefore, type QueryScope } from '#scenario/conditions/scope.ts';
+import type { QueryScalar } from '#scenario/conditions/values.ts';
 import { type StepIndex, StepMark } from './step-index.ts';
 import type { Timeline } from './timeline.ts';
 

@@ -1,13 +1,13 @@
-import { lowerBound } from '../base/arrays.ts';
-import { at } from '../base/assert.ts';
-import { canonicalJson, type Json } from '../base/canonical.ts';
-import { hash64 } from '../base/hash.ts';
-import { weakMemoize } from '../base/memoize.ts';
-import { listRaftStates } from '../engine/cluster/hosts.ts';
-import type { AttachedScript, ClusterAction, ClusterEnvelope, ClusterSpec, World } from '../engine/cluster/types.ts';
-import { ELECTION_TIMER, isDecideOrder, isEditOrder } from '../engine/cluster/types.ts';
-import type { MessageRef } from '../engine/simulation/types.ts';
-import { formatMessageName } from '../engine/simulation/world.ts';
+import { lowerBound } from '#base/arrays.ts';
+import { at } from '#base/assert.ts';
+import { canonicalJson, type Json } from '#base/canonical.ts';
+import { hash64 } from '#base/hash.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import type { AttachedScript, ClusterAction, ClusterEnvelope, ClusterSpec, World } from '#engine/cluster/types.ts';
+import { ELECTION_TIMER, isDecideOrder, isEditOrder } from '#engine/cluster/types.ts';
+import type { MessageRef } from '#engine/simulation/types.ts';
+import { formatMessageName } from '#engine/simulation/world.ts';
 
 /** Maps the steps of a run to the lines of its script. It needs only `timeline.spec`, and neither parser nor driver. */
 

@@ -1,5 +1,5 @@
-import { lowerBound } from '../base/arrays.ts';
-import type { Address } from '../engine/simulation/types.ts';
+import { lowerBound } from '#base/arrays.ts';
+import type { Address } from '#engine/simulation/types.ts';
 
 /** Bit flags that classify a step, for filtering and jumping. A step can have several. */
 export const StepMark = {

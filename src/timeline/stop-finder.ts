@@ -1,8 +1,8 @@
-import type { ClusterAction, TraceEvent } from '../engine/cluster/types.ts';
-import { matchesPredicate } from '../engine/simulation/plan.ts';
-import type { ActionTrigger } from '../engine/simulation/types.ts';
-import { triggerFromJson } from '../scenario/json/action-json.ts';
-import type { StopJson } from '../scenario/types.ts';
+import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
+import { matchesPredicate } from '#engine/simulation/plan.ts';
+import type { ActionTrigger } from '#engine/simulation/types.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import type { StopJson } from '#scenario/types.ts';
 import type { Timeline } from './timeline.ts';
 
 /** A position in a run: the last executed step, and a virtual time at or after that step and before the next. */

@@ -1,6 +1,6 @@
-import { assert, at } from '../base/assert.ts';
-import { type ClusterEngine, createEngine, exceedsRunLimits, isWorthCheckpointing } from '../engine/cluster/cluster.ts';
-import { highestTerm } from '../engine/cluster/leader.ts';
+import { assert, at } from '#base/assert.ts';
+import { type ClusterEngine, createEngine, exceedsRunLimits, isWorthCheckpointing } from '#engine/cluster/cluster.ts';
+import { highestTerm } from '#engine/cluster/leader.ts';
 import type {
   ClusterAction,
   ClusterPlacedAction,
@@ -8,10 +8,10 @@ import type {
   ClusterSpec,
   TraceEvent,
   World,
-} from '../engine/cluster/types.ts';
-import type { Violation } from '../engine/safety/invariants.ts';
-import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../engine/safety/monitor.ts';
-import { computePlanProgress, listTakenActions, listTakenActionsUnexpanded } from '../engine/simulation/plan.ts';
+} from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '#engine/safety/monitor.ts';
+import { computePlanProgress, listTakenActions, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import { resolveCauses } from './causality/causes.ts';
 import {
   type CutChange,

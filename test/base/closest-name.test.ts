@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findClosestName } from '../../src/base/closest-name.ts';
-import { parseQuery } from '../../src/scenario/conditions/compile.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { parseQuery } from '#scenario/conditions/compile.ts';
 
 test.each([
   ['ROLE', 'role'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isDeepEqual } from '../../src/base/deep-equal.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
 
 test.each([
   [{ marks: [{ x: 1, y: null }] }, { marks: [{ y: null, x: 1 }] }, true],

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { List } from '../../src/base/list.ts';
+import { List } from '#base/list.ts';
 
 /**
  * An operation on a version of a list: push an item, or keep the first n. It can apply to any version created so far.

@@ -1,6 +1,6 @@
 import { array, assert, constantFrom, integer, property, record } from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { PagedMap } from '../../src/base/paged-map.ts';
+import { PagedMap } from '#base/paged-map.ts';
 import { sampleSize } from '../level.ts';
 
 /** The operations of `PagedMap`, which are checked against a plain Map as the model. */

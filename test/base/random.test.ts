@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { bitsToChance, bitsToRange, RandomPurpose, randomBits } from '../../src/base/random.ts';
+import { bitsToChance, bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
 
 const COUNT = 20_000;
 

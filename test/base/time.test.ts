@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { replacedAt } from '../../src/base/arrays.ts';
-import { assert, at } from '../../src/base/assert.ts';
-import { fail, ok } from '../../src/base/result.ts';
-import { formatFixedMs, formatMs, msToUs, parseDurationMs, usToMs } from '../../src/base/time.ts';
+import { replacedAt } from '#base/arrays.ts';
+import { assert, at } from '#base/assert.ts';
+import { fail, ok } from '#base/result.ts';
+import { formatFixedMs, formatMs, msToUs, parseDurationMs, usToMs } from '#base/time.ts';
 
 describe('time', () => {
   test('has no trailing zeros on the page', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { ANY, startingWith } from '../message-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { testWithInputMethod } from './each-input-method.ts';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, patternOf, startingWith } from '../message-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import type { World } from '../../src/engine/cluster/types.ts';
-import { messagesInFlight } from '../../src/engine/simulation/world.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
 
 interface Box {
   readonly left: number;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { anyOf, patternOf } from '../message-patterns.ts';
 import { saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';

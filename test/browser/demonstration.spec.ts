@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { firstSeed, sampleCases, sampleSize } from '../level.ts';
 import { ANY, anyOf, exactly, patternOf, startingWith } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';

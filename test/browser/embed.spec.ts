@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { FrameLocator, Page } from '@playwright/test';
+import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { buildOembedResponse } from '../../scripts/vite/hosting.ts';
-import { messages as learnTexts } from '../../src/features/learn/texts/en/index.ts';
-import { en } from '../../src/texts/en/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { serveStaticFiles } from './serve.ts';

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import html from '../../src/texts/en/html.json' with { type: 'json' };
-import { en } from '../../src/texts/en/index.ts';
+import html from '#texts/en/html.json' with { type: 'json' };
+import { en } from '#texts/en/index.ts';
 import { atLevel } from '../level.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { messages as learnTexts } from '../../src/features/learn/texts/en/index.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { patternOf } from '../message-patterns.ts';
 import { saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';

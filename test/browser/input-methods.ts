@@ -1,5 +1,5 @@
 import type { CDPSession, Locator, Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { expect } from './fixture.ts';
 import { runPaletteCommand } from './palette.ts';
 import { getCursorStep } from './raftlight.ts';

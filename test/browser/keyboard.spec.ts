@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { LECTURE_PLAYLIST } from '../../src/scenario/library/playlist.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { LECTURE_PLAYLIST } from '#scenario/library/playlist.ts';
+import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { pressUntil, waitUntilIdle } from './idle.ts';
 import { createInputMethod } from './input-methods.ts';

@@ -1,8 +1,8 @@
 import { scenes } from 'virtual:sayings/zh-Hans';
 import type { Locator, Page } from '@playwright/test';
-import { course } from '../../src/features/learn/texts/zh-Hans/course.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
+import { course } from '#features/learn/texts/zh-Hans/course.ts';
+import { en } from '#texts/en/index.ts';
+import { messages as zhHans } from '#texts/zh-Hans/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';

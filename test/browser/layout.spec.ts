@@ -1,8 +1,8 @@
 import { SCENES } from 'virtual:scenes';
 import type { Page } from '@playwright/test';
-import { appendLinkScreen } from '../../src/scenario/links/link.ts';
-import { deflateCompression } from '../../src/scheduler/compression.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { appendLinkScreen } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { en } from '#texts/en/index.ts';
 import { sampleCases } from '../level.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';

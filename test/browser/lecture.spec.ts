@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { speaker } from '../../src/features/lecture/texts/en/speaker.ts';
-import { labels } from '../../src/features/practise/texts/en/labels.ts';
-import { randomQuestions } from '../../src/features/practise/texts/en/random-questions.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { speaker } from '#features/lecture/texts/en/speaker.ts';
+import { labels } from '#features/practise/texts/en/labels.ts';
+import { randomQuestions } from '#features/practise/texts/en/random-questions.ts';
+import { en } from '#texts/en/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';

@@ -1,7 +1,7 @@
 import { SCENES } from 'virtual:scenes';
-import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { lessonTexts } from '../../src/texts/en/protocols/index.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { en } from '#texts/en/index.ts';
+import { lessonTexts } from '#texts/en/protocols/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';

@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { hash64 } from '../../src/base/hash.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { hash64 } from '#base/hash.ts';
+import { en } from '#texts/en/index.ts';
 import { sampleCases } from '../level.ts';
 import { patternOf } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';

@@ -1,4 +1,4 @@
-import { en } from '../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS } from './moments.ts';
 import { openMoment } from './raftlight.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { author } from '../../src/features/lecture/texts/en/author.ts';
-import { author as chineseAuthor } from '../../src/features/lecture/texts/zh-Hans/author.ts';
+import { author } from '#features/lecture/texts/en/author.ts';
+import { author as chineseAuthor } from '#features/lecture/texts/zh-Hans/author.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';

@@ -1,10 +1,10 @@
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { defaultScenario } from '../../src/scenario/defaults.ts';
-import { encodeRunLink } from '../../src/scenario/links/link.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario, ScheduledActionJson } from '../../src/scenario/types.ts';
-import { deflateCompression } from '../../src/scheduler/compression.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { encodeRunLink } from '#scenario/links/link.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 /** A test's starting position in a run, as a URL hash. Computed in Node with the same engine as the page's. */
 export interface MomentLink {

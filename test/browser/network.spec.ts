@@ -1,9 +1,9 @@
 import type { BrowserContext, Frame, Page } from '@playwright/test';
-import { playlistCards } from '../../src/features/learn/texts/en/playlist-cards.ts';
-import { author } from '../../src/features/lecture/texts/en/author.ts';
-import { speaker } from '../../src/features/lecture/texts/en/speaker.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
+import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
+import { author } from '#features/lecture/texts/en/author.ts';
+import { speaker } from '#features/lecture/texts/en/speaker.ts';
+import { en } from '#texts/en/index.ts';
+import { messages as zhHans } from '#texts/zh-Hans/index.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
+import { figures } from '#features/export/texts/en/figures.ts';
+import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { messages as experimentTexts } from '../../plugins/experiment/src/texts/en/index.ts';
-import { figures } from '../../src/features/export/texts/en/figures.ts';
-import { messages as learnTexts } from '../../src/features/learn/texts/en/index.ts';
-import { en } from '../../src/texts/en/index.ts';
 import { startCounterexampleSearch } from '../features/find-run/start-search.ts';
 import { patternOf } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { messages as ruleTexts } from '../../src/features/rules/texts/en/index.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { messages as ruleTexts } from '#features/rules/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { openPage } from './raftlight.ts';
 

@@ -1,4 +1,4 @@
-import { FIGURE_EXPORTERS } from '../../src/features/export/formats/picture.ts';
+import { FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
 import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from '../picture/moments.ts';
 import { expect, test } from './fixture.ts';
 

@@ -1,4 +1,4 @@
-import { en } from '../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, anyOf, startingWith } from '../message-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { patternOf, startingWith } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';

@@ -1,11 +1,11 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { labels as searchLabels } from '../../src/features/find-run/texts/en/labels.ts';
-import { labels as learnLabels } from '../../src/features/learn/texts/en/labels.ts';
-import { messages as practiseTexts } from '../../src/features/practise/texts/en/index.ts';
-import { messages as rulesTexts } from '../../src/features/rules/texts/en/index.ts';
-import type { RouteName } from '../../src/page/store/view/view-types.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
+import { labels as learnLabels } from '#features/learn/texts/en/labels.ts';
+import { messages as practiseTexts } from '#features/practise/texts/en/index.ts';
+import { messages as rulesTexts } from '#features/rules/texts/en/index.ts';
+import type { RouteName } from '#page/store/view/view-types.ts';
+import { en } from '#texts/en/index.ts';
 import { sampleCases } from '../level.ts';
 import { patternOf } from '../message-patterns.ts';
 import { findAxeViolations, findAxeViolationsInBothThemes } from './axe.ts';

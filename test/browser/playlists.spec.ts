@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { messages as learnTexts } from '../../src/features/learn/texts/en/index.ts';
-import { messages as lectureTexts } from '../../src/features/lecture/texts/en/index.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
+import { messages as lectureTexts } from '#features/lecture/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorPosition } from './raftlight.ts';

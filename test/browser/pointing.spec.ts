@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { boxesOverlap } from '../../src/picture/layout/point.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { boxesOverlap } from '#picture/layout/point.ts';
+import { en } from '#texts/en/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';

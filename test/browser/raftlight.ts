@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import type { FactType } from '../../src/engine/cluster/types.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { en } from '../../src/texts/en/index.ts';
+import type { FactType } from '#engine/cluster/types.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { expect } from './fixture.ts';
 import { pressUntil, waitUntilIdle } from './idle.ts';
 import type { MomentLink } from './moments.ts';

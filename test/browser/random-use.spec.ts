@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
-import { canonicalScenario } from '../../src/scenario/format.ts';
-import { compileScript } from '../../src/script/compile.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { canonicalScenario } from '#scenario/format.ts';
+import { compileScript } from '#script/compile.ts';
+import { en } from '#texts/en/index.ts';
 import { INPUTS, type Input, SCRIPTS } from '../page/random-use/inputs.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';

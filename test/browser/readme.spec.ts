@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import type { createGifEncoder } from '#features/export/gif.ts';
+import { en } from '#texts/en/index.ts';
 import { bundleForAnyEngine } from '../../scripts/lib/bundle.mjs';
-import type { createGifEncoder } from '../../src/features/export/gif.ts';
-import { en } from '../../src/texts/en/index.ts';
 import { MAKES_PICTURES } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
 import { openPage } from './raftlight.ts';

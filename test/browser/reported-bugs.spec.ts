@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { parseLink } from '../../src/scenario/links/link.ts';
-import { deflateCompression } from '../../src/scheduler/compression.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
+import { parseLink } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { getOutcomeLabel } from '../decision-outcome.ts';
 import { ANY, patternOf, startingWith } from '../message-patterns.ts';
 import { expect, test } from './fixture.ts';

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { sampleCases } from '../level.ts';
 import { ANY, inOrder, patternOf, startingWith } from '../message-patterns.ts';
 import { findAxeViolationsInBothThemes } from './axe.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { en } from '../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';

@@ -1,9 +1,9 @@
-import { triggerFromJson } from '../../src/scenario/json/action-json.ts';
-import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { type SceneStop, StopFinder } from '../../src/timeline/stop-finder.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 /** How far a scene is extended per iteration while searching for its stops. */
 const LIMIT = { atUs: 60_000_000, maxSteps: 64 };

@@ -1,5 +1,5 @@
-import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
 import { runPaletteCommand } from './palette.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { formatSceneLink } from '../../src/scenario/links/scene-link.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { formatSceneLink } from '#scenario/links/scene-link.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, patternOf } from '../message-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { testWithInputMethod } from './each-input-method.ts';
 import { expect } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';

@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
-import { formatPlaylist, LECTURE_PLAYLIST, type Playlist } from '../../src/scenario/library/playlist.ts';
+import { formatPlaylist, LECTURE_PLAYLIST, type Playlist } from '#scenario/library/playlist.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { simulateSceneToLastStop } from './stops.ts';

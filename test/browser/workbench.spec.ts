@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { getOutcomeLabel } from '../decision-outcome.ts';
 import { ANY, patternOf, startingWith } from '../message-patterns.ts';
 import { findAxeViolationsInBothThemes } from './axe.ts';

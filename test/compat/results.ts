@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
+import { SWITCH_NAMES, SWITCHES } from '#raft/switches.ts';
 import { releaseFolder, runNode } from './releases.ts';
 
 /** The JSON values that a command has printed, or a link or scenario that has passed `--strict`. */

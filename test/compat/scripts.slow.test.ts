@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import * as library from '../../src/package/index.ts';
-import * as compiler from '../../src/script/compile.ts';
+import * as library from '#package/index.ts';
+import * as compiler from '#script/compile.ts';
 import { atLevel } from '../level.ts';
 import { readCases } from '../script/transcripts.ts';
 import { buildRelease, RELEASES, readRecords } from './releases.ts';

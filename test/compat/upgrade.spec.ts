@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { playlistCards } from '../../src/features/learn/texts/en/playlist-cards.ts';
+import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
 import { waitUntilIdle } from '../browser/idle.ts';
 import { expectControlled } from '../browser/serve.ts';
 import { buildRelease, CURRENT, RELEASES, releaseFolder, startServer } from './releases.ts';

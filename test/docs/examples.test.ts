@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { parseScenario } from '#scenario/parse.ts';
 import PACKAGE from '../../package.json' with { type: 'json' };
-import { parseScenario } from '../../src/scenario/parse.ts';
 import { atLevel } from '../level.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 import { listManualPages } from '../project-files.ts';

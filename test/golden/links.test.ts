@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { canonicalScenario } from '../../src/scenario/format.ts';
-import { type PageLink, parseLink } from '../../src/scenario/links/link.ts';
-import { applyScenarioPatch } from '../../src/scenario/links/link-screen.ts';
-import {type SceneRef, restorePlaylist } from '../../src/scenario/library/playlist.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { deflateCompression } from '../../src/scheduler/compression.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { canonicalScenario } from '#scenario/format.ts';
+import { type PageLink, parseLink } from '#scenario/links/link.ts';
+import { applyScenarioPatch } from '#scenario/links/link-screen.ts';
+import {type SceneRef, restorePlaylist } from '#scenario/library/playlist.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { GOLDEN_LINK_SOURCES } from './links.ts';
 import { simulateToStep } from './world-at.ts';
 

@@ -1,8 +1,8 @@
-import { defaultScenario } from '../../src/scenario/defaults.ts';
-import { loadLesson } from '../../src/scenario/protocols.ts';
-import type { Playlist } from '../../src/scenario/library/playlist.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { compileScript } from '../../src/script/compile.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { loadLesson } from '#scenario/protocols.ts';
+import type { Playlist } from '#scenario/library/playlist.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { compileScript } from '#script/compile.ts';
 
 // One scenario uses a lesson protocol, which must be loaded before it runs.
 await loadLesson({ lesson: { protocol: 'bully' } });

@@ -1,5 +1,5 @@
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec, World } from '../../src/engine/cluster/types.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 
 /** Returns the world right after a step. Throws if the run ends before that step. */
 export function simulateToStep(spec: ClusterSpec, step: number): World {

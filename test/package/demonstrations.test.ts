@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openRun, ScenarioError } from '../../src/package/index.ts';
+import { openRun, ScenarioError } from '#package/index.ts';
 import { runCliInMemory } from './cli/memory-io.ts';
 
 test.each(['voteTwice', 'countUnwrittenVote'])('the command line plays bug:%s to its harm', async (rule) => {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { openRun, parseScenario, type ServerState } from '../../src/package/index.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { lessonTexts } from '../../src/texts/en/protocols/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
+import { openRun, parseScenario, type ServerState } from '#package/index.ts';
+import { en } from '#texts/en/index.ts';
+import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 
 const THREE = { raftlight: 1, servers: 3 };
 const CRASH = { do: 'crash', server: 'S1' } as const;

@@ -1,14 +1,14 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { ActionBar } from '../../src/page/menus/action-bar.tsx';
-import { ContextMenu } from '../../src/page/menus/context-menu.tsx';
-import { openUrlHash } from '../../src/page/sharing/share.ts';
-import { DialogHost } from '../../src/page/shell/dialog-host.tsx';
-import { TopBar } from '../../src/page/shell/top-bar.tsx';
-import { PlaybackBar } from '../../src/page/timeline/timeline-bar.tsx';
-import { en } from '../../src/texts/en/index.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { ActionBar } from '#page/menus/action-bar.tsx';
+import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { openUrlHash } from '#page/sharing/share.ts';
+import { DialogHost } from '#page/shell/dialog-host.tsx';
+import { TopBar } from '#page/shell/top-bar.tsx';
+import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
+import { en } from '#texts/en/index.ts';
 import { ANY, exactly, patternOf } from '../message-patterns.ts';
 import { app, getRaftState, openDefaultRun, replaceFieldText, seekToMs, serverUpStates, world } from './page.tsx';
 

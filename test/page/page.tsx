@@ -1,19 +1,19 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { vi } from 'vitest';
-import type { ClusterAction, FactType } from '../../src/engine/cluster/types.ts';
-import { DialogHost } from '../../src/page/shell/dialog-host.tsx';
-import PlacePage from '../../src/page/shell/route-page.tsx';
-import { notifyFrameListeners } from '../../src/page/store/playback/frame.ts';
-import { appStore, currentTimeline } from '../../src/page/store/store.ts';
-import { openDialog } from '../../src/page/store/view/open-dialog.ts';
-import { openRoute } from '../../src/page/store/view/route.ts';
-import type { DialogRequest, RouteName, Selection } from '../../src/page/store/view/view-types.ts';
-import type { Server } from '../../src/raft/server.ts';
-import { defaultScenario } from '../../src/scenario/defaults.ts';
-import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { en } from '../../src/texts/en/index.ts';
+import type { ClusterAction, FactType } from '#engine/cluster/types.ts';
+import { DialogHost } from '#page/shell/dialog-host.tsx';
+import PlacePage from '#page/shell/route-page.tsx';
+import { notifyFrameListeners } from '#page/store/playback/frame.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { openRoute } from '#page/store/view/route.ts';
+import type { DialogRequest, RouteName, Selection } from '#page/store/view/view-types.ts';
+import type { Server } from '#raft/server.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 
 /** Helpers that read and drive the page's run. React has rendered each change by the time a helper returns. */
 

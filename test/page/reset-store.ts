@@ -1,5 +1,5 @@
-import { appStore } from '../../src/page/store/store.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
+import { appStore } from '#page/store/store.ts';
+import type { Scenario } from '#scenario/types.ts';
 
 /** Puts the store into the state of a fresh page that shows this scenario. */
 export function resetAppStore(scenario: Scenario): void {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { buildTextAnnotationVariants } from '../../src/picture/marks/annotations.ts';
+import { buildTextAnnotationVariants } from '#picture/marks/annotations.ts';
 
 it.each([
   ['waits for x=1, retry 2', ['waits for x=1,', 'retry 2']],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FIGURE_BUILDERS } from '../../src/features/export/formats/picture.ts';
+import { FIGURE_BUILDERS } from '#features/export/formats/picture.ts';
 import { atStop, flatten, readTexts } from './figure-inputs.ts';
 
 async function drawAnswer(figure: 'cluster' | 'logs', scene: string, number: number) {

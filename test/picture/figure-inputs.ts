@@ -1,14 +1,14 @@
 import { assert } from 'vitest';
-import { findSceneEnd, simulateToLastStop } from '../../src/analysis/questions/locate-stops.ts';
-import { at } from '../../src/base/assert.ts';
-import { createFigureInput, type FigureInput } from '../../src/picture/figure-input.ts';
-import type { FigureMark } from '../../src/picture/marks/mark.ts';
-import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { getStops, type Scenario } from '../../src/scenario/types.ts';
-import { compileScript } from '../../src/script/compile.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { findSceneEnd, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
+import { at } from '#base/assert.ts';
+import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
+import type { FigureMark } from '#picture/marks/mark.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
+import { compileScript } from '#script/compile.ts';
+import { en } from '#texts/en/index.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 export function flatten(marks: readonly FigureMark[]): FigureMark[] {
   return marks.flatMap((mark) => (mark.kind === 'group' ? [mark, ...flatten(mark.marks)] : mark));

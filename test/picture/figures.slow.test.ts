@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { FIGURE_BUILDERS, FIGURE_EXPORTERS } from '../../src/features/export/formats/picture.ts';
-import { buildClusterFigure } from '../../src/picture/cluster/cluster.ts';
-import { estimateMaxTextWidth } from '../../src/picture/layout/text-metrics.ts';
-import type { FigureMark, TextMark } from '../../src/picture/marks/mark.ts';
+import { FIGURE_BUILDERS, FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';
+import type { FigureMark, TextMark } from '#picture/marks/mark.ts';
 import { sampleCases } from '../level.ts';
 import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from './moments.ts';
 

@@ -1,13 +1,13 @@
-import { NOTHING_HIDDEN } from '../../src/analysis/questions/hidden-values.ts';
-import { getSpanStartUs } from '../../src/features/export/formats/picture.ts';
-import { createFigureInput, type FigureInput } from '../../src/picture/figure-input.ts';
-import { defaultScenario } from '../../src/scenario/defaults.ts';
-import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { loadLessonTexts } from '../../src/texts/protocols/load.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { getSpanStartUs } from '#features/export/formats/picture.ts';
+import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
+import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 /** Thirty moments of library scenes that cover different things to draw, each as a scene id and a time in ms. */
 export const SAMPLE_SCENE_MOMENTS = [

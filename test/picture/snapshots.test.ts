@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FIGURE_EXPORTERS } from '../../src/features/export/formats/picture.ts';
+import { FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
 import { createFigureInputAt, loadTestScene } from './moments.ts';
 
 /** After a deliberate change to a drawing, update the files with `npx vitest run snapshots -u` and look at them. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { FIGURE_BUILDERS } from '../../src/features/export/formats/picture.ts';
-import type { FigureInput } from '../../src/picture/figure-input.ts';
-import { DEMONSTRATIONS } from '../../src/scenario/library/demonstrations.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { FIGURE_BUILDERS } from '#features/export/formats/picture.ts';
+import type { FigureInput } from '#picture/figure-input.ts';
+import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
+import { en } from '#texts/en/index.ts';
 import { afterScript, atStop, flatten, getMoment, readTexts } from './figure-inputs.ts';
 import { HIDDEN_BY_QUESTION } from './moments.ts';
 

@@ -1,17 +1,17 @@
 import { assert, expect, it } from 'vitest';
-import { findRaftState } from '../../src/engine/cluster/hosts.ts';
-import type { TraceEvent } from '../../src/engine/cluster/types.ts';
-import { createFigureInput } from '../../src/picture/figure-input.ts';
-import { drawLogs } from '../../src/picture/logs/logs.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { findTrail } from '../../src/story/trail.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { listOperationPeriods } from '../../src/timeline/history/operation-periods.ts';
-import { listServerPeriods, type Period } from '../../src/timeline/history/periods.ts';
-import { findSessionHistory } from '../../src/timeline/history/session-history.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { findRaftState } from '#engine/cluster/hosts.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import { createFigureInput } from '#picture/figure-input.ts';
+import { drawLogs } from '#picture/logs/logs.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { findTrail } from '#story/trail.ts';
+import { en } from '#texts/en/index.ts';
+import { listOperationPeriods } from '#timeline/history/operation-periods.ts';
+import { listServerPeriods, type Period } from '#timeline/history/periods.ts';
+import { findSessionHistory } from '#timeline/history/session-history.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { firstSeed, sampleSize } from '../level.ts';
 
 /** Holds the bars, the sessions and the trail of random runs against their traces. */

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../src/base/assert.ts';
-import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '../../src/features/export/formats/picture.ts';
-import type { FigureInput } from '../../src/picture/figure-input.ts';
-import type { FigureMark } from '../../src/picture/marks/mark.ts';
-import { drawSpaceTimeDiagram } from '../../src/picture/space-time/diagram.ts';
-import { createSpaceTimeFrame, getLaneY } from '../../src/picture/space-time/layout.ts';
-import { drawTimeBars } from '../../src/picture/space-time/time-bars.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { listMessageTransits } from '../../src/timeline/history/message-transits.ts';
+import { at } from '#base/assert.ts';
+import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '#features/export/formats/picture.ts';
+import type { FigureInput } from '#picture/figure-input.ts';
+import type { FigureMark } from '#picture/marks/mark.ts';
+import { drawSpaceTimeDiagram } from '#picture/space-time/diagram.ts';
+import { createSpaceTimeFrame, getLaneY } from '#picture/space-time/layout.ts';
+import { drawTimeBars } from '#picture/space-time/time-bars.ts';
+import { en } from '#texts/en/index.ts';
+import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { afterScript, atStop, flatten, readTexts } from './figure-inputs.ts';
 import { HIDDEN_BY_QUESTION } from './moments.ts';
 

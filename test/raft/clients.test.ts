@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Operation } from '../../src/raft/command.ts';
+import type { Operation } from '#raft/command.ts';
 import { set } from './support.ts';
 import { CLIENT, type ClusterOptions, ledByS1, manualCluster, TestCluster } from './test-cluster.ts';
 

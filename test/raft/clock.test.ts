@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { ELECTION_TIMER } from '../../src/engine/cluster/types.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { ELECTION_TIMER } from '#engine/cluster/types.ts';
 import {
   clockAtRate,
   clockWithRate,
   localToVirtualTime,
   NOMINAL_CLOCK_RATE_PPM,
   readClockAt,
-} from '../../src/engine/simulation/clock.ts';
-import type { Leader } from '../../src/raft/server.ts';
+} from '#engine/simulation/clock.ts';
+import type { Leader } from '#raft/server.ts';
 import { hashInternalState } from '../engine/cluster/internal-hash.ts';
 import {
   atTime,

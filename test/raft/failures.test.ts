@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { at } from '../../src/base/assert.ts';
-import { ELECTION_TIMER } from '../../src/engine/cluster/types.ts';
+import { at } from '#base/assert.ts';
+import { ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { set } from './support.ts';
 import { CLIENT, ledByS1, manualCluster, TestCluster } from './test-cluster.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ServerEdit } from '../../src/engine/cluster/edit.ts';
+import type { ServerEdit } from '#engine/cluster/edit.ts';
 import { type ClusterOptions, manualCluster, type TestCluster } from './test-cluster.ts';
 
 /** No message will repeat what a given state already contains, so its consequences must take effect immediately. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import { configurationOfVoters } from '../../src/raft/configuration.ts';
-import { createDurableState, restoreFromDisk } from '../../src/raft/server.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { configurationOfVoters } from '#raft/configuration.ts';
+import { createDurableState, restoreFromDisk } from '#raft/server.ts';
 import {
   append,
   appendSuccess,

@@ -1,12 +1,12 @@
-import { List } from '../../src/base/list.ts';
-import { createServerBehaviour } from '../../src/engine/broken-rules/behaviour.ts';
-import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
-import { createSnapshotData } from '../../src/engine/cluster/machine.ts';
-import type { Operation } from '../../src/raft/command.ts';
-import { configurationOfVoters, type ServerId } from '../../src/raft/configuration.ts';
-import { NO_ROUNDS, NO_SNAPSHOT_TRANSFERS, type Snapshot } from '../../src/raft/extensions/state.ts';
-import type { Effect, Input } from '../../src/raft/inputs-and-effects.ts';
-import { type Entry, Log } from '../../src/raft/log.ts';
+import { List } from '#base/list.ts';
+import { createServerBehaviour } from '#engine/broken-rules/behaviour.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { createSnapshotData } from '#engine/cluster/machine.ts';
+import type { Operation } from '#raft/command.ts';
+import { configurationOfVoters, type ServerId } from '#raft/configuration.ts';
+import { NO_ROUNDS, NO_SNAPSHOT_TRANSFERS, type Snapshot } from '#raft/extensions/state.ts';
+import type { Effect, Input } from '#raft/inputs-and-effects.ts';
+import { type Entry, Log } from '#raft/log.ts';
 import type {
   AppendEntriesRequest,
   AppendEntriesResponse,
@@ -17,7 +17,7 @@ import type {
   ReadIndexResponse,
   RequestVoteRequest,
   TimeoutNowRequest,
-} from '../../src/raft/messages.ts';
+} from '#raft/messages.ts';
 import {
   type Candidate,
   createDurableState,
@@ -27,8 +27,8 @@ import {
   restoreFromDisk,
   type Server,
   withLog,
-} from '../../src/raft/server.ts';
-import { DEFAULT_SWITCHES, type RaftConfig } from '../../src/raft/switches.ts';
+} from '#raft/server.ts';
+import { DEFAULT_SWITCHES, type RaftConfig } from '#raft/switches.ts';
 
 /** Helpers for testing a single server: building servers from log terms, building messages, and taking one step. */
 

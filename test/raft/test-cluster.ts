@@ -1,6 +1,6 @@
-import { at } from '../../src/base/assert.ts';
-import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
+import { at } from '#base/assert.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -15,16 +15,16 @@ import {
   type ServerMember,
   type TraceEvent,
   type WireMessage,
-} from '../../src/engine/cluster/types.ts';
-import type { Violation } from '../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor, type InvariantMonitor } from '../../src/engine/safety/monitor.ts';
-import { CLIENT_ADDRESS_BASE, type NetworkLink } from '../../src/engine/simulation/types.ts';
-import { messagesInFlight } from '../../src/engine/simulation/world.ts';
-import type { Operation, ReadMode } from '../../src/raft/command.ts';
-import type { Configuration, ConfigurationChange, ServerId } from '../../src/raft/configuration.ts';
-import type { Entry } from '../../src/raft/log.ts';
-import type { Server } from '../../src/raft/server.ts';
-import type { Flags, RaftConfig } from '../../src/raft/switches.ts';
+} from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor, type InvariantMonitor } from '#engine/safety/monitor.ts';
+import { CLIENT_ADDRESS_BASE, type NetworkLink } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Operation, ReadMode } from '#raft/command.ts';
+import type { Configuration, ConfigurationChange, ServerId } from '#raft/configuration.ts';
+import type { Entry } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import type { Flags, RaftConfig } from '#raft/switches.ts';
 import { baseSettings, deepFreeze, entries, logTerms, set } from './support.ts';
 
 /** Helpers for testing a whole cluster: a spec in milliseconds, and a driver that runs it. */

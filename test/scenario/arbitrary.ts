@@ -1,9 +1,9 @@
 import fc from 'fast-check';
-import type { FieldKind } from '../../src/base/variants.ts';
-import { FACT_FIELDS } from '../../src/engine/cluster/fact-fields.ts';
-import { SWITCHES, type Switch } from '../../src/raft/switches.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import type { Scenario, ScheduledActionJson } from '../../src/scenario/types.ts';
+import type { FieldKind } from '#base/variants.ts';
+import { FACT_FIELDS } from '#engine/cluster/fact-fields.ts';
+import { SWITCHES, type Switch } from '#raft/switches.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 
 /**
  * Arbitrary scenarios of every shape, for property-based tests. Their servers are S1 to S3, and their clients C1 and

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
-import { defaultScenario } from '../../src/scenario/defaults.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { findMatchingPreset, PRESETS } from '../../src/scenario/presets.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { SWITCH_NAMES, SWITCHES } from '#raft/switches.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { findMatchingPreset, PRESETS } from '#scenario/presets.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { loadScene } from '../scenes/support.ts';
 
 /** Lists the time, leader and term of each election up to a time limit. */

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { BROKEN_RULE_NAMES } from '../../src/engine/broken-rules/broken-rules.ts';
-import { canonicalScenario, formatScenario } from '../../src/scenario/format.ts';
-import { scheduledActionsFromJson, scheduledActionToJson } from '../../src/scenario/json/action-json.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { PUBLISHED_BROKEN_RULE_ORDER } from '../../src/scenario/schema/published.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
+import { canonicalScenario, formatScenario } from '#scenario/format.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { PUBLISHED_BROKEN_RULE_ORDER } from '#scenario/schema/published.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { sampleSize } from '../level.ts';
 import { anyScenario, anyScheduledAction } from './arbitrary.ts';
 

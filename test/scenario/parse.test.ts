@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_SWITCHES } from '../../src/raft/switches.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { formatScenarioProblem } from '../../src/scenario/problem.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
+import { DEFAULT_SWITCHES } from '#raft/switches.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { parseOrThrow } from '../run-timeline.ts';
 
 /** Returns a scenario's problems as they are printed. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenarioFile, parseScenarioText } from '../../src/scenario/parse.ts';
-import { formatScenarioProblem } from '../../src/scenario/problem.ts';
-import { scenarioJsonSchema } from '../../src/scenario/schema/json-schema.ts';
+import { parseScenarioFile, parseScenarioText } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { scenarioJsonSchema } from '#scenario/schema/json-schema.ts';
 
 const CLEAN = `{
   "raftlight": 1,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createBrokenRuleSearch } from '../../src/features/find-run/model/random.ts';
-import { emptyClusterScenario } from '../../src/scenario/defaults.ts';
-import { mergeSpecIntoScenario, scenarioToSpec } from '../../src/scenario/spec.ts';
+import { createBrokenRuleSearch } from '#features/find-run/model/random.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 
 test('the scenario of a search result has the servers, switches and events that the search chose', () => {
   const cluster = emptyClusterScenario(3);

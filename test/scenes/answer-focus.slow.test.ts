@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { NOTHING_HIDDEN } from '../../src/analysis/questions/hidden-values.ts';
-import { locateStops } from '../../src/analysis/questions/locate-stops.ts';
-import { getStops } from '../../src/scenario/types.ts';
-import { deriveMomentView } from '../../src/story/moment/moment-view.ts';
-import { describeDecision } from '../../src/texts/describe/events/decision-labels.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { getHostNamer } from '../../src/texts/host-namer.ts';
+import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { locateStops } from '#analysis/questions/locate-stops.ts';
+import { getStops } from '#scenario/types.ts';
+import { deriveMomentView } from '#story/moment/moment-view.ts';
+import { describeDecision } from '#texts/describe/events/decision-labels.ts';
+import { en } from '#texts/en/index.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
 import { loadScene, simulateWholeScene } from './support.ts';
 
 const FILES = import.meta.glob<{ lesson?: unknown; variants?: object }>('../../src/scenes/*.json', {

@@ -1,11 +1,11 @@
 import { SCENES } from 'virtual:scenes';
-import { type CorrectAnswer, evaluateQuestion } from '../../src/analysis/questions/answer.ts';
-import { triggerFromJson } from '../../src/scenario/json/action-json.ts';
-import { parseQuestionOfStop } from '../../src/scenario/question.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { getChoiceText, type Scenario } from '../../src/scenario/types.ts';
-import { type SceneStop, StopFinder } from '../../src/timeline/stop-finder.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { type CorrectAnswer, evaluateQuestion } from '#analysis/questions/answer.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { parseQuestionOfStop } from '#scenario/question.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getChoiceText, type Scenario } from '#scenario/types.ts';
+import { type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 /** A question of a scene: where it is asked, where it is decided, and the answer that the engine computes. */
 export interface AnswerKey {

@@ -1,5 +1,5 @@
-import type { ServerMember, World } from '../../src/engine/cluster/types.ts';
-import type { Address } from '../../src/engine/simulation/types.ts';
+import type { ServerMember, World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 
 interface DisplayedServer {
   readonly member: ServerMember;

@@ -1,10 +1,10 @@
 import { LIBRARY } from 'virtual:library';
 import { describe, expect, it } from 'vitest';
-import { NAMED_PLAYLISTS, restorePlaylist } from '../../src/scenario/library/playlist.ts';
-import { getChoiceText, type StopJson } from '../../src/scenario/types.ts';
-import { readScript } from '../../src/texts/describe/script/script.ts';
-import { listScriptStops } from '../../src/texts/describe/script/script-stops.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { NAMED_PLAYLISTS, restorePlaylist } from '#scenario/library/playlist.ts';
+import { getChoiceText, type StopJson } from '#scenario/types.ts';
+import { readScript } from '#texts/describe/script/script.ts';
+import { listScriptStops } from '#texts/describe/script/script-stops.ts';
+import { en } from '#texts/en/index.ts';
 import { loadScene } from './support.ts';
 
 const loadStops = async (id: string): Promise<readonly StopJson[]> => (await loadScene(id)).beats ?? [];

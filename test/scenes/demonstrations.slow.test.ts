@@ -1,13 +1,13 @@
 import { CUSTOM_RULE_SCRIPTS, DEMONSTRATION_TRANSLATIONS } from 'virtual:demonstrations';
 import { describe, expect, test } from 'vitest';
-import { assert } from '../../src/base/assert.ts';
-import { hash64 } from '../../src/base/hash.ts';
-import { runToCompletion } from '../../src/base/work.ts';
-import { BROKEN_RULE_NAMES, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { listRaftStates } from '../../src/engine/cluster/hosts.ts';
-import type { InvariantName } from '../../src/engine/safety/invariants.ts';
-import { playDemonstration } from '../../src/features/find-run/demonstration.ts';
+import { assert } from '#base/assert.ts';
+import { hash64 } from '#base/hash.ts';
+import { runToCompletion } from '#base/work.ts';
+import { BROKEN_RULE_NAMES, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { playDemonstration } from '#features/find-run/demonstration.ts';
 import {
   DEMONSTRATIONS,
   type Demonstration,
@@ -15,15 +15,15 @@ import {
   SYMPTOMS,
   type Symptom,
   translateDemonstration,
-} from '../../src/scenario/library/demonstrations.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { getStops, type Scenario } from '../../src/scenario/types.ts';
-import { compileScript } from '../../src/script/compile.ts';
-import { splitLines } from '../../src/script/source-lines.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { findStops } from '../../src/timeline/stop-finder.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+} from '#scenario/library/demonstrations.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
+import { compileScript } from '#script/compile.ts';
+import { splitLines } from '#script/source-lines.ts';
+import { en } from '#texts/en/index.ts';
+import { findStops } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import RELEASED from './released-demonstrations.json';
 
 /** After its last line or stop, a run goes on for twenty election timeouts. */

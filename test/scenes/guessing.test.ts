@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { NAMED_PLAYLISTS } from '../../src/scenario/library/playlist.ts';
-import { getChoiceText, isClaimChoice } from '../../src/scenario/types.ts';
+import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
+import { getChoiceText, isClaimChoice } from '#scenario/types.ts';
 import { ALL_SCENES, getAnswerKeys } from './answer-keys.ts';
 import { loadScene } from './support.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { canonicalScenario, formatScenario } from '../../src/scenario/format.ts';
-import { triggerFromJson } from '../../src/scenario/json/action-json.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { getHostLabel } from '../../src/scenario/types.ts';
-import { StopFinder } from '../../src/timeline/stop-finder.ts';
+import { canonicalScenario, formatScenario } from '#scenario/format.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { getHostLabel } from '#scenario/types.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
 import { ALL_SCENES } from './answer-keys.ts';
 import { findContradictedClaims } from './claims.ts';
 import { loadScene, simulateWholeScene } from './support.ts';

@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { SCENES } from 'virtual:scenes';
 import { afterAll, describe, expect, it } from 'vitest';
-import { triggerFromJson } from '../../src/scenario/json/action-json.ts';
-import { parseSceneLink } from '../../src/scenario/links/scene-link.ts';
-import { listQuestionParseErrors } from '../../src/scenario/question.ts';
-import { type SceneStop, StopFinder } from '../../src/timeline/stop-finder.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { parseSceneLink } from '#scenario/links/scene-link.ts';
+import { listQuestionParseErrors } from '#scenario/question.ts';
+import { type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
 import { sampleCases } from '../level.ts';
 import { isUpdatingSnapshots } from '../snapshot-mode.ts';
 import { ALL_SCENES, formatAnswerKey, getAnswerKeys } from './answer-keys.ts';

@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
-import { triggerFromJson } from '../../src/scenario/json/action-json.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { StopFinder } from '../../src/timeline/stop-finder.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { isUpdatingSnapshots } from '../snapshot-mode.ts';
 import { ALL_SCENES, type AnswerKey, computeAnswer, getAnswerKeys } from './answer-keys.ts';
 import { varyEditedEntries, varyInitialLogs, varyLogsAfterStep, varySubmittedCommands } from './log-changes.ts';

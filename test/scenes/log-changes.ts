@@ -1,9 +1,9 @@
-import { formatCommand } from '../../src/engine/cluster/command-text.ts';
-import { type Command, NO_OP } from '../../src/raft/command.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { EntryJson, Scenario, ScheduledActionJson, ServerJson } from '../../src/scenario/types.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { formatCommand } from '#engine/cluster/command-text.ts';
+import { type Command, NO_OP } from '#raft/command.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { EntryJson, Scenario, ScheduledActionJson, ServerJson } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 type State = NonNullable<ServerJson['state']>;
 type Cells = NonNullable<State['log']>;

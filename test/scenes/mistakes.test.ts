@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
-import { type ClaimChoiceJson, isClaimChoice, type Scenario } from '../../src/scenario/types.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { type ClaimChoiceJson, isClaimChoice, type Scenario } from '#scenario/types.ts';
 import { ALL_SCENES, getAnswerKeys } from './answer-keys.ts';
 import { loadScene } from './support.ts';
 

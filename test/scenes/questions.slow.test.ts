@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { evaluateQuestion } from '../../src/analysis/questions/answer.ts';
-import { SWITCH_NAMES, type SwitchName } from '../../src/raft/switches.ts';
-import { triggerFromJson } from '../../src/scenario/json/action-json.ts';
-import { parseQuestionOfStop } from '../../src/scenario/question.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { StopFinder } from '../../src/timeline/stop-finder.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { evaluateQuestion } from '#analysis/questions/answer.ts';
+import { SWITCH_NAMES, type SwitchName } from '#raft/switches.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { parseQuestionOfStop } from '#scenario/question.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { ALL_SCENES, computeAnswer, formatAnswerKey, getAnswerKeys } from './answer-keys.ts';
 import { loadScene } from './support.ts';
 

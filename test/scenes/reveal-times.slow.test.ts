@@ -1,7 +1,7 @@
 import { LIBRARY } from 'virtual:library';
 import { expect, test } from 'vitest';
-import { triggerFromJson } from '../../src/scenario/json/action-json.ts';
-import { StopFinder } from '../../src/timeline/stop-finder.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
 import { simulateSceneToLastStop } from '../browser/stops.ts';
 
 /** Between an answer and its verdict the page has no Continue button, so the student can only wait. */

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { SCENES } from 'virtual:scenes';
 import { assert, describe, expect, it } from 'vitest';
-import { readScript, VERDICT_MARKS } from '../../src/texts/describe/script/script.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { readScript, VERDICT_MARKS } from '#texts/describe/script/script.ts';
+import { en } from '#texts/en/index.ts';
 import { isUpdatingSnapshots } from '../snapshot-mode.ts';
 
 interface SceneFile {

@@ -1,7 +1,7 @@
-import { formatCommandLabel, formatConfigurationLabel } from '../../src/engine/cluster/command-text.ts';
-import { getFactFields } from '../../src/engine/cluster/fact-fields.ts';
-import { ELECTION_TIMER, type FactType } from '../../src/engine/cluster/types.ts';
-import { traceEventToJson } from '../../src/scenario/json/trace-json.ts';
+import { formatCommandLabel, formatConfigurationLabel } from '#engine/cluster/command-text.ts';
+import { getFactFields } from '#engine/cluster/fact-fields.ts';
+import { ELECTION_TIMER, type FactType } from '#engine/cluster/types.ts';
+import { traceEventToJson } from '#scenario/json/trace-json.ts';
 import { formatAnswerKey, getAnswerKeys } from './answer-keys.ts';
 import { linearizabilityVerdict, type SimulatedScene } from './support.ts';
 

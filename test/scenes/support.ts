@@ -1,13 +1,13 @@
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import type { Fact, FactType, TraceEvent } from '../../src/engine/cluster/types.ts';
-import { buildClientHistory } from '../../src/engine/safety/history.ts';
-import { checkLinearizable } from '../../src/engine/safety/linearizability.ts';
-import type { ServerId } from '../../src/raft/configuration.ts';
-import { loadSceneScenario } from '../../src/scenario/library/scene.ts';
-import { formatScenarioProblem } from '../../src/scenario/problem.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario, TriggerJson } from '../../src/scenario/types.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
+import { buildClientHistory } from '#engine/safety/history.ts';
+import { checkLinearizable } from '#engine/safety/linearizability.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario, TriggerJson } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 type EventOf<T extends FactType> = TraceEvent & { readonly fact: Extract<Fact, { readonly type: T }> };
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_SWITCHES, SWITCH_NAMES, type SwitchName } from '../../src/raft/switches.ts';
+import { DEFAULT_SWITCHES, SWITCH_NAMES, type SwitchName } from '#raft/switches.ts';
 import { linearizabilityVerdict, loadScene, type SimulatedScene, simulateScene } from './support.ts';
 
 type Name = readonly [id: string, variant: string | null];

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { validateScene } from '../../src/analysis/questions/check.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { validateScene } from '#analysis/questions/check.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { parseOrThrow } from '../run-timeline.ts';
 
 describe('the trap with three servers', () => {

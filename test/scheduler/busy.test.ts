@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { Work } from '../../src/base/work.ts';
-import { markBusy, onBusyChange, whenIdle, whileBusy } from '../../src/scheduler/busy.ts';
-import { runWork } from '../../src/scheduler/run-work.ts';
+import type { Work } from '#base/work.ts';
+import { markBusy, onBusyChange, whenIdle, whileBusy } from '#scheduler/busy.ts';
+import { runWork } from '#scheduler/run-work.ts';
 
 function* workForever(): Work {
   for (;;) yield;

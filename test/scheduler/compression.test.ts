@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { deflateCompression } from '../../src/scheduler/compression.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 
 it('stops feeding the decompressor once its output exceeds the limit', async () => {
   let inflatedBytes = 0;

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type AsyncWork, mapProgress, runToCompletion, runToCompletionAsync, type Work } from '../../src/base/work.ts';
-import { startJob, type UpdateBuilder } from '../../src/scheduler/background-job.ts';
-import { runSlice, runWork } from '../../src/scheduler/run-work.ts';
+import { type AsyncWork, mapProgress, runToCompletion, runToCompletionAsync, type Work } from '#base/work.ts';
+import { startJob, type UpdateBuilder } from '#scheduler/background-job.ts';
+import { runSlice, runWork } from '#scheduler/run-work.ts';
 
 /** The fake clock advances only while work runs. */
 let nowMs = 0;

@@ -1,13 +1,13 @@
 import { assert, expect, test } from 'vitest';
-import type { PlannedInstruction } from '../../src/analysis/driver/instructions.ts';
-import { surveyLogs } from '../../src/analysis/logs/entry-verdict.ts';
-import { runToCompletion } from '../../src/base/work.ts';
-import { findForcedLine } from '../../src/features/editor/model/allow-line.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { compileScript } from '../../src/script/compile.ts';
-import { LINES } from '../../src/script/grammar/lines.ts';
-import { parseLine } from '../../src/script/parse.ts';
-import { formatLine } from '../../src/script/writing/format-instructions.ts';
+import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import { surveyLogs } from '#analysis/logs/entry-verdict.ts';
+import { runToCompletion } from '#base/work.ts';
+import { findForcedLine } from '#features/editor/model/allow-line.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { compileScript } from '#script/compile.ts';
+import { LINES } from '#script/grammar/lines.ts';
+import { parseLine } from '#script/parse.ts';
+import { formatLine } from '#script/writing/format-instructions.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 
 const TWO_CANDIDATES = 'servers: A B C\nA times out\nC times out\nB votes for A';

@@ -1,11 +1,11 @@
 import { assert, expect, it } from 'vitest';
-import { runToCompletion } from '../../src/base/work.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { compileDraft, compileScript } from '../../src/script/compile.ts';
-import { EXAMPLE_SCRIPTS } from '../../src/script/writing/examples.ts';
-import { writeMessageFate } from '../../src/script/writing/message-fate.ts';
-import { findReceivedAt } from '../../src/timeline/editing/move.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { runToCompletion } from '#base/work.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { compileDraft, compileScript } from '#script/compile.ts';
+import { EXAMPLE_SCRIPTS } from '#script/writing/examples.ts';
+import { writeMessageFate } from '#script/writing/message-fate.ts';
+import { findReceivedAt } from '#timeline/editing/move.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 const { takeover, figure8, partition, splitVote, staleRead } = EXAMPLE_SCRIPTS;
 

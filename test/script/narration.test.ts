@@ -1,8 +1,8 @@
 import { assert, expect, test } from 'vitest';
-import { formatScript } from '../../src/package/cli/script.ts';
-import { splitLines } from '../../src/script/source-lines.ts';
-import { readScript } from '../../src/texts/describe/script/script.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { formatScript } from '#package/cli/script.ts';
+import { splitLines } from '#script/source-lines.ts';
+import { readScript } from '#texts/describe/script/script.ts';
+import { en } from '#texts/en/index.ts';
 
 test.each([
   ['say: Entry #2 is gone // for good ✓', 'say', 'Entry #2 is gone // for good ✓'],

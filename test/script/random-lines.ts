@@ -1,6 +1,6 @@
-import type { RandomStream } from '../../src/engine/safety/swarm/random-stream.ts';
-import { SPELLINGS } from '../../src/script/grammar/vocabulary.ts';
-import type { Spelling } from '../../src/script/spelling.ts';
+import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { SPELLINGS } from '#script/grammar/vocabulary.ts';
+import type { Spelling } from '#script/spelling.ts';
 
 /** Writes a clause in any spelling of the table of lines. */
 export function writeRandomClause(dice: RandomStream, names: readonly string[]): string {

@@ -1,19 +1,19 @@
 import { assert, expect, test } from 'vitest';
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { listRaftStates } from '../../src/engine/cluster/hosts.ts';
-import { findCurrentLeader } from '../../src/engine/cluster/leader.ts';
-import type { ClusterAction, World } from '../../src/engine/cluster/types.ts';
-import { RandomStream } from '../../src/engine/safety/swarm/random-stream.ts';
-import { membersOf } from '../../src/raft/configuration.ts';
-import type { Server } from '../../src/raft/server.ts';
-import { formatScenario } from '../../src/scenario/format.ts';
-import { parseScenario } from '../../src/scenario/parse.ts';
-import { PRESETS } from '../../src/scenario/presets.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { type CompiledScript, compileScript } from '../../src/script/compile.ts';
-import { LINES } from '../../src/script/grammar/lines.ts';
-import { findScriptEnd } from '../../src/timeline/source-map.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterAction, World } from '#engine/cluster/types.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { membersOf } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import { formatScenario } from '#scenario/format.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { PRESETS } from '#scenario/presets.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { type CompiledScript, compileScript } from '#script/compile.ts';
+import { LINES } from '#script/grammar/lines.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { sampleSeeds, sampleSize } from '../level.ts';
 
 /** A line, and what must be true in the replayed run if it gets a ✓. */

@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { RandomStream } from '../../src/engine/safety/swarm/random-stream.ts';
-import { compileScript } from '../../src/script/compile.ts';
-import { castServers } from '../../src/script/example-cast.ts';
-import { isKeyword, SPELLINGS } from '../../src/script/grammar/vocabulary.ts';
-import { parseLine } from '../../src/script/parse.ts';
-import { parseSetupLine } from '../../src/script/setup/lines.ts';
-import { listWords } from '../../src/script/spelling.ts';
-import { scriptTexts as english } from '../../src/texts/en/script.ts';
-import { fillTemplateUnchecked } from '../../src/texts/text.ts';
-import { scriptTexts as chinese } from '../../src/texts/zh-Hans/script.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { compileScript } from '#script/compile.ts';
+import { castServers } from '#script/example-cast.ts';
+import { isKeyword, SPELLINGS } from '#script/grammar/vocabulary.ts';
+import { parseLine } from '#script/parse.ts';
+import { parseSetupLine } from '#script/setup/lines.ts';
+import { listWords } from '#script/spelling.ts';
+import { scriptTexts as english } from '#texts/en/script.ts';
+import { fillTemplateUnchecked } from '#texts/text.ts';
+import { scriptTexts as chinese } from '#texts/zh-Hans/script.ts';
 import { sampleSize } from '../level.ts';
 import { writeRandomClause } from './random-lines.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { buildClusterFigure } from '../../src/picture/cluster/cluster.ts';
-import { readScript } from '../../src/texts/describe/script/script.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { listMessageTransits } from '../../src/timeline/history/message-transits.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { readScript } from '#texts/describe/script/script.ts';
+import { en } from '#texts/en/index.ts';
+import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 import { createFigureInputAt } from '../picture/moments.ts';
 

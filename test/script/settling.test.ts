@@ -1,12 +1,12 @@
 import { assert, expect, test } from 'vitest';
-import { playLines } from '../../src/analysis/driver/play.ts';
-import { runToCompletion } from '../../src/base/work.ts';
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import { listRaftStates } from '../../src/engine/cluster/hosts.ts';
-import { RandomStream } from '../../src/engine/safety/swarm/random-stream.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { compileScript } from '../../src/script/compile.ts';
-import { parseLine } from '../../src/script/parse.ts';
+import { playLines } from '#analysis/driver/play.ts';
+import { runToCompletion } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { compileScript } from '#script/compile.ts';
+import { parseLine } from '#script/parse.ts';
 import { sampleSeeds } from '../level.ts';
 import { readCases, TRANSCRIPT_FILES } from './transcripts.ts';
 

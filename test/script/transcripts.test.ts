@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { formatCommandLabel } from '../../src/engine/cluster/command-text.ts';
-import { listRaftStates } from '../../src/engine/cluster/hosts.ts';
-import { formatPlayedLines } from '../../src/package/cli/script.ts';
-import type { ScenarioProblem } from '../../src/scenario/problem.ts';
-import type { CompiledScript } from '../../src/script/compile.ts';
-import { readScript } from '../../src/texts/describe/script/script.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { formatPlayedLines } from '#package/cli/script.ts';
+import type { ScenarioProblem } from '#scenario/problem.ts';
+import type { CompiledScript } from '#script/compile.ts';
+import { readScript } from '#texts/describe/script/script.ts';
+import { en } from '#texts/en/index.ts';
 import { formatCase, readCases, TRANSCRIPT_FILES } from './transcripts.ts';
 
 function formatProblems(severity: string, problems: readonly ScenarioProblem[]): string[] {

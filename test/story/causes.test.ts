@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { toMermaidSequenceDiagram } from '../../src/features/export/formats/sequence.ts';
-import { buildStory } from '../../src/story/story.ts';
-import { formatTranscript } from '../../src/texts/describe/story/transcript.ts';
+import { toMermaidSequenceDiagram } from '#features/export/formats/sequence.ts';
+import { buildStory } from '#story/story.ts';
+import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { playScriptForStory } from './samples.ts';
 
 const play = (script: string) => playScriptForStory(script.replaceAll(' / ', '\n'));

@@ -1,5 +1,5 @@
-import type { ClusterHost, TraceEvent } from '../../src/engine/cluster/types.ts';
-import type { Timeline } from '../../src/timeline/timeline.ts';
+import type { ClusterHost, TraceEvent } from '#engine/cluster/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** Checks rows, given as lists of step numbers, against a fully explained replay. It uses nothing from run/story. */
 

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { formatAddress } from '../../src/engine/cluster/names.ts';
-import { getMainStep, listRowFacts } from '../../src/story/facts/row-facts.ts';
-import { listUnusualArrivalFacts } from '../../src/story/facts/step-facts.ts';
-import type { StoryFact } from '../../src/story/facts/types.ts';
-import { findStoryStep, listStoryRows } from '../../src/story/rows.ts';
-import { describeEvent } from '../../src/texts/describe/events/events.ts';
-import { describeFact } from '../../src/texts/describe/story/facts.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
-import type { Timeline } from '../../src/timeline/timeline.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { getMainStep, listRowFacts } from '#story/facts/row-facts.ts';
+import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
+import type { StoryFact } from '#story/facts/types.ts';
+import { findStoryStep, listStoryRows } from '#story/rows.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { describeFact } from '#texts/describe/story/facts.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { patternOf } from '../message-patterns.ts';
 import { runTimeline } from '../run-timeline.ts';
 

@@ -1,14 +1,14 @@
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { findCurrentLeader } from '../../src/engine/cluster/leader.ts';
-import { formatAddress } from '../../src/engine/cluster/names.ts';
-import { type ClusterAction, ELECTION_TIMER } from '../../src/engine/cluster/types.ts';
-import { toScenarioWithActions } from '../../src/page/store/branches/scenario-actions.ts';
-import { defaultScenario } from '../../src/scenario/defaults.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { findHeadline } from '../../src/story/headlines.ts';
-import { Pacer } from '../../src/story/pace.ts';
-import { describeHeadline } from '../../src/texts/describe/story/headline.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { type ClusterAction, ELECTION_TIMER } from '#engine/cluster/types.ts';
+import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { findHeadline } from '#story/headlines.ts';
+import { Pacer } from '#story/pace.ts';
+import { describeHeadline } from '#texts/describe/story/headline.ts';
+import { en } from '#texts/en/index.ts';
 import { runTimeline } from '../run-timeline.ts';
 
 const FRAME_MS = 100;

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { findAdjacentRowStep } from '../../src/story/navigation.ts';
-import { listStoryRows } from '../../src/story/rows.ts';
-import { replaceActionsInRun } from '../../src/timeline/editing/edit.ts';
-import { findMovable, findReceivedAt, planMove } from '../../src/timeline/editing/move.ts';
-import { getRunAhead } from '../../src/timeline/playback/look-ahead.ts';
-import type { Timeline } from '../../src/timeline/timeline.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { findAdjacentRowStep } from '#story/navigation.ts';
+import { listStoryRows } from '#story/rows.ts';
+import { replaceActionsInRun } from '#timeline/editing/edit.ts';
+import { findMovable, findReceivedAt, planMove } from '#timeline/editing/move.ts';
+import { getRunAhead } from '#timeline/playback/look-ahead.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../run-timeline.ts';
 
 const RUN: Scenario = {

@@ -1,11 +1,11 @@
-import { BROKEN_RULE_NAMES } from '../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import type { ClusterPlacedAction, ClusterSpec } from '../../src/engine/cluster/types.ts';
-import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
-import { runActionNow } from '../../src/engine/simulation/actions.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import type { Timeline } from '../../src/timeline/timeline.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../run-timeline.ts';
 
 const CUSTOM_RULES: readonly NonNullable<Scenario['rules']>[] = [

@@ -1,7 +1,7 @@
-import { createFigureInput, type FigureInput } from '../../src/picture/figure-input.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { compileScript } from '../../src/script/compile.ts';
-import { en } from '../../src/texts/en/index.ts';
+import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { compileScript } from '#script/compile.ts';
+import { en } from '#texts/en/index.ts';
 import { createFigureInputAt } from '../picture/moments.ts';
 import { parseOrThrow, runTimeline } from '../run-timeline.ts';
 

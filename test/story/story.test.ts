@@ -1,20 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { formatAddress } from '../../src/engine/cluster/names.ts';
-import { Log } from '../../src/raft/log.ts';
-import { BLOCK_STEPS, listStoryRows } from '../../src/story/rows.ts';
-import {
-  buildStory,
-  listStepNumbers,
-  type Story,
-  type StoryOptions,
-  splitAtFirstDifference,
-} from '../../src/story/story.ts';
-import { startsElection } from '../../src/story/story-step.ts';
-import { nameEntries } from '../../src/texts/describe/story/context.ts';
-import { formatTranscript } from '../../src/texts/describe/story/transcript.ts';
-import { en } from '../../src/texts/en/index.ts';
-import { fillTemplate } from '../../src/texts/text.ts';
-import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { Log } from '#raft/log.ts';
+import { BLOCK_STEPS, listStoryRows } from '#story/rows.ts';
+import { buildStory, listStepNumbers, type Story, type StoryOptions, splitAtFirstDifference } from '#story/story.ts';
+import { startsElection } from '#story/story-step.ts';
+import { nameEntries } from '#texts/describe/story/context.ts';
+import { formatTranscript } from '#texts/describe/story/transcript.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
+import { messages as zhHans } from '#texts/zh-Hans/index.ts';
 import { inOrder, patternOf } from '../message-patterns.ts';
 import { playForStory, SAMPLE_RUNS } from './samples.ts';
 

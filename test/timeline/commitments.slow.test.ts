@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Timeline } from '../../src/timeline/timeline.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { sampleSize } from '../level.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 import { runTimeline } from '../run-timeline.ts';

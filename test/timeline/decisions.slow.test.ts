@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { scheduledActionsFromJson, scheduledActionToJson } from '../../src/scenario/json/action-json.ts';
-import { listDecisionsAt, toFlippingAction } from '../../src/timeline/decisions.ts';
-import { insertActions } from '../../src/timeline/editing/edit.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { listDecisionsAt, toFlippingAction } from '#timeline/decisions.ts';
+import { insertActions } from '#timeline/editing/edit.ts';
 import { sampleRun } from '../engine/custom-rules/random-run.ts';
 import { sampleSeeds } from '../level.ts';
 import { runTimeline } from '../run-timeline.ts';

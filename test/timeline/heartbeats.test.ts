@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ServerMember } from '../../src/engine/cluster/types.ts';
-import { StepMark } from '../../src/timeline/step-index.ts';
+import type { ServerMember } from '#engine/cluster/types.ts';
+import { StepMark } from '#timeline/step-index.ts';
 import { runTimeline } from '../run-timeline.ts';
 
 const actions = [0, 1, 2, 3, 4, 5, 6, 7].map((nth) => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { parseClaim, parseQuery, type Query } from '../../src/scenario/conditions/compile.ts';
-import { defaultScenario } from '../../src/scenario/defaults.ts';
-import { type ClaimVerdict, getClaimScan, getWatchScan, type WatchReading } from '../../src/timeline/query-scan.ts';
+import { parseClaim, parseQuery, type Query } from '#scenario/conditions/compile.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { type ClaimVerdict, getClaimScan, getWatchScan, type WatchReading } from '#timeline/query-scan.ts';
 import { runTimeline } from '../run-timeline.ts';
 
 const actions = [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import { StopFinder } from '../../src/timeline/stop-finder.ts';
-import { Timeline } from '../../src/timeline/timeline.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../run-timeline.ts';
 
 const spec = scenarioToSpec({

@@ -1,11 +1,11 @@
 import { assert, describe, expect, it } from 'vitest';
-import { createEngine, openClusterRun } from '../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec, TraceEvent, World } from '../../src/engine/cluster/types.ts';
-import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
-import { scenarioToSpec } from '../../src/scenario/spec.ts';
-import type { Scenario } from '../../src/scenario/types.ts';
-import { StepMark } from '../../src/timeline/step-index.ts';
-import { CHECKPOINT_INTERVAL_STEPS, Timeline } from '../../src/timeline/timeline.ts';
+import { createEngine, openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec, TraceEvent, World } from '#engine/cluster/types.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { StepMark } from '#timeline/step-index.ts';
+import { CHECKPOINT_INTERVAL_STEPS, Timeline } from '#timeline/timeline.ts';
 import { haveSameInternalState } from '../engine/cluster/internal-hash.ts';
 import { sampleSize } from '../level.ts';
 import { runTimeline } from '../run-timeline.ts';

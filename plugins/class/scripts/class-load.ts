@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { Agent } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { sumCounts } from '../src/model/poll.ts';
 import type { ClassScreen, LecturerResponse, PhoneQuestionView } from '../src/model/protocol.ts';
 import {

@@ -2,21 +2,21 @@ import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { listen } from '../../../src/package/cli/http.ts';
-import { type CliIo, ExitCode, printDiagnostics } from '../../../src/package/cli/io.ts';
-import { buildScenarioHash, DEFAULT_PORT, openInBrowser } from '../../../src/package/cli/page.ts';
+import { listen } from '#package/cli/http.ts';
+import { type CliIo, ExitCode, printDiagnostics } from '#package/cli/io.ts';
+import { buildScenarioHash, DEFAULT_PORT, openInBrowser } from '#package/cli/page.ts';
 import {
   getFileArgument,
   parseArguments,
   parsePortOption,
   type Subcommand,
   UsageError,
-} from '../../../src/package/cli/subcommand.ts';
-import { restorePlaylist } from '../../../src/scenario/library/playlist.ts';
-import { encodeListLink } from '../../../src/scenario/links/link.ts';
-import { formatSceneLink, type LinkViewOptions } from '../../../src/scenario/links/scene-link.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
+} from '#package/cli/subcommand.ts';
+import { restorePlaylist } from '#scenario/library/playlist.ts';
+import { encodeListLink } from '#scenario/links/link.ts';
+import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { ClassRegistry } from './command/class-registry.ts';
 import { createLocalhostListener, createPublicListener } from './command/server.ts';
 

@@ -7,12 +7,12 @@ import {
   type ToolSlotProps,
   useAppState,
   useToolTexts,
-} from '../../../src/page/api/state.ts';
-import { Button, lazyComponent, RouteCard } from '../../../src/page/api/ui.ts';
+} from '#page/api/state.ts';
+import { Button, lazyComponent, RouteCard } from '#page/api/ui.ts';
 import { beginClass, classToolHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
 import { getClassLabels } from './texts/labels.ts';
 
-declare module '../../../src/page/api/state.ts' {
+declare module '#page/api/state.ts' {
   interface DialogParams {
     class: object;
     cards: object;

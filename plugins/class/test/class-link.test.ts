@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { parseLink } from '../../../src/scenario/links/link.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
+import { parseLink } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { buildClassHash } from '../src/command.ts';
 
 it('opens the class dialog over the playlist of a link', async () => {

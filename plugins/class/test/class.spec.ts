@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Browser, firefox, type Page } from '@playwright/test';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { speaker as speakerTexts } from '../../../src/features/lecture/texts/en/speaker.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { speaker as speakerTexts } from '#features/lecture/texts/en/speaker.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { fillTemplate } from '#texts/text.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { MAKES_PICTURES } from '../../../test/browser/doc-picture.ts';
 import { test as base, expect } from '../../../test/browser/fixture.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { scheduledActionToJson } from '../../../src/scenario/json/action-json.ts';
-import { encodeRunLink, parseLink } from '../../../src/scenario/links/link.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { encodeRunLink, parseLink } from '#scenario/links/link.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { sampleSize } from '../../../test/level.ts';
 import {
   applyGroupAnswers,

@@ -1,11 +1,11 @@
 import { act, render } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { Headline } from '../../../src/page/headline/headline.tsx';
-import { openSceneByRef } from '../../../src/page/scene/playlist.ts';
-import { findOriginalSceneBranch } from '../../../src/page/store/current-run.ts';
-import { appStore, currentTimeline, seekToCursor } from '../../../src/page/store/store.ts';
-import { loadMessages } from '../../../src/texts/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { Headline } from '#page/headline/headline.tsx';
+import { openSceneByRef } from '#page/scene/playlist.ts';
+import { findOriginalSceneBranch } from '#page/store/current-run.ts';
+import { appStore, currentTimeline, seekToCursor } from '#page/store/store.ts';
+import { loadMessages } from '#texts/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { getRoundPosition, NO_OPTION, YES_OPTION } from '../src/model/decisions.ts';
 import type { AnswerCounts } from '../src/model/protocol.ts';
 import { classroomStore, INITIAL_CLASSROOM_STATE } from '../src/state/class-store.ts';

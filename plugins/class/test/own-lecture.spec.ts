@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
-import { figures } from '../../../src/features/export/texts/en/figures.ts';
-import { playlistCards } from '../../../src/features/learn/texts/en/playlist-cards.ts';
-import { messages as lectureTexts } from '../../../src/features/lecture/texts/en/index.ts';
-import { labels as lectureLabels } from '../../../src/features/lecture/texts/en/labels.ts';
+import { figures } from '#features/export/texts/en/figures.ts';
+import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
+import { messages as lectureTexts } from '#features/lecture/texts/en/index.ts';
+import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { pressUntil } from '../../../test/browser/idle.ts';
 import { getPageScenario, getStateHash } from '../../../test/browser/raftlight.ts';

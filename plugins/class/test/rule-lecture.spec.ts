@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { speaker as speakerTexts } from '../../../src/features/lecture/texts/en/speaker.ts';
-import { messages } from '../../../src/features/rules/texts/en/index.ts';
-import { labels } from '../../../src/features/rules/texts/en/labels.ts';
+import { speaker as speakerTexts } from '#features/lecture/texts/en/speaker.ts';
+import { messages } from '#features/rules/texts/en/index.ts';
+import { labels } from '#features/rules/texts/en/labels.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { getCursorPosition } from '../../../test/browser/raftlight.ts';
 import { patternOf } from '../../../test/message-patterns.ts';

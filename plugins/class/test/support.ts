@@ -1,8 +1,8 @@
-import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
-import { loadSceneScenario } from '../../../src/scenario/library/scene.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { applyGroupAnswers, findNextDecisionRound, type ServerDecision } from '../src/model/decisions.ts';
 import type { ClassScreen, PhoneQuestionView } from '../src/model/protocol.ts';
 

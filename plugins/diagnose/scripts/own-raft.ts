@@ -1,5 +1,5 @@
-import { BROKEN_RULE_GROUPS, BROKEN_RULE_NAMES, getBrokenRule } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
+import { BROKEN_RULE_GROUPS, BROKEN_RULE_NAMES, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { checkTraceLines } from '../test/own-raft/trace-writer.ts';
 import { createRandomTrace, runBrokenRuleTraceTrial } from '../test/own-raft/trials.ts';
 

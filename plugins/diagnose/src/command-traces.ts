@@ -1,7 +1,7 @@
-import { joinLines } from '../../../src/base/escape-controls.ts';
-import { runToCompletionAsync } from '../../../src/base/work.ts';
-import { type CliIo, ExitCode, printDiagnostics } from '../../../src/package/cli/io.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { joinLines } from '#base/escape-controls.ts';
+import { runToCompletionAsync } from '#base/work.ts';
+import { type CliIo, ExitCode, printDiagnostics } from '#package/cli/io.ts';
+import { fillTemplate } from '#texts/text.ts';
 import {
   describeEnding,
   describeHarm,

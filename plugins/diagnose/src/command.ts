@@ -1,9 +1,9 @@
-import { fail, ok, type Result } from '../../../src/base/result.ts';
-import { type CliIo, ExitCode, printDiagnostics } from '../../../src/package/cli/io.ts';
-import { describeReadError, formatScenarioProblems } from '../../../src/package/cli/source.ts';
-import { parseArguments, type Subcommand, UsageError } from '../../../src/package/cli/subcommand.ts';
-import { parseLenientJsonFile } from '../../../src/scenario/json/json-text.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { type CliIo, ExitCode, printDiagnostics } from '#package/cli/io.ts';
+import { describeReadError, formatScenarioProblems } from '#package/cli/source.ts';
+import { parseArguments, type Subcommand, UsageError } from '#package/cli/subcommand.ts';
+import { parseLenientJsonFile } from '#scenario/json/json-text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { checkFilesIfTraces } from './command-traces.ts';
 import { parseLogFormatWithMessages } from './describe/custom-format.ts';
 import { formatIsoTimestamp, outagesToJson } from './describe/outages.ts';

@@ -1,14 +1,7 @@
-import {
-  appStore,
-  closeDialog,
-  createRouteCommand,
-  openRoute,
-  type ToolPlugin,
-  useAppState,
-} from '../../../src/page/api/state.ts';
-import { lazyComponent, lazyModule } from '../../../src/page/api/ui.ts';
+import { appStore, closeDialog, createRouteCommand, openRoute, type ToolPlugin, useAppState } from '#page/api/state.ts';
+import { lazyComponent, lazyModule } from '#page/api/ui.ts';
 
-declare module '../../../src/page/api/state.ts' {
+declare module '#page/api/state.ts' {
   interface ScenarioOriginParams {
     trace: { readonly openedMs: number };
   }

@@ -1,4 +1,4 @@
-import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
 import type { SampleLogFile } from './samples.ts';
 
 /** Returns a random integer from `low` to `high`, inclusive. */

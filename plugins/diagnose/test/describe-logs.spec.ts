@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { waitUntilIdle } from '../../../test/browser/idle.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { sampleCases, sampleSeeds } from '../../../test/level.ts';
 import { anyOf, consecutive, patternOf, startingWith } from '../../../test/message-patterns.ts';
 import { localizeLogReport } from '../src/describe/report.ts';

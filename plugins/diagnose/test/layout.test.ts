@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createSpaceTimeFrame, getLaneSegments } from '../../../src/picture/space-time/layout.ts';
-import type { LaneChange } from '../../../src/timeline/changes.ts';
+import { createSpaceTimeFrame, getLaneSegments } from '#picture/space-time/layout.ts';
+import type { LaneChange } from '#timeline/changes.ts';
 import {
   buildTimeRangeBarsPath,
   computeWallClockTicks,

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { TOOL_CLI_COMMANDS } from '../../../src/features/commands.ts';
-import { runCommandLine } from '../../../src/package/cli/command.ts';
-import type { CliIo } from '../../../src/package/cli/io.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { TOOL_CLI_COMMANDS } from '#features/commands.ts';
+import { runCommandLine } from '#package/cli/command.ts';
+import type { CliIo } from '#package/cli/io.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { consecutive, inOrder, patternOf } from '../../../test/message-patterns.ts';
 import { localizeLogReport } from '../src/describe/report.ts';
 import { analyzeSampleLogs, encodeUtf8, loadSampleLogs, SAMPLE_CLUSTERS } from './samples.ts';

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { saveDocScreenshot } from '../../../test/browser/doc-picture.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';

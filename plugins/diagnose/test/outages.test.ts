@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { consecutive, inOrder, patternOf } from '../../../test/message-patterns.ts';
 import { outagesToJson } from '../src/describe/outages.ts';
 import {

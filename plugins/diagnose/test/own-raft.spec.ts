@@ -1,4 +1,4 @@
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { runPaletteCommand } from '../../../test/browser/palette.ts';

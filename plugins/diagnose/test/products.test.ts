@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { anyOf, consecutive, inOrder, patternOf } from '../../../test/message-patterns.ts';
 import { listOutages } from '../src/model/conclusions/report.ts';
 import { buildClusterDiagramData, getLaneStatesAt } from '../src/state/lanes.ts';

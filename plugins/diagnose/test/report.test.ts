@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { anyOf, consecutive, patternOf, startingWith } from '../../../test/message-patterns.ts';
 import {
   analyzeSampleLogs,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { traceEventToJson } from '../../../src/scenario/json/trace-json.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { traceEventToJson } from '#scenario/json/trace-json.ts';
 import { withBrokenRules } from '../../../test/engine/safety/spec.ts';
 import { sampleSize } from '../../../test/level.ts';
 import { checkLogsForViolations } from '../src/model/safety/check-safety.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
 import { sampleSize } from '../../../test/level.ts';
 import { checkLogsForViolations } from '../src/model/safety/check-safety.ts';
 import {

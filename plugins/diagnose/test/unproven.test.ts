@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { anyOf, consecutive, patternOf } from '../../../test/message-patterns.ts';
 import { damageLogs } from './damage.ts';
 import {

@@ -1,11 +1,11 @@
-import { findClosestName } from '../../../src/base/closest-name.ts';
-import { joinLines } from '../../../src/base/escape-controls.ts';
-import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '../../../src/package/cli/io.ts';
-import { formatUnusedMembers, listUnusedMembers } from '../../../src/package/cli/source.ts';
-import { getFileArgument, parseArguments, type Subcommand, UsageError } from '../../../src/package/cli/subcommand.ts';
-import { figureToSvg } from '../../../src/picture/svg/svg.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { joinLines } from '#base/escape-controls.ts';
+import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '#package/cli/io.ts';
+import { formatUnusedMembers, listUnusedMembers } from '#package/cli/source.ts';
+import { getFileArgument, parseArguments, type Subcommand, UsageError } from '#package/cli/subcommand.ts';
+import { figureToSvg } from '#picture/svg/svg.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { describeExperimentError, describePreVoteComparison, describeTimeoutAdvice } from './describe.ts';
 import {
   type Experiment,

@@ -1,8 +1,8 @@
-import { clamp } from '../../../src/base/clamp.ts';
-import type { Point, Size } from '../../../src/picture/layout/point.ts';
-import { estimateMaxTextWidth } from '../../../src/picture/layout/text-metrics.ts';
-import type { ColourToken, Figure, FigureMark, ShapeStyle, TextMark } from '../../../src/picture/marks/mark.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { clamp } from '#base/clamp.ts';
+import type { Point, Size } from '#picture/layout/point.ts';
+import { estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';
+import type { ColourToken, Figure, FigureMark, ShapeStyle, TextMark } from '#picture/marks/mark.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { createAxisWithTicksAt, createCategoryAxis, createNumericAxis, type PlotAxis } from './axes.ts';
 import { formatCurveLabel, formatLegendCaption, formatLongDuration, getSettingLabel } from './describe.ts';
 import type { Experiment } from './model/experiment.ts';

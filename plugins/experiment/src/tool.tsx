@@ -1,5 +1,5 @@
-import { createRouteCommand, openRoute, type ToolPlugin } from '../../../src/page/api/state.ts';
-import { lazyComponent } from '../../../src/page/api/ui.ts';
+import { createRouteCommand, openRoute, type ToolPlugin } from '#page/api/state.ts';
+import { lazyComponent } from '#page/api/ui.ts';
 
 const ExperimentPage = lazyComponent(() => import('./view/experiment-page.tsx'));
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { consecutive, inOrder, patternOf, startingWith } from '../../../test/message-patterns.ts';
 import { runCliInMemory } from '../../../test/package/cli/memory-io.ts';
 import { en } from './texts.ts';

@@ -1,8 +1,8 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { appStore } from '../../../src/page/store/store.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { appStore } from '#page/store/store.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { patternOf } from '../../../test/message-patterns.ts';
 import { openDefaultRun, renderRoute, replaceFieldText } from '../../../test/page/page.tsx';
 import { en } from './texts.ts';

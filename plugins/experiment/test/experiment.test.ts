@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { atLevel } from '../../../test/level.ts';
 import { advanceUntilNewLeader } from '../src/model/elections.ts';
 import {

@@ -1,10 +1,10 @@
-import { RandomPurpose, randomBits } from '../../../src/base/random.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
-import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { runActionStep } from '../../../src/engine/simulation/actions.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
+import { RandomPurpose, randomBits } from '#base/random.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { runActionStep } from '#engine/simulation/actions.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 import type { ElectionTimeoutCost } from '../src/model/timeout-advice.ts';
 
 /** Statistics from a long simulation with periodic leader crashes. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { parseLink } from '../../../src/scenario/links/link.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { parseLink } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { listSettingCombinations } from '../src/model/experiment.ts';
 import { EXPERIMENT_SETTING_NAMES, NETWORK_PRESETS } from '../src/model/settings.ts';
 import {

@@ -1,4 +1,4 @@
-import { en as page } from '../../../src/texts/en/index.ts';
+import { en as page } from '#texts/en/index.ts';
 import { messages } from '../src/texts/en/index.ts';
 
 /** The texts of the page and the tool. Imported by path, because Playwright has no `import.meta.glob`. */

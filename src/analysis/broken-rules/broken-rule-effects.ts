@@ -1,10 +1,10 @@
-import { type LazyJson, LazyList, type LazyRecord } from '../../base/canonical.ts';
-import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
-import { advanceWorld, createEngine } from '../../engine/cluster/cluster.ts';
-import { encodeWorldLazily } from '../../engine/cluster/encode.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import { traceEventToJson } from '../../scenario/json/trace-json.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { type LazyJson, LazyList, type LazyRecord } from '#base/canonical.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { advanceWorld, createEngine } from '#engine/cluster/cluster.ts';
+import { encodeWorldLazily } from '#engine/cluster/encode.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { traceEventToJson } from '#scenario/json/trace-json.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { listRevealedBrokenRules } from './deviations.ts';
 
 /**

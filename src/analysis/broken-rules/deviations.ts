@@ -1,9 +1,9 @@
-import { type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import { getServerRaftConfig } from '../../engine/cluster/cluster.ts';
-import { type ClusterSpec, isEditOrder, type TraceEvent, type World } from '../../engine/cluster/types.ts';
-import type { InvariantName } from '../../engine/safety/invariants.ts';
-import { listOverruledSteps } from '../../timeline/editing/edit.ts';
-import type { AppliedAction, Timeline } from '../../timeline/timeline.ts';
+import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { getServerRaftConfig } from '#engine/cluster/cluster.ts';
+import { type ClusterSpec, isEditOrder, type TraceEvent, type World } from '#engine/cluster/types.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { listOverruledSteps } from '#timeline/editing/edit.ts';
+import type { AppliedAction, Timeline } from '#timeline/timeline.ts';
 
 /** Why Raft's usual conclusions from a decision may not hold in this run. */
 export interface RaftGuaranteeCaveats {

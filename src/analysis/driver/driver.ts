@@ -1,8 +1,8 @@
-import { groupBy } from '../../base/arrays.ts';
-import { assert, at } from '../../base/assert.ts';
-import type { Work } from '../../base/work.ts';
-import type { ClusterEngine } from '../../engine/cluster/cluster.ts';
-import { getRaftState, listRaftStates, listServerHosts } from '../../engine/cluster/hosts.ts';
+import { groupBy } from '#base/arrays.ts';
+import { assert, at } from '#base/assert.ts';
+import type { Work } from '#base/work.ts';
+import type { ClusterEngine } from '#engine/cluster/cluster.ts';
+import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -12,17 +12,17 @@ import {
   isEditOrder,
   type TraceEvent,
   type World,
-} from '../../engine/cluster/types.ts';
-import { isSameMessage } from '../../engine/simulation/choice.ts';
-import { type Address, isClient } from '../../engine/simulation/types.ts';
-import { toMessageRef } from '../../engine/simulation/world.ts';
-import type { Configuration, ServerId } from '../../raft/configuration.ts';
-import type { Log } from '../../raft/log.ts';
-import { findVoteObjection } from '../../raft/rules/votes.ts';
-import { type Leader, peersOf, type Server } from '../../raft/server.ts';
-import { LIMITS } from '../../scenario/schema/schema.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
-import { CommitHistory, type CommitPoint } from '../../timeline/commitments.ts';
+} from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import type { Configuration, ServerId } from '#raft/configuration.ts';
+import type { Log } from '#raft/log.ts';
+import { findVoteObjection } from '#raft/rules/votes.ts';
+import { type Leader, peersOf, type Server } from '#raft/server.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
+import { CommitHistory, type CommitPoint } from '#timeline/commitments.ts';
 import { hasEntry, type LogMoment } from '../logs/entry-copies.ts';
 import type { LogSurvey } from '../logs/entry-verdict.ts';
 import { serverRunningCondition } from '../preconditions/condition.ts';

@@ -1,5 +1,5 @@
-import { at } from '../../base/assert.ts';
-import { isQuorum, type ServerId, votersOf } from '../../raft/configuration.ts';
+import { at } from '#base/assert.ts';
+import { isQuorum, type ServerId, votersOf } from '#raft/configuration.ts';
 import { type EntryId, isStoredIn } from '../logs/entry-copies.ts';
 import type { LogSurvey } from '../logs/entry-verdict.ts';
 import { type FutureLeader, type LogMove, type LogState, listWillingVoters } from '../logs/future-leaders.ts';

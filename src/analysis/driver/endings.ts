@@ -1,6 +1,6 @@
-import type { Work } from '../../base/work.ts';
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import type { Server } from '../../raft/server.ts';
+import type { Work } from '#base/work.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import type { Server } from '#raft/server.ts';
 import { type EntryId, isStoredIn } from '../logs/entry-copies.ts';
 import { isInPrefix, type LogSurvey } from '../logs/entry-verdict.ts';
 import { countSharedEntries } from '../logs/log-prefix.ts';

@@ -1,7 +1,7 @@
-import type { Work } from '../../base/work.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import { getActionPlan, listTakenActionsUnexpanded } from '../../engine/simulation/plan.ts';
+import type { Work } from '#base/work.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import {
   type EntryCopies,
   type EntryId,

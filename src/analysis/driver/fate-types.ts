@@ -1,5 +1,5 @@
-import type { TaggedUnion } from '../../base/variants.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { EntryCopies } from '../logs/entry-copies.ts';
 import type { EntryVerdict, MembershipAssumption } from '../logs/entry-verdict.ts';
 import type { ElectionOutlook } from '../logs/winners.ts';

@@ -1,12 +1,12 @@
-import type { Work } from '../../base/work.ts';
-import { createEngine } from '../../engine/cluster/cluster.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import { type ClusterRun, ELECTION_TIMER } from '../../engine/cluster/types.ts';
-import { runActionNow } from '../../engine/simulation/actions.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import { toMessageRef } from '../../engine/simulation/world.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Server } from '../../raft/server.ts';
+import type { Work } from '#base/work.ts';
+import { createEngine } from '#engine/cluster/cluster.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { type ClusterRun, ELECTION_TIMER } from '#engine/cluster/types.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
 import type { ScriptDriver } from './driver.ts';
 
 /**

@@ -1,9 +1,9 @@
-import type { TaggedUnion } from '../../base/variants.ts';
-import type { ServerEdit } from '../../engine/cluster/edit.ts';
-import type { Command, Operation } from '../../raft/command.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Role } from '../../raft/server.ts';
-import type { Query } from '../../scenario/conditions/compile.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import type { ServerEdit } from '#engine/cluster/edit.ts';
+import type { Command, Operation } from '#raft/command.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Role } from '#raft/server.ts';
+import type { Query } from '#scenario/conditions/compile.ts';
 import type { MessageFate } from './message-fates.ts';
 
 /**

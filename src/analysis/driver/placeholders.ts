@@ -1,5 +1,5 @@
-import { LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
-import { membersOf, type ServerId, votersOf } from '../../raft/configuration.ts';
+import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
+import { membersOf, type ServerId, votersOf } from '#raft/configuration.ts';
 import type { ScriptDriver } from './driver.ts';
 import { InstructionError } from './instruction-error.ts';
 import { EVERYONE_ELSE, type Instruction } from './instructions.ts';

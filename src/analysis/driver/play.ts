@@ -1,5 +1,5 @@
-import type { Work } from '../../base/work.ts';
-import type { ClusterPlacedAction, World } from '../../engine/cluster/types.ts';
+import type { Work } from '#base/work.ts';
+import type { ClusterPlacedAction, World } from '#engine/cluster/types.ts';
 import type { ScriptDriver } from './driver.ts';
 import { InstructionError } from './instruction-error.ts';
 import type { Clause, EntryReference, Instruction } from './instructions.ts';

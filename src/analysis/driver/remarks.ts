@@ -1,6 +1,6 @@
-import type { TraceEvent } from '../../engine/cluster/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { QueryScalar } from '../../scenario/conditions/values.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { QueryScalar } from '#scenario/conditions/values.ts';
 import type { EntryCopies } from '../logs/entry-copies.ts';
 import type { WhyNotCondition } from '../preconditions/condition.ts';
 import type { Tally } from '../tallies/tally.ts';

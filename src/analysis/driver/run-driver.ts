@@ -1,10 +1,10 @@
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import type { ClusterAction, ClusterEnvelope, ClusterHost, ClusterRun } from '../../engine/cluster/types.ts';
-import { runActionNow } from '../../engine/simulation/actions.ts';
-import { CLIENT_ADDRESS_BASE } from '../../engine/simulation/types.ts';
-import { toMessageRef } from '../../engine/simulation/world.ts';
-import type { Operation, ReadMode } from '../../raft/command.ts';
-import type { Server } from '../../raft/server.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterAction, ClusterEnvelope, ClusterHost, ClusterRun } from '#engine/cluster/types.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import type { Operation, ReadMode } from '#raft/command.ts';
+import type { Server } from '#raft/server.ts';
 
 /** The address of the client that sends the commands in scripted runs. */
 export const SCRIPTED_CLIENT_ADDRESS = CLIENT_ADDRESS_BASE + 1;

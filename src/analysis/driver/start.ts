@@ -1,8 +1,8 @@
-import { createEngine } from '../../engine/cluster/cluster.ts';
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import { formatAddress } from '../../engine/cluster/names.ts';
-import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
-import { CommitHistory } from '../../timeline/commitments.ts';
+import { createEngine } from '#engine/cluster/cluster.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import { CommitHistory } from '#timeline/commitments.ts';
 import { ScriptDriver } from './driver.ts';
 import { KnownEntries } from './entries.ts';
 

@@ -1,6 +1,6 @@
-import type { Work } from '../../base/work.ts';
-import type { ClusterSpec } from '../../engine/cluster/types.ts';
-import { LIMITS } from '../../scenario/schema/schema.ts';
+import type { Work } from '#base/work.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
 import type { LogMoment } from '../logs/entry-copies.ts';
 import { type LogSurvey, surveyLogs, surveyStartingLogs } from '../logs/entry-verdict.ts';
 import { FutureLeaderFinder } from '../logs/future-leaders.ts';

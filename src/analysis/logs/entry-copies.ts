@@ -1,10 +1,10 @@
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import { type Entry, Log } from '../../raft/log.ts';
-import type { Server } from '../../raft/server.ts';
-import type { CommitPoint } from '../../timeline/commitments.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { type Entry, Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import type { CommitPoint } from '#timeline/commitments.ts';
 
 /** Who has an entry. A snapshot holds the entries that it covers. */
 

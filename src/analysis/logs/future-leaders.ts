@@ -1,7 +1,7 @@
-import { at } from '../../base/assert.ts';
-import { runToCompletion, type Work } from '../../base/work.ts';
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import { NO_OP } from '../../raft/command.ts';
+import { at } from '#base/assert.ts';
+import { runToCompletion, type Work } from '#base/work.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { NO_OP } from '#raft/command.ts';
 import {
   configurationOfVoters,
   isQuorum,
@@ -9,10 +9,10 @@ import {
   membersOf,
   type ServerId,
   sameConfiguration,
-} from '../../raft/configuration.ts';
-import { Log } from '../../raft/log.ts';
-import { isAtLeastAsUpToDate } from '../../raft/rules/votes.ts';
-import type { ClusterView } from '../../timeline/cluster-view.ts';
+} from '#raft/configuration.ts';
+import { Log } from '#raft/log.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
+import type { ClusterView } from '#timeline/cluster-view.ts';
 import { countSharedByPrefixes, type LogPrefix, PrefixTable } from './log-prefix.ts';
 import { listSenders, listUnwrittenLogs, type Sender, type UnwrittenLog } from './pending-changes.ts';
 

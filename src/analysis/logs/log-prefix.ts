@@ -1,8 +1,8 @@
-import { lowerBound } from '../../base/arrays.ts';
-import type { Configuration } from '../../raft/configuration.ts';
-import { type Log, latestConfiguration } from '../../raft/log.ts';
-import type { LogEnd } from '../../raft/rules/votes.ts';
-import type { Durable } from '../../raft/server.ts';
+import { lowerBound } from '#base/arrays.ts';
+import type { Configuration } from '#raft/configuration.ts';
+import { type Log, latestConfiguration } from '#raft/log.ts';
+import type { LogEnd } from '#raft/rules/votes.ts';
+import type { Durable } from '#raft/server.ts';
 
 export type LogSource = Pick<Durable, 'log' | 'configuration' | 'configurationIndex' | 'baseConfiguration'>;
 

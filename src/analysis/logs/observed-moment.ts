@@ -1,7 +1,7 @@
-import { groupBy } from '../../base/arrays.ts';
-import type { Violation } from '../../engine/safety/invariants.ts';
-import { isGuaranteeViolation } from '../../timeline/guarantees.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { groupBy } from '#base/arrays.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { isGuaranteeViolation } from '#timeline/guarantees.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { LogMoment } from './entry-copies.ts';
 
 /** A moment with what only the steps before it can tell. */

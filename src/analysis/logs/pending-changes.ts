@@ -1,10 +1,10 @@
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { NO_OP } from '../../raft/command.ts';
-import { isQuorum, type ServerId } from '../../raft/configuration.ts';
-import { latestConfiguration } from '../../raft/log.ts';
-import { type Durable, followersOf, type Server } from '../../raft/server.ts';
-import type { ClusterView } from '../../timeline/cluster-view.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { NO_OP } from '#raft/command.ts';
+import { isQuorum, type ServerId } from '#raft/configuration.ts';
+import { latestConfiguration } from '#raft/log.ts';
+import { type Durable, followersOf, type Server } from '#raft/server.ts';
+import type { ClusterView } from '#timeline/cluster-view.ts';
 import type { LogPrefix, PrefixTable } from './log-prefix.ts';
 
 /** What can still change the logs of a live moment without a new election. */

@@ -1,13 +1,13 @@
-import { isVoter, type ServerId } from '../../raft/configuration.ts';
-import { nonVoterElectionValues } from '../../raft/extensions/latest-configuration.ts';
-import type { Decision } from '../../raft/rules.ts';
-import { cloneServer, extractDurableState, type Server } from '../../raft/server.ts';
+import { isVoter, type ServerId } from '#raft/configuration.ts';
+import { nonVoterElectionValues } from '#raft/extensions/latest-configuration.ts';
+import type { Decision } from '#raft/rules.ts';
+import { cloneServer, extractDurableState, type Server } from '#raft/server.ts';
 import {
   type ClusterView,
   dryRunRaftStep,
   simulateBecomingCandidate,
   withWritesCompleted,
-} from '../../timeline/cluster-view.ts';
+} from '#timeline/cluster-view.ts';
 import { type Tally, tallyVotes } from '../tallies/tally.ts';
 
 /** Who can win the next election, and with whose votes. It asks the rules in use. */

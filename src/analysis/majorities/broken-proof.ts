@@ -1,7 +1,7 @@
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import type { Violation } from '../../engine/safety/invariants.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import { isAtLeastAsUpToDate } from '../../raft/rules/votes.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import { hasEntry } from '../logs/entry-copies.ts';
 import { type CommitTally, findCommitTally } from '../tallies/commit-tally.ts';
 import { isMajority, listCounted } from '../tallies/tally.ts';

@@ -1,8 +1,8 @@
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Server } from '../../raft/server.ts';
-import { isLeader } from '../../timeline/cluster-view.ts';
-import type { Ballot, ElectionResult } from '../../timeline/history/election-history.ts';
-import { isWithinScript } from '../../timeline/source-map.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import { isLeader } from '#timeline/cluster-view.ts';
+import type { Ballot, ElectionResult } from '#timeline/history/election-history.ts';
+import { isWithinScript } from '#timeline/source-map.ts';
 import { getElectionOutlook } from '../logs/winners.ts';
 import { getPoll, listCounted, type Poll, tallyVotes } from '../tallies/tally.ts';
 import type { ShownTally, TallyMoment } from './types.ts';

@@ -1,9 +1,9 @@
-import { lowerBound } from '../../base/arrays.ts';
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import { highestTerm } from '../../engine/cluster/leader.ts';
-import type { Log } from '../../raft/log.ts';
-import type { Server } from '../../raft/server.ts';
-import type { CommitPoint } from '../../timeline/commitments.ts';
+import { lowerBound } from '#base/arrays.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { highestTerm } from '#engine/cluster/leader.ts';
+import type { Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import type { CommitPoint } from '#timeline/commitments.ts';
 import { hasEntry } from '../logs/entry-copies.ts';
 import { type CommitTally, findCommitTally, listDiskHolders, tallyCommit } from '../tallies/commit-tally.ts';
 import { isMajority, listCounted, tallyCopies } from '../tallies/tally.ts';

@@ -1,10 +1,10 @@
-import { getRaftState, listRaftStates } from '../../engine/cluster/hosts.ts';
-import { parseAddressOrThrow } from '../../engine/cluster/names.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Leader } from '../../raft/server.ts';
-import type { FocusJson } from '../../scenario/types.ts';
-import { ClusterView, isLeader } from '../../timeline/cluster-view.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import { parseAddressOrThrow } from '#engine/cluster/names.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Leader } from '#raft/server.ts';
+import type { FocusJson } from '#scenario/types.ts';
+import { ClusterView, isLeader } from '#timeline/cluster-view.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { findCommitTally, tallyCommit } from '../tallies/commit-tally.ts';
 import { listRoundResponders, type Tally, tallyConfirmations, tallyCopies } from '../tallies/tally.ts';
 import { explainViolation, restsOnOverlap } from './broken-proof.ts';

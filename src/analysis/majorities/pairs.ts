@@ -1,5 +1,5 @@
-import { at } from '../../base/assert.ts';
-import { type ServerId, union } from '../../raft/configuration.ts';
+import { at } from '#base/assert.ts';
+import { type ServerId, union } from '#raft/configuration.ts';
 import { hasEntry } from '../logs/entry-copies.ts';
 import { isMajority, listCounted, listVoters } from '../tallies/tally.ts';
 import { type Election, listSupporters } from './elections.ts';

@@ -1,8 +1,8 @@
-import type { TaggedUnion } from '../../base/variants.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Entry } from '../../raft/log.ts';
-import type { ClusterView } from '../../timeline/cluster-view.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Entry } from '#raft/log.ts';
+import type { ClusterView } from '#timeline/cluster-view.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { Tally } from '../tallies/tally.ts';
 
 export interface TallyMoment {

@@ -1,7 +1,7 @@
-import type { ClusterStep, World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import type { ClusterStep, World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /**
  * A client's request that a leader has applied and answered. No state shows this afterwards, because a log entry does

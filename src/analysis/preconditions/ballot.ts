@@ -1,19 +1,14 @@
-import { ELECTION_TIMER, HEARTBEAT_TIMER, type WireMessage } from '../../engine/cluster/types.ts';
-import { localToVirtualTime } from '../../engine/simulation/clock.ts';
-import { isVoter, type ServerId, votersOf } from '../../raft/configuration.ts';
-import type { Message, PreVoteRequest, RequestVoteRequest } from '../../raft/messages.ts';
-import { logIsUpToDate, type VoteValues, voteIsFree } from '../../raft/rules/basic.ts';
-import type { RuleName } from '../../raft/rules/catalog.ts';
-import { leaderIsSilent } from '../../raft/rules/extensions.ts';
-import { findVoteObjection } from '../../raft/rules/votes.ts';
-import type { Decision } from '../../raft/rules.ts';
-import type { Candidate, PreCandidate, Server } from '../../raft/server.ts';
-import {
-  type ClusterView,
-  dryRunRaftStep,
-  findDecisionByRule,
-  getServerAsIfRunning,
-} from '../../timeline/cluster-view.ts';
+import { ELECTION_TIMER, HEARTBEAT_TIMER, type WireMessage } from '#engine/cluster/types.ts';
+import { localToVirtualTime } from '#engine/simulation/clock.ts';
+import { isVoter, type ServerId, votersOf } from '#raft/configuration.ts';
+import type { Message, PreVoteRequest, RequestVoteRequest } from '#raft/messages.ts';
+import { logIsUpToDate, type VoteValues, voteIsFree } from '#raft/rules/basic.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import { leaderIsSilent } from '#raft/rules/extensions.ts';
+import { findVoteObjection } from '#raft/rules/votes.ts';
+import type { Decision } from '#raft/rules.ts';
+import type { Candidate, PreCandidate, Server } from '#raft/server.ts';
+import { type ClusterView, dryRunRaftStep, findDecisionByRule, getServerAsIfRunning } from '#timeline/cluster-view.ts';
 import { decidePoll, getPoll, tallyVotes } from '../tallies/tally.ts';
 import {
   bidirectionalLinkConditions,

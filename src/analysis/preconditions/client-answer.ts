@@ -1,19 +1,19 @@
-import { buildClientRequest } from '../../engine/cluster/client.ts';
-import { retryAfterDeadline } from '../../engine/cluster/client-call.ts';
-import { requestToCommand } from '../../engine/cluster/client-requests.ts';
+import { buildClientRequest } from '#engine/cluster/client.ts';
+import { retryAfterDeadline } from '#engine/cluster/client-call.ts';
+import { requestToCommand } from '#engine/cluster/client-requests.ts';
 import {
   type ClientMember,
   type ClientRequest,
   HEARTBEAT_TIMER,
   type PendingOperation,
   type WireMessage,
-} from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import type { DirectRead } from '../../raft/command.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import { decide } from '../../raft/rules.ts';
-import type { Leader } from '../../raft/server.ts';
-import { type ClusterView, dryRunRaftStep, findFinishedOperation, isLeader } from '../../timeline/cluster-view.ts';
+} from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { DirectRead } from '#raft/command.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { decide } from '#raft/rules.ts';
+import type { Leader } from '#raft/server.ts';
+import { type ClusterView, dryRunRaftStep, findFinishedOperation, isLeader } from '#timeline/cluster-view.ts';
 import type { AppliedRequest } from './applied-request.ts';
 import {
   bidirectionalLinkConditions,

@@ -1,6 +1,6 @@
-import { ELECTION_TIMER } from '../../engine/cluster/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import { type Candidate, cloneServer, type Leader, type Server } from '../../raft/server.ts';
+import { ELECTION_TIMER } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { type Candidate, cloneServer, type Leader, type Server } from '#raft/server.ts';
 import {
   type ClusterView,
   dryRunRaftStep,
@@ -8,7 +8,7 @@ import {
   isLeader,
   simulateBecomingCandidate,
   withWritesCompleted,
-} from '../../timeline/cluster-view.ts';
+} from '#timeline/cluster-view.ts';
 import { decideMayStartElection } from '../logs/winners.ts';
 import { analyzeVoteMajority, ownVotePersistedConditions, type VoteMajorityAnalysis } from './ballot.ts';
 import {

@@ -1,7 +1,7 @@
-import { findCurrentLeader, highestTerm } from '../../engine/cluster/leader.ts';
-import { isQuorum, votersOf } from '../../raft/configuration.ts';
-import type { Leader, Server } from '../../raft/server.ts';
-import { type ClusterView, dryRunRaftStep, findDecisionByRule } from '../../timeline/cluster-view.ts';
+import { findCurrentLeader, highestTerm } from '#engine/cluster/leader.ts';
+import { isQuorum, votersOf } from '#raft/configuration.ts';
+import type { Leader, Server } from '#raft/server.ts';
+import { type ClusterView, dryRunRaftStep, findDecisionByRule } from '#timeline/cluster-view.ts';
 import { createCondition, filterUnmetConditions, serverRunningCondition, type WhyNotCondition } from './condition.ts';
 import { type ElectionProspect, rankElectionProspects } from './election.ts';
 

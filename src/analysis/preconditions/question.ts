@@ -1,5 +1,5 @@
-import type { Address } from '../../engine/simulation/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
 
 /** An event that has not happened, and that the user can ask about. */
 export type WhyNotQuestion =

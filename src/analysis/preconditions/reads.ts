@@ -1,11 +1,11 @@
-import type { WireMessage } from '../../engine/cluster/types.ts';
-import type { DirectRead } from '../../raft/command.ts';
-import { type ServerId, votersOf } from '../../raft/configuration.ts';
-import { hasCommittedInTerm } from '../../raft/extensions/reads.ts';
-import type { WaitingRead } from '../../raft/extensions/state.ts';
-import { decide } from '../../raft/rules.ts';
-import type { Leader } from '../../raft/server.ts';
-import { type ClusterView, dryRunRaftStep, findDecisionByRule, isLeader } from '../../timeline/cluster-view.ts';
+import type { WireMessage } from '#engine/cluster/types.ts';
+import type { DirectRead } from '#raft/command.ts';
+import { type ServerId, votersOf } from '#raft/configuration.ts';
+import { hasCommittedInTerm } from '#raft/extensions/reads.ts';
+import type { WaitingRead } from '#raft/extensions/state.ts';
+import { decide } from '#raft/rules.ts';
+import type { Leader } from '#raft/server.ts';
+import { type ClusterView, dryRunRaftStep, findDecisionByRule, isLeader } from '#timeline/cluster-view.ts';
 import { tallyConfirmations } from '../tallies/tally.ts';
 import {
   bidirectionalLinkConditions,

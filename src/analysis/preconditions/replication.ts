@@ -1,16 +1,16 @@
-import { HEARTBEAT_TIMER, type WireMessage } from '../../engine/cluster/types.ts';
-import { commitValues, storedBy } from '../../raft/basic/leader.ts';
-import { isVoter, type ServerId, union, votersOf } from '../../raft/configuration.ts';
-import type { CommitValues } from '../../raft/rules/basic.ts';
-import { decide, evaluate } from '../../raft/rules.ts';
-import { isReplicationTarget, type Leader } from '../../raft/server.ts';
+import { HEARTBEAT_TIMER, type WireMessage } from '#engine/cluster/types.ts';
+import { commitValues, storedBy } from '#raft/basic/leader.ts';
+import { isVoter, type ServerId, union, votersOf } from '#raft/configuration.ts';
+import type { CommitValues } from '#raft/rules/basic.ts';
+import { decide, evaluate } from '#raft/rules.ts';
+import { isReplicationTarget, type Leader } from '#raft/server.ts';
 import {
   type ClusterView,
   type DryRunResult,
   dryRunRaftStep,
   findDecisionByRule,
   getServerAsIfRunning,
-} from '../../timeline/cluster-view.ts';
+} from '#timeline/cluster-view.ts';
 import { hasEntry } from '../logs/entry-copies.ts';
 import { listKnownHolders, tallyCopies } from '../tallies/tally.ts';
 import {

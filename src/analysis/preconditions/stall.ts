@@ -1,9 +1,9 @@
-import type { TaggedUnion } from '../../base/variants.ts';
-import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import { listServerHosts } from '../../engine/cluster/hosts.ts';
-import { findCurrentLeader } from '../../engine/cluster/leader.ts';
-import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { listServerHosts } from '#engine/cluster/hosts.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import {
   type Configuration,
   countVotersAmong,
@@ -11,12 +11,12 @@ import {
   majorityOf,
   type ServerId,
   votersOf,
-} from '../../raft/configuration.ts';
-import { isAtLeastAsUpToDate } from '../../raft/rules/votes.ts';
-import type { Server } from '../../raft/server.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
-import { isWithinScript } from '../../timeline/source-map.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+} from '#raft/configuration.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
+import type { Server } from '#raft/server.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
+import { isWithinScript } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { decideMayStartElection, wouldVoteFor } from '../logs/winners.ts';
 import type { WhyNotQuestion } from './question.ts';
 

@@ -1,7 +1,7 @@
-import type { InvariantName } from '../../engine/safety/invariants.ts';
-import { listQuestionParseErrors, parseQuestionOfStop } from '../../scenario/question.ts';
-import { getStops, type Scenario } from '../../scenario/types.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { listQuestionParseErrors, parseQuestionOfStop } from '#scenario/question.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { evaluateQuestion } from './answer.ts';
 import { locateStops } from './locate-stops.ts';
 

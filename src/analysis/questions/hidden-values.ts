@@ -1,6 +1,6 @@
-import { parseAddressOrThrow } from '../../engine/cluster/names.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import { type Address, isClient, LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
+import { parseAddressOrThrow } from '#engine/cluster/names.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { type Address, isClient, LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import type { InstructionKind } from '../driver/instructions.ts';
 import type { RunStop } from './answer.ts';
 

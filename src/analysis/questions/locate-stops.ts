@@ -1,8 +1,8 @@
-import { US_PER_SECOND } from '../../base/time.ts';
-import { triggerFromJson } from '../../scenario/json/action-json.ts';
-import type { StopJson } from '../../scenario/types.ts';
-import { type SceneStop, StopFinder } from '../../timeline/stop-finder.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import type { StopJson } from '#scenario/types.ts';
+import { type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** Where a stop lies in a run, and where its question is decided. Undefined if the run does not get there. */
 export interface StopPositions {

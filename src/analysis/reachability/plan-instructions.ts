@@ -1,4 +1,4 @@
-import type { ServerId } from '../../raft/configuration.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { PlannedInstruction } from '../driver/instructions.ts';
 import type { DrawnClusterState, TermPlan } from './reachability.ts';
 

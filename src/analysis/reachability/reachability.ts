@@ -1,6 +1,6 @@
-import type { Work } from '../../base/work.ts';
-import { majorityOf } from '../../raft/configuration.ts';
-import { isAtLeastAsUpToDate } from '../../raft/rules/votes.ts';
+import type { Work } from '#base/work.ts';
+import { majorityOf } from '#raft/configuration.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import {
   buildLogPrefixTree,
   findLastCommonEntry,

@@ -1,5 +1,5 @@
-import { at } from '../../base/assert.ts';
-import type { LogEnd } from '../../raft/rules/votes.ts';
+import { at } from '#base/assert.ts';
+import type { LogEnd } from '#raft/rules/votes.ts';
 
 /**
  * Represents several logs as a prefix tree. Raft logs are identical up to their last common entry, so they branch like

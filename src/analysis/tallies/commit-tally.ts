@@ -1,13 +1,13 @@
-import { createWeakCache } from '../../base/memoize.ts';
-import { getRaftState, listRaftStates } from '../../engine/cluster/hosts.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import { latestConfiguration } from '../../raft/log.ts';
-import { cloneServer, type Server } from '../../raft/server.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
-import type { CommitPoint } from '../../timeline/commitments.ts';
-import { listDecisionsAt } from '../../timeline/decisions.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { latestConfiguration } from '#raft/log.ts';
+import { cloneServer, type Server } from '#raft/server.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
+import type { CommitPoint } from '#timeline/commitments.ts';
+import { listDecisionsAt } from '#timeline/decisions.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { listKnownHolders, type Tally, tallyCopies } from './tally.ts';
 
 /** The count by which the entry at a commit point was committed, and all before it. */

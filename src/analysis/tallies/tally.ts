@@ -1,9 +1,9 @@
-import type { Electorate } from '../../engine/broken-rules/broken-rule.ts';
-import { BROKEN_RULE_NAMES, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import { countVotes } from '../../raft/basic/candidate.ts';
-import { majorityOf, type ServerId } from '../../raft/configuration.ts';
-import { countPreVotes } from '../../raft/extensions/pre-vote.ts';
-import type { Decision } from '../../raft/rules.ts';
+import type { Electorate } from '#engine/broken-rules/broken-rule.ts';
+import { BROKEN_RULE_NAMES, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { countVotes } from '#raft/basic/candidate.ts';
+import { majorityOf, type ServerId } from '#raft/configuration.ts';
+import { countPreVotes } from '#raft/extensions/pre-vote.ts';
+import type { Decision } from '#raft/rules.ts';
 import {
   type Candidate,
   type Leader,
@@ -11,8 +11,8 @@ import {
   MutablePreCandidate,
   type PreCandidate,
   type Server,
-} from '../../raft/server.ts';
-import type { ClusterView } from '../../timeline/cluster-view.ts';
+} from '#raft/server.ts';
+import type { ClusterView } from '#timeline/cluster-view.ts';
 
 /**
  * Counts votes, copies and confirmations as the rules in force do. Sentences and pictures take their numbers from here.

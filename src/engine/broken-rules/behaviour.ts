@@ -1,11 +1,11 @@
-import { countVotersAmong, indexHeldBy, majorityOf, type ServerId, union } from '../../raft/configuration.ts';
-import type { Effect } from '../../raft/inputs-and-effects.ts';
-import type { Note } from '../../raft/notes.ts';
-import { RAFT } from '../../raft/protocol.ts';
-import { type Decision, rules } from '../../raft/rules.ts';
-import { restoreFromDisk } from '../../raft/server.ts';
-import { step } from '../../raft/step.ts';
-import type { Protocol, Turn } from '../../raft/turn.ts';
+import { countVotersAmong, indexHeldBy, majorityOf, type ServerId, union } from '#raft/configuration.ts';
+import type { Effect } from '#raft/inputs-and-effects.ts';
+import type { Note } from '#raft/notes.ts';
+import { RAFT } from '#raft/protocol.ts';
+import { type Decision, rules } from '#raft/rules.ts';
+import { restoreFromDisk } from '#raft/server.ts';
+import { step } from '#raft/step.ts';
+import type { Protocol, Turn } from '#raft/turn.ts';
 import { toProtocolHooks } from '../custom-rules/apply-rules.ts';
 import { BROKEN_BY_CUSTOM_RULE, type CustomRules } from '../custom-rules/definitions.ts';
 import {

@@ -1,12 +1,12 @@
-import type { Configuration, ServerId } from '../../raft/configuration.ts';
-import type { Effect, Input } from '../../raft/inputs-and-effects.ts';
-import type { Message } from '../../raft/messages.ts';
-import type { RuleName } from '../../raft/rules/catalog.ts';
-import type { Decision, RuleId, RuleValues } from '../../raft/rules.ts';
-import type { restoreFromDisk, Server } from '../../raft/server.ts';
-import { needsPersist, type RaftStepOutcome } from '../../raft/step.ts';
-import type { RaftConfig } from '../../raft/switches.ts';
-import { type Protocol, Turn } from '../../raft/turn.ts';
+import type { Configuration, ServerId } from '#raft/configuration.ts';
+import type { Effect, Input } from '#raft/inputs-and-effects.ts';
+import type { Message } from '#raft/messages.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import type { Decision, RuleId, RuleValues } from '#raft/rules.ts';
+import type { restoreFromDisk, Server } from '#raft/server.ts';
+import { needsPersist, type RaftStepOutcome } from '#raft/step.ts';
+import type { RaftConfig } from '#raft/switches.ts';
+import { type Protocol, Turn } from '#raft/turn.ts';
 
 /**
  * A deliberately broken rule of Raft. The comment on each entry says what servers do instead, and what it costs if no

@@ -1,4 +1,4 @@
-import { rules } from '../../raft/rules.ts';
+import { rules } from '#raft/rules.ts';
 import { type BrokenRule, rewriteIncoming } from './broken-rule.ts';
 
 /** Responses to clients, and sessions. */

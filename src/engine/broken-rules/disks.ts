@@ -1,6 +1,6 @@
-import { sendAppendEntries } from '../../raft/basic/append-entries.ts';
-import { latestConfiguration } from '../../raft/log.ts';
-import { cloneServer } from '../../raft/server.ts';
+import { sendAppendEntries } from '#raft/basic/append-entries.ts';
+import { latestConfiguration } from '#raft/log.ts';
+import { cloneServer } from '#raft/server.ts';
 import type { BrokenRule } from './broken-rule.ts';
 
 /** Persistence. */

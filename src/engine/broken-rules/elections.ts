@@ -1,14 +1,14 @@
-import { appended } from '../../base/arrays.ts';
-import { adoptNewerTerm } from '../../raft/basic/all-servers.ts';
-import { becomeLeaderWithMajority, ownVoteDurable } from '../../raft/basic/candidate.ts';
-import { voteValues } from '../../raft/basic/request-vote.ts';
-import { majority, membersOf, type ServerId } from '../../raft/configuration.ts';
-import { remembersLeader } from '../../raft/extensions/contact.ts';
-import type { Effect } from '../../raft/inputs-and-effects.ts';
-import type { VoteValues } from '../../raft/rules/basic.ts';
-import { decide, rules } from '../../raft/rules.ts';
-import type { Server } from '../../raft/server.ts';
-import { note, replaceByCopy } from '../../raft/turn.ts';
+import { appended } from '#base/arrays.ts';
+import { adoptNewerTerm } from '#raft/basic/all-servers.ts';
+import { becomeLeaderWithMajority, ownVoteDurable } from '#raft/basic/candidate.ts';
+import { voteValues } from '#raft/basic/request-vote.ts';
+import { majority, membersOf, type ServerId } from '#raft/configuration.ts';
+import { remembersLeader } from '#raft/extensions/contact.ts';
+import type { Effect } from '#raft/inputs-and-effects.ts';
+import type { VoteValues } from '#raft/rules/basic.ts';
+import { decide, rules } from '#raft/rules.ts';
+import type { Server } from '#raft/server.ts';
+import { note, replaceByCopy } from '#raft/turn.ts';
 import {
   afterEachStep,
   type BrokenRule,

@@ -1,11 +1,11 @@
-import { commitTo } from '../../raft/basic/all-servers.ts';
-import { commitValues } from '../../raft/basic/leader.ts';
-import { configurationCommitted } from '../../raft/extensions/membership.ts';
-import type { Input } from '../../raft/inputs-and-effects.ts';
-import { entriesOf, Log } from '../../raft/log.ts';
-import { type Decision, decide, type RuleId } from '../../raft/rules.ts';
-import { needsPersist } from '../../raft/step.ts';
-import { note, type Protocol, startLeading, Turn } from '../../raft/turn.ts';
+import { commitTo } from '#raft/basic/all-servers.ts';
+import { commitValues } from '#raft/basic/leader.ts';
+import { configurationCommitted } from '#raft/extensions/membership.ts';
+import type { Input } from '#raft/inputs-and-effects.ts';
+import { entriesOf, Log } from '#raft/log.ts';
+import { type Decision, decide, type RuleId } from '#raft/rules.ts';
+import { needsPersist } from '#raft/step.ts';
+import { note, type Protocol, startLeading, Turn } from '#raft/turn.ts';
 import type { BrokenRule } from './broken-rule.ts';
 
 /** The `brokenBy` value of a decision whose outcome was forced by the `decide` action. */

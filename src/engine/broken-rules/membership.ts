@@ -1,6 +1,6 @@
-import { stepDownIfRemoved } from '../../raft/extensions/membership.ts';
-import { latestConfiguration } from '../../raft/log.ts';
-import { rules } from '../../raft/rules.ts';
+import { stepDownIfRemoved } from '#raft/extensions/membership.ts';
+import { latestConfiguration } from '#raft/log.ts';
+import { rules } from '#raft/rules.ts';
 import type { BrokenRule, Electorate } from './broken-rule.ts';
 
 const NO_EXTRA_VOTERS: Electorate['others'] = [];

@@ -1,9 +1,9 @@
-import { commitAsFollower } from '../../raft/basic/append-entries.ts';
-import { replaceLog } from '../../raft/extensions/latest-configuration.ts';
-import { flowOf } from '../../raft/extensions/state.ts';
-import type { Log } from '../../raft/log.ts';
-import type { AppendEntriesRequest } from '../../raft/messages.ts';
-import type { Conflict } from '../../raft/turn.ts';
+import { commitAsFollower } from '#raft/basic/append-entries.ts';
+import { replaceLog } from '#raft/extensions/latest-configuration.ts';
+import { flowOf } from '#raft/extensions/state.ts';
+import type { Log } from '#raft/log.ts';
+import type { AppendEntriesRequest } from '#raft/messages.ts';
+import type { Conflict } from '#raft/turn.ts';
 import { type BrokenRule, beforeEachStep, receivedMessage, rewriteOutgoing } from './broken-rule.ts';
 
 function beginsInSnapshot({ prevLogIndex, entries }: AppendEntriesRequest, log: Log): boolean {

@@ -1,5 +1,5 @@
-import type { RuleName } from '../../raft/rules/catalog.ts';
-import type { Decision } from '../../raft/rules.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import type { Decision } from '#raft/rules.ts';
 import type { Fact, FactType } from './types.ts';
 
 type DecidedType = Extract<Fact, { readonly decision: Decision }>['type'];

@@ -1,6 +1,6 @@
-import type { RuleName } from '../../raft/rules/catalog.ts';
-import type { Decision } from '../../raft/rules.ts';
-import type { Role } from '../../raft/server.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import type { Decision } from '#raft/rules.ts';
+import type { Role } from '#raft/server.ts';
 import { type ClusterSpec, type FactType, HEARTBEAT_TIMER, type TraceEvent, type WireMessage } from './types.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { bitsToRange, RandomPurpose, randomBits } from '../../base/random.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import {
   type ClientMember,
   type ClusterEffect,

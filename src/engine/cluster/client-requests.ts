@@ -1,7 +1,7 @@
-import type { Command, DirectRead } from '../../raft/command.ts';
-import type { Input } from '../../raft/inputs-and-effects.ts';
-import type { Server } from '../../raft/server.ts';
-import type { RaftConfig } from '../../raft/switches.ts';
+import type { Command, DirectRead } from '#raft/command.ts';
+import type { Input } from '#raft/inputs-and-effects.ts';
+import type { Server } from '#raft/server.ts';
+import type { RaftConfig } from '#raft/switches.ts';
 import type { Address } from '../simulation/types.ts';
 import { EMPTY_STATE_MACHINE, machineFromSnapshotData, StateMachineDraft } from './machine.ts';
 import type { CommandResult } from './sessions.ts';

@@ -1,7 +1,7 @@
-import { appended } from '../../base/arrays.ts';
-import { List } from '../../base/list.ts';
-import { PagedMap } from '../../base/paged-map.ts';
-import type { DirectRead } from '../../raft/command.ts';
+import { appended } from '#base/arrays.ts';
+import { List } from '#base/list.ts';
+import { PagedMap } from '#base/paged-map.ts';
+import type { DirectRead } from '#raft/command.ts';
 import {
   backOffOrFail,
   type CallEnding,

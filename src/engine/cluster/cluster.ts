@@ -1,6 +1,6 @@
-import { at } from '../../base/assert.ts';
-import { extractDurableState } from '../../raft/server.ts';
-import type { RaftConfig } from '../../raft/switches.ts';
+import { at } from '#base/assert.ts';
+import { extractDurableState } from '#raft/server.ts';
+import type { RaftConfig } from '#raft/switches.ts';
 import { createServerBehaviour } from '../broken-rules/behaviour.ts';
 import { findDecideRefusal } from '../broken-rules/forced-answer.ts';
 import { type ActionPlan, getActionPlan } from '../simulation/plan.ts';

@@ -1,7 +1,7 @@
-import { assertNever } from '../../base/assert.ts';
-import { usToMs } from '../../base/time.ts';
-import type { Command, Operation, SessionStamp } from '../../raft/command.ts';
-import type { Configuration } from '../../raft/configuration.ts';
+import { assertNever } from '#base/assert.ts';
+import { usToMs } from '#base/time.ts';
+import type { Command, Operation, SessionStamp } from '#raft/command.ts';
+import type { Configuration } from '#raft/configuration.ts';
 import { formatAddress } from './names.ts';
 
 /** Formats an operation in the syntax that `parseOperation` reads. */

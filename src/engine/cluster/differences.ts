@@ -1,6 +1,6 @@
-import { type LazyJson, LazyList, type LazyRecord } from '../../base/canonical.ts';
-import type { Operation } from '../../raft/command.ts';
-import type { Entry, Log } from '../../raft/log.ts';
+import { type LazyJson, LazyList, type LazyRecord } from '#base/canonical.ts';
+import type { Operation } from '#raft/command.ts';
+import type { Entry, Log } from '#raft/log.ts';
 import { formatOperation } from './command-text.ts';
 import { encodeEntry, encodeWorldLazily } from './encode.ts';
 import { formatAddress } from './names.ts';

@@ -1,9 +1,9 @@
-import { replacedAt } from '../../base/arrays.ts';
-import { asLeader } from '../../raft/basic/leader.ts';
-import type { Value } from '../../raft/command.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import { supersededFrom } from '../../raft/extensions/disk.ts';
-import { type Entry, Log, latestConfiguration } from '../../raft/log.ts';
+import { replacedAt } from '#base/arrays.ts';
+import { asLeader } from '#raft/basic/leader.ts';
+import type { Value } from '#raft/command.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { supersededFrom } from '#raft/extensions/disk.ts';
+import { type Entry, Log, latestConfiguration } from '#raft/log.ts';
 import {
   cloneServer,
   isReplicationTarget,
@@ -12,7 +12,7 @@ import {
   MutablePreCandidate,
   type Role,
   type Server,
-} from '../../raft/server.ts';
+} from '#raft/server.ts';
 import type { StateMachine } from './machine.ts';
 
 /**

@@ -5,10 +5,10 @@ import {
   type JsonRecord,
   LazyList,
   type LazyRecord,
-} from '../../base/canonical.ts';
-import { Fnv64, hash64 } from '../../base/hash.ts';
-import type { Work } from '../../base/work.ts';
-import { type Configuration, sameConfiguration } from '../../raft/configuration.ts';
+} from '#base/canonical.ts';
+import { Fnv64, hash64 } from '#base/hash.ts';
+import type { Work } from '#base/work.ts';
+import { type Configuration, sameConfiguration } from '#raft/configuration.ts';
 import {
   mayVoteToTerm,
   type PartialSnapshot,
@@ -17,11 +17,11 @@ import {
   type Snapshot,
   type SnapshotTransfer,
   type WaitingRead,
-} from '../../raft/extensions/state.ts';
-import { type Entry, type EntryRange, entriesOf, type Log } from '../../raft/log.ts';
-import type { ReadIndexRequest, ReadIndexResponse } from '../../raft/messages.ts';
-import type { Durable } from '../../raft/server.ts';
-import { followersOf, type Leader, type Server } from '../../raft/server.ts';
+} from '#raft/extensions/state.ts';
+import { type Entry, type EntryRange, entriesOf, type Log } from '#raft/log.ts';
+import type { ReadIndexRequest, ReadIndexResponse } from '#raft/messages.ts';
+import type { Durable } from '#raft/server.ts';
+import { followersOf, type Leader, type Server } from '#raft/server.ts';
 import { type HostClock, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '../simulation/clock.ts';
 import type { Envelope, PendingWrite } from '../simulation/types.ts';
 import { formatMessageName, messagesInFlight } from '../simulation/world.ts';

@@ -1,5 +1,5 @@
-import type { FieldKind } from '../../base/variants.ts';
-import { RAFT_NOTES } from '../../raft/notes.ts';
+import type { FieldKind } from '#base/variants.ts';
+import { RAFT_NOTES } from '#raft/notes.ts';
 import { SIM_FACTS } from '../simulation/events.ts';
 import { SESSION_NOTES } from './sessions.ts';
 import { CLUSTER_NOTES } from './types.ts';

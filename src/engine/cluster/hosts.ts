@@ -1,4 +1,4 @@
-import type { Server } from '../../raft/server.ts';
+import type { Server } from '#raft/server.ts';
 import type { Address } from '../simulation/types.ts';
 import type { ClusterHost, World } from './types.ts';
 

@@ -1,7 +1,7 @@
-import { assert, at } from '../../base/assert.ts';
-import { asLeader } from '../../raft/basic/leader.ts';
-import { configurationOfVoters, NO_CONFIGURATION } from '../../raft/configuration.ts';
-import { Log } from '../../raft/log.ts';
+import { assert, at } from '#base/assert.ts';
+import { asLeader } from '#raft/basic/leader.ts';
+import { configurationOfVoters, NO_CONFIGURATION } from '#raft/configuration.ts';
+import { Log } from '#raft/log.ts';
 import {
   cloneServer,
   createDurableState,
@@ -12,7 +12,7 @@ import {
   restoreFromDisk,
   type Server,
   withLog,
-} from '../../raft/server.ts';
+} from '#raft/server.ts';
 import type { LessonProtocol } from '../protocols/process.ts';
 import { clockAtRate, NOMINAL_CLOCK_RATE_PPM } from '../simulation/clock.ts';
 import { createHost } from '../simulation/join.ts';

@@ -1,4 +1,4 @@
-import type { Leader } from '../../raft/server.ts';
+import type { Leader } from '#raft/server.ts';
 import type { ClusterHost, ClusterRun, World } from './types.ts';
 
 /** Returns the leader with the highest term among the servers that are up, or null if there is none. */

@@ -1,6 +1,6 @@
-import { assertNever } from '../../base/assert.ts';
-import type { Command, Operation, Value } from '../../raft/command.ts';
-import type { SnapshotData, SnapshotPart } from '../../raft/extensions/state.ts';
+import { assertNever } from '#base/assert.ts';
+import type { Command, Operation, Value } from '#raft/command.ts';
+import type { SnapshotData, SnapshotPart } from '#raft/extensions/state.ts';
 import {
   type CommandResult,
   DEFAULT_SESSION_RULES,

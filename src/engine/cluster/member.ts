@@ -1,12 +1,12 @@
-import { appended, replacedAt } from '../../base/arrays.ts';
-import type { RequestTag } from '../../raft/command.ts';
-import { membersOf } from '../../raft/configuration.ts';
-import { rememberStart } from '../../raft/extensions/contact.ts';
-import type { Effect, Input } from '../../raft/inputs-and-effects.ts';
-import type { Message } from '../../raft/messages.ts';
-import type { Note } from '../../raft/notes.ts';
-import type { Role, Server } from '../../raft/server.ts';
-import { needsPersist } from '../../raft/step.ts';
+import { appended, replacedAt } from '#base/arrays.ts';
+import type { RequestTag } from '#raft/command.ts';
+import { membersOf } from '#raft/configuration.ts';
+import { rememberStart } from '#raft/extensions/contact.ts';
+import type { Effect, Input } from '#raft/inputs-and-effects.ts';
+import type { Message } from '#raft/messages.ts';
+import type { Note } from '#raft/notes.ts';
+import type { Role, Server } from '#raft/server.ts';
+import { needsPersist } from '#raft/step.ts';
 import type { ServiceBehaviour } from '../broken-rules/broken-rule.ts';
 import {
   createReadInput,

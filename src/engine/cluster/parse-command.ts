@@ -1,6 +1,6 @@
-import { fail, ok, type Result } from '../../base/result.ts';
-import type { Command, Operation, Value } from '../../raft/command.ts';
-import { type Configuration, union } from '../../raft/configuration.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import type { Command, Operation, Value } from '#raft/command.ts';
+import { type Configuration, union } from '#raft/configuration.ts';
 import { formatConfiguration } from './command-text.ts';
 import { parseAddress } from './names.ts';
 

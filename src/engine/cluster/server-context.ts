@@ -1,5 +1,5 @@
-import type { Effect } from '../../raft/inputs-and-effects.ts';
-import type { RaftConfig } from '../../raft/switches.ts';
+import type { Effect } from '#raft/inputs-and-effects.ts';
+import type { RaftConfig } from '#raft/switches.ts';
 import type { ServerBehaviour } from '../broken-rules/behaviour.ts';
 import { createSessionRules, type SessionRules } from './sessions.ts';
 import {

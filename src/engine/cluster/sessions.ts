@@ -1,9 +1,9 @@
-import { type EqualityBaseline, PagedMap } from '../../base/paged-map.ts';
-import { dataField, type FactsFromSchema, numberField } from '../../base/variants.ts';
-import type { Command, Operation, SessionStamp, Value } from '../../raft/command.ts';
-import type { ExpiryValues } from '../../raft/rules/extensions.ts';
-import { type Decision, rules } from '../../raft/rules.ts';
-import type { RaftConfig } from '../../raft/switches.ts';
+import { type EqualityBaseline, PagedMap } from '#base/paged-map.ts';
+import { dataField, type FactsFromSchema, numberField } from '#base/variants.ts';
+import type { Command, Operation, SessionStamp, Value } from '#raft/command.ts';
+import type { ExpiryValues } from '#raft/rules/extensions.ts';
+import { type Decision, rules } from '#raft/rules.ts';
+import type { RaftConfig } from '#raft/switches.ts';
 import { DEFAULT_SERVICE_BEHAVIOUR, type ServiceBehaviour } from '../broken-rules/broken-rule.ts';
 
 /** The response to a command, cached for answering duplicates. */

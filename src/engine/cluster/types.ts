@@ -1,5 +1,5 @@
-import type { List } from '../../base/list.ts';
-import type { PagedMap } from '../../base/paged-map.ts';
+import type { List } from '#base/list.ts';
+import type { PagedMap } from '#base/paged-map.ts';
 import {
   addressField,
   dataField,
@@ -8,14 +8,14 @@ import {
   numberField,
   type TaggedUnion,
   textField,
-} from '../../base/variants.ts';
-import type { Command, DirectRead, Operation, Order, ReadMode, RequestTag, Value } from '../../raft/command.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Entry } from '../../raft/log.ts';
-import type { Message } from '../../raft/messages.ts';
-import type { Note } from '../../raft/notes.ts';
-import type { Durable, Role, Server } from '../../raft/server.ts';
-import type { Flags, Switches } from '../../raft/switches.ts';
+} from '#base/variants.ts';
+import type { Command, DirectRead, Operation, Order, ReadMode, RequestTag, Value } from '#raft/command.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Entry } from '#raft/log.ts';
+import type { Message } from '#raft/messages.ts';
+import type { Note } from '#raft/notes.ts';
+import type { Durable, Role, Server } from '#raft/server.ts';
+import type { Flags, Switches } from '#raft/switches.ts';
 import type { BehaviourSpec } from '../broken-rules/behaviour.ts';
 import type { DecideOrder } from '../broken-rules/forced-answer.ts';
 import type {

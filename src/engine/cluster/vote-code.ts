@@ -1,6 +1,6 @@
-import { logIsUpToDate, requestIsOfCurrentTerm, type VoteValues, voteIsFree } from '../../raft/rules/basic.ts';
-import { type ComparisonName, explainComparisons } from '../../raft/rules/explain.ts';
-import { decide, rules } from '../../raft/rules.ts';
+import { logIsUpToDate, requestIsOfCurrentTerm, type VoteValues, voteIsFree } from '#raft/rules/basic.ts';
+import { type ComparisonName, explainComparisons } from '#raft/rules/explain.ts';
+import { decide, rules } from '#raft/rules.ts';
 
 /**
  * Two pseudocode versions of the RequestVote handler: the one on a well-known lecture slide, and the real Raft one. For

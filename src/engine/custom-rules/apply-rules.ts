@@ -1,11 +1,11 @@
-import { clamp } from '../../base/clamp.ts';
-import type { Mutable } from '../../base/mutable.ts';
-import { commitValues } from '../../raft/basic/leader.ts';
-import { votersOf } from '../../raft/configuration.ts';
-import { RAFT } from '../../raft/protocol.ts';
-import { type CommitValues, type FollowerCommitValues, requestIsOfCurrentTerm } from '../../raft/rules/basic.ts';
-import type { Decision } from '../../raft/rules.ts';
-import type { Protocol, Turn } from '../../raft/turn.ts';
+import { clamp } from '#base/clamp.ts';
+import type { Mutable } from '#base/mutable.ts';
+import { commitValues } from '#raft/basic/leader.ts';
+import { votersOf } from '#raft/configuration.ts';
+import { RAFT } from '#raft/protocol.ts';
+import { type CommitValues, type FollowerCommitValues, requestIsOfCurrentTerm } from '#raft/rules/basic.ts';
+import type { Decision } from '#raft/rules.ts';
+import type { Protocol, Turn } from '#raft/turn.ts';
 import type { BrokenRule } from '../broken-rules/broken-rule.ts';
 import { BROKEN_BY_CUSTOM_RULE, CUSTOM_RULES, type CustomRules } from './definitions.ts';
 

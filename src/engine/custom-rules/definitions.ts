@@ -1,6 +1,6 @@
-import type { CommitValues, FollowerCommitValues, VoteCount, VoteValues } from '../../raft/rules/basic.ts';
-import type { RuleId } from '../../raft/rules.ts';
-import type { Turn } from '../../raft/turn.ts';
+import type { CommitValues, FollowerCommitValues, VoteCount, VoteValues } from '#raft/rules/basic.ts';
+import type { RuleId } from '#raft/rules.ts';
+import type { Turn } from '#raft/turn.ts';
 import { formatAddress } from '../cluster/names.ts';
 
 /** The values that a custom rule sees, by name. A server is its name, and null is `none`. */

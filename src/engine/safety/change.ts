@@ -1,5 +1,5 @@
-import type { Log } from '../../raft/log.ts';
-import type { Server } from '../../raft/server.ts';
+import type { Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
 import type { ClusterHost, ClusterStep } from '../cluster/types.ts';
 
 /** The effect of one step on one server. This is the input of the invariant checks. */

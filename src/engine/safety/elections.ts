@@ -1,4 +1,4 @@
-import type { Work } from '../../base/work.ts';
+import type { Work } from '#base/work.ts';
 import { openClusterRun } from '../cluster/cluster.ts';
 import { advanceUntilLeader, highestTerm } from '../cluster/leader.ts';
 import type { ClusterSpec } from '../cluster/types.ts';

@@ -1,5 +1,5 @@
-import { membersOf, type ServerId } from '../../raft/configuration.ts';
-import type { Server } from '../../raft/server.ts';
+import { membersOf, type ServerId } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
 import { getSpecLink, openClusterRun } from '../cluster/cluster.ts';
 import { listRaftStates } from '../cluster/hosts.ts';
 import { findCurrentLeader } from '../cluster/leader.ts';

@@ -1,4 +1,4 @@
-import type { DirectRead, Operation } from '../../raft/command.ts';
+import type { DirectRead, Operation } from '#raft/command.ts';
 import { isServerHost } from '../cluster/hosts.ts';
 import type { CommandResult } from '../cluster/sessions.ts';
 import type { ClientMember, FinishedOperation, World } from '../cluster/types.ts';

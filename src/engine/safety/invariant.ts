@@ -1,4 +1,4 @@
-import type { ServerId } from '../../raft/configuration.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '../cluster/types.ts';
 import type { ServerChange } from './change.ts';
 import type { MonitorFacts } from './facts/facts.ts';

@@ -1,5 +1,5 @@
-import { assertNever, at } from '../../base/assert.ts';
-import type { Operation, Value } from '../../raft/command.ts';
+import { assertNever, at } from '#base/assert.ts';
+import type { Operation, Value } from '#raft/command.ts';
 import { formatOperation } from '../cluster/command-text.ts';
 import type { CommandResult } from '../cluster/sessions.ts';
 import type { HistoryCall } from './history.ts';

@@ -1,4 +1,4 @@
-import { restoreFromDisk, type Server } from '../../raft/server.ts';
+import { restoreFromDisk, type Server } from '#raft/server.ts';
 import { createBlankDisk } from '../cluster/initial-world.ts';
 import { createServerMember } from '../cluster/member.ts';
 import {

@@ -1,5 +1,5 @@
-import { replacedAt } from '../../base/arrays.ts';
-import { assertNever, at } from '../../base/assert.ts';
+import { replacedAt } from '#base/arrays.ts';
+import { assertNever, at } from '#base/assert.ts';
 import { getChoiceTime, isSameMessage, isStepChoice, runChosenStep } from './choice.ts';
 import { clockWithRate, getClockRate, readClockAt } from './clock.ts';
 import { setDiskSpeed } from './disk.ts';

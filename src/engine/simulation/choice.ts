@@ -1,4 +1,4 @@
-import { at } from '../../base/assert.ts';
+import { at } from '#base/assert.ts';
 import { localToVirtualTime, readClockAt } from './clock.ts';
 import { targetsUnknownServer } from './join.ts';
 import type { QueueItem } from './queue.ts';

@@ -1,7 +1,7 @@
-import { replacedAt } from '../../base/arrays.ts';
-import { at } from '../../base/assert.ts';
-import { clamp } from '../../base/clamp.ts';
-import { bitsToChance, bitsToRange, RandomPurpose, randomBits } from '../../base/random.ts';
+import { replacedAt } from '#base/arrays.ts';
+import { at } from '#base/assert.ts';
+import { clamp } from '#base/clamp.ts';
+import { bitsToChance, bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
 import type { SimulationCore } from './simulation-core.ts';
 import type { Address, DiskSpeed, Host, PendingWrite, SimSettings } from './types.ts';
 

@@ -7,7 +7,7 @@ import {
   numberField,
   textField,
   timerField,
-} from '../../base/variants.ts';
+} from '#base/variants.ts';
 import type { Address, DiskSpeed, Envelope, EventRef, HostSwitches, NetworkLink, SimTraceEvent } from './types.ts';
 
 const envelope = dataField<Envelope<unknown>>();

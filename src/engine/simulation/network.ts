@@ -1,4 +1,4 @@
-import { bitsToChance, bitsToRange, type KeyedRandom, RandomPurpose, randomBits } from '../../base/random.ts';
+import { bitsToChance, bitsToRange, type KeyedRandom, RandomPurpose, randomBits } from '#base/random.ts';
 import type { SimulationCore } from './simulation-core.ts';
 import type { Address, Envelope, NetworkLink } from './types.ts';
 

@@ -1,5 +1,5 @@
-import { at } from '../../base/assert.ts';
-import { weakMemoize } from '../../base/memoize.ts';
+import { at } from '#base/assert.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import type { ActionTime, ActionTrigger, EventPredicate, ScheduledAction } from './types.ts';
 import type { PlanProgress } from './world.ts';
 

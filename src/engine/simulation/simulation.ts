@@ -1,5 +1,5 @@
-import { assert, at } from '../../base/assert.ts';
-import { KeyedRandom, RandomPurpose } from '../../base/random.ts';
+import { assert, at } from '#base/assert.ts';
+import { KeyedRandom, RandomPurpose } from '#base/random.ts';
 import { getActionTime, runActionStep } from './actions.ts';
 import { readClockAt, virtualTimeAfterDelay } from './clock.ts';
 import {

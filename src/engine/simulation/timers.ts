@@ -1,4 +1,4 @@
-import { bitsToRange, KeyedRandom, RandomPurpose } from '../../base/random.ts';
+import { bitsToRange, KeyedRandom, RandomPurpose } from '#base/random.ts';
 import { type HostClock, localToVirtualTime, readClockAt } from './clock.ts';
 import type { Address, Host, SimSettings } from './types.ts';
 import type { SimWorld } from './world.ts';

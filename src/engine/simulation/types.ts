@@ -1,4 +1,4 @@
-import type { TaggedUnion } from '../../base/variants.ts';
+import type { TaggedUnion } from '#base/variants.ts';
 import type { HostClock } from './clock.ts';
 
 /** The address of a host. Servers are 1, 2, 3 and so on; clients start at `CLIENT_ADDRESS_BASE + 1`. */

@@ -1,4 +1,4 @@
-import { clamp } from '../../base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 import type { QueueItem } from './queue.ts';
 import type { Address, Envelope, Host, MessageRef, NetworkLink } from './types.ts';
 

@@ -1,15 +1,15 @@
-import { openClusterRun } from '../../engine/cluster/cluster.ts';
-import { stateHash } from '../../engine/cluster/encode.ts';
-import type { CustomRuleName } from '../../engine/custom-rules/definitions.ts';
-import type { RunPosition } from '../../picture/figure-input.ts';
-import type { Point, Size } from '../../picture/layout/point.ts';
-import { roundToTenth } from '../../picture/marks/mark.ts';
-import { appendLinkScreen, encodeRunLink } from '../../scenario/links/link.ts';
-import { loadLesson, setLessonTextsLoader } from '../../scenario/protocols.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import type { Scenario } from '../../scenario/types.ts';
-import { deflateCompression } from '../../scheduler/compression.ts';
-import { loadLessonTexts } from '../../texts/protocols/load.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import type { RunPosition } from '#picture/figure-input.ts';
+import type { Point, Size } from '#picture/layout/point.ts';
+import { roundToTenth } from '#picture/marks/mark.ts';
+import { appendLinkScreen, encodeRunLink } from '#scenario/links/link.ts';
+import { loadLesson, setLessonTextsLoader } from '#scenario/protocols.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { loadLessonTexts } from '#texts/protocols/load.ts';
 import type { FigureRun } from './model/figure.ts';
 import type { FigureFile } from './model/figure-file.ts';
 

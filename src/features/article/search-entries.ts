@@ -1,5 +1,5 @@
-import type { SearchEntry } from '../../page/api/state.ts';
-import { COURSE_PARTS } from '../../scenario/library/course.ts';
+import type { SearchEntry } from '#page/api/state.ts';
+import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { toAnchor } from './anchor.ts';
 import partOne from './article.md?raw';
 import partTwo from './article-2.md?raw';

@@ -1,5 +1,5 @@
 import './links.css';
-import { createCommand, type ToolPlugin, useAppState, useToolTexts } from '../../page/api/state.ts';
+import { createCommand, type ToolPlugin, useAppState, useToolTexts } from '#page/api/state.ts';
 import { getSiteUrl, toScenePageUrl } from './address.ts';
 import { getArticleLabels } from './texts/labels.ts';
 

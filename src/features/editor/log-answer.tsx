@@ -1,42 +1,42 @@
-import { listCounted } from '../../analysis/tallies/tally.ts';
-import { openClickedMark } from '../../page/input/pointing.ts';
+import { listCounted } from '#analysis/tallies/tally.ts';
+import { openClickedMark } from '#page/input/pointing.ts';
 import './log-answer.css';
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
-import { findEntryFateAt } from '../../analysis/driver/entry-fate.ts';
-import type { Ending, EntryEndings, LogTable } from '../../analysis/driver/fate-types.ts';
-import type { EntryId } from '../../analysis/logs/entry-copies.ts';
-import type { EntryVerdict } from '../../analysis/logs/entry-verdict.ts';
-import { observeMoment } from '../../analysis/logs/observed-moment.ts';
-import { findLatestConfiguration } from '../../analysis/preconditions/stall.ts';
-import { Button } from '../../page/controls/button.tsx';
-import { useElementSize } from '../../page/hooks/use-size.ts';
-import { useLayout } from '../../page/layout/use-layout.ts';
-import { useWork } from '../../page/loading/use-work.ts';
-import { insertAtCurrentLine } from '../../page/script/inserting.ts';
-import { getRunScript, hasUnreadLogs, isLogAnswerHidden, revealAnswers } from '../../page/script/log-answer-state.ts';
-import { hasStops } from '../../page/store/current-run.ts';
-import { useAppState, useCurrentTimeline } from '../../page/store/hooks.ts';
-import { getScriptLine } from '../../page/store/script/script.ts';
-import { appStore } from '../../page/store/store.ts';
-import { useHostNamer, useText } from '../../page/store/text.ts';
-import type { AppState } from '../../page/store/types.ts';
-import { buildVerdictTable } from '../../picture/logs/verdict-table.ts';
-import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
-import { isQuorum } from '../../raft/configuration.ts';
-import { buildAskedTable } from '../../script/asked-table.ts';
-import type { PlayedLine } from '../../script/compile.ts';
-import { formatListWithAnd } from '../../texts/describe/events/event-context.ts';
-import { describeEntryFate, formatEnding } from '../../texts/describe/script/entry-fate.ts';
+import { findEntryFateAt } from '#analysis/driver/entry-fate.ts';
+import type { Ending, EntryEndings, LogTable } from '#analysis/driver/fate-types.ts';
+import type { EntryId } from '#analysis/logs/entry-copies.ts';
+import type { EntryVerdict } from '#analysis/logs/entry-verdict.ts';
+import { observeMoment } from '#analysis/logs/observed-moment.ts';
+import { findLatestConfiguration } from '#analysis/preconditions/stall.ts';
+import { EndingCards } from '#features/why-not/view/ending-cards.tsx';
+import { Button } from '#page/controls/button.tsx';
+import { useElementSize } from '#page/hooks/use-size.ts';
+import { useLayout } from '#page/layout/use-layout.ts';
+import { useWork } from '#page/loading/use-work.ts';
+import { insertAtCurrentLine } from '#page/script/inserting.ts';
+import { getRunScript, hasUnreadLogs, isLogAnswerHidden, revealAnswers } from '#page/script/log-answer-state.ts';
+import { hasStops } from '#page/store/current-run.ts';
+import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
+import { getScriptLine } from '#page/store/script/script.ts';
+import { appStore } from '#page/store/store.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import type { AppState } from '#page/store/types.ts';
+import { buildVerdictTable } from '#picture/logs/verdict-table.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { isQuorum } from '#raft/configuration.ts';
+import { buildAskedTable } from '#script/asked-table.ts';
+import type { PlayedLine } from '#script/compile.ts';
+import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
+import { describeEntryFate, formatEnding } from '#texts/describe/script/entry-fate.ts';
 import {
   describeOutlook,
   describeTableVerdicts,
   describeTableWinners,
   getOutlookHeading,
-} from '../../texts/describe/script/log-table.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
-import type { HostNamer } from '../../texts/types.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
-import { EndingCards } from '../why-not/view/ending-cards.tsx';
+} from '#texts/describe/script/log-table.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import type { HostNamer } from '#texts/types.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 
 /** Work that takes longer than this is sliced, and the table appears when it is done. */
 const WORK_OPTIONS = { renderSliceMs: 20, isUrgent: true };

@@ -1,21 +1,21 @@
-import { formatFixedMs } from '../../base/time.ts';
-import { type CliIo, ExitCode, extendWithProgress, printDiagnostics, writeOutputFile } from '../../package/cli/io.ts';
-import { chooseMoment, type RunLimit } from '../../package/cli/link-argument.ts';
-import { findScriptLimit } from '../../package/cli/script.ts';
+import { formatFixedMs } from '#base/time.ts';
+import { type CliIo, ExitCode, extendWithProgress, printDiagnostics, writeOutputFile } from '#package/cli/io.ts';
+import { chooseMoment, type RunLimit } from '#package/cli/link-argument.ts';
+import { findScriptLimit } from '#package/cli/script.ts';
 import {
   getFileArgument,
   parseArguments,
   parseTimeOption,
   type Subcommand,
   UsageError,
-} from '../../package/cli/subcommand.ts';
-import { createFigureInput } from '../../picture/figure-input.ts';
-import type { FigureTheme } from '../../picture/marks/mark.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import type { Scenario } from '../../scenario/types.ts';
-import { getMessages, type Language, listLanguages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
-import { loadLessonTexts } from '../../texts/protocols/load.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+} from '#package/cli/subcommand.ts';
+import { createFigureInput } from '#picture/figure-input.ts';
+import type { FigureTheme } from '#picture/marks/mark.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { getMessages, type Language, listLanguages, loadMessages, matchLanguageTag } from '#texts/index.ts';
+import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import {
   EXPORT_VIEWS,
   type ExportFormatName,

@@ -1,11 +1,11 @@
-import { withoutNotes } from '../../script/writing/student-copy.ts';
+import { withoutNotes } from '#script/writing/student-copy.ts';
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { quizToCsv, quizToGift } from '../../analysis/questions/quiz-files.ts';
-import { at } from '../../base/assert.ts';
-import { escapeHtml } from '../../base/escape-html.ts';
-import type { AsyncWork } from '../../base/work.ts';
-import { buildPlaylistSchedule, toSceneOrigin, useSceneTitle, withReplacedScenario } from '../../page/api/scene.ts';
+import { quizToCsv, quizToGift } from '#analysis/questions/quiz-files.ts';
+import { at } from '#base/assert.ts';
+import { escapeHtml } from '#base/escape-html.ts';
+import type { AsyncWork } from '#base/work.ts';
+import { buildPlaylistSchedule, toSceneOrigin, useSceneTitle, withReplacedScenario } from '#page/api/scene.ts';
 import {
   buildIframeHtml,
   buildPlaylistHash,
@@ -14,7 +14,7 @@ import {
   getPageBaseUrl,
   isLocalUrl,
   titleToFileName,
-} from '../../page/api/sharing.ts';
+} from '#page/api/sharing.ts';
 import {
   appStore,
   createSceneTextLocalizer,
@@ -24,13 +24,13 @@ import {
   type TextContext,
   useTextContext,
   useToolTexts,
-} from '../../page/api/state.ts';
-import { Button, ModalDialog, SandboxWarning } from '../../page/api/ui.ts';
-import { formatSceneRef, type Playlist, type SceneRef } from '../../scenario/library/playlist.ts';
-import { loadPlaylistScene } from '../../scenario/library/scene.ts';
-import { formatSceneLink, type LinkViewOptions } from '../../scenario/links/scene-link.ts';
-import { runWork } from '../../scheduler/run-work.ts';
-import { loadLessonTexts } from '../../texts/protocols/load.ts';
+} from '#page/api/state.ts';
+import { Button, ModalDialog, SandboxWarning } from '#page/api/ui.ts';
+import { formatSceneRef, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
+import { loadPlaylistScene } from '#scenario/library/scene.ts';
+import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
+import { runWork } from '#scheduler/run-work.ts';
+import { loadLessonTexts } from '#texts/protocols/load.ts';
 import { type PrintJob, PrintJobView } from './handout.tsx';
 import { buildPrintedStops, buildPrintedStory, type PrintedScene } from './printed-stops.ts';
 import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';

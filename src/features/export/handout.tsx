@@ -1,13 +1,6 @@
 import './pictures.css';
 import { useEffect, useState } from 'react';
-import {
-  fitsInQrCode,
-  getPageBaseUrl,
-  isLocalUrl,
-  PrintedAnswer,
-  PrintedQuestion,
-  QrCode,
-} from '../../page/api/sharing.ts';
+import { fitsInQrCode, getPageBaseUrl, isLocalUrl, PrintedAnswer, PrintedQuestion, QrCode } from '#page/api/sharing.ts';
 import {
   appStore,
   sceneHasQuestions,
@@ -15,9 +8,9 @@ import {
   useScenarioTitle,
   useTextContext,
   useToolTexts,
-} from '../../page/api/state.ts';
-import { Button, openPrintDialog, PrintOnlyContent, SelectField } from '../../page/api/ui.ts';
-import { formatSceneLink } from '../../scenario/links/scene-link.ts';
+} from '#page/api/state.ts';
+import { Button, openPrintDialog, PrintOnlyContent, SelectField } from '#page/api/ui.ts';
+import { formatSceneLink } from '#scenario/links/scene-link.ts';
 import type { FigureName } from './formats/picture.ts';
 import { getFigureDisplayNames } from './picture-settings.tsx';
 import {

@@ -1,10 +1,10 @@
 import './pictures.css';
 import { useState } from 'react';
-import { downloadFile } from '../../page/api/sharing.ts';
-import { appStore, useToolTexts } from '../../page/api/state.ts';
-import { Button, ModalDialog, SandboxWarning, SelectField, ValidationErrorList } from '../../page/api/ui.ts';
-import { svgTextToPng } from '../../picture/svg/svg-file.ts';
-import { getStops } from '../../scenario/types.ts';
+import { downloadFile } from '#page/api/sharing.ts';
+import { appStore, useToolTexts } from '#page/api/state.ts';
+import { Button, ModalDialog, SandboxWarning, SelectField, ValidationErrorList } from '#page/api/ui.ts';
+import { svgTextToPng } from '#picture/svg/svg-file.ts';
+import { getStops } from '#scenario/types.ts';
 import { type ExportFormatName, FIGURE_EXPORTERS } from './formats/picture.ts';
 import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';
 import {

@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import { getHiddenValues, getSceneDiagram, getTimestampMode, getTopic } from '../../page/api/scene.ts';
-import { appStore, currentTimeline, useToolTexts } from '../../page/api/state.ts';
-import { SelectField } from '../../page/api/ui.ts';
-import { createFigureInput, type FigureInput } from '../../picture/figure-input.ts';
-import type { FigureTheme } from '../../picture/marks/mark.ts';
-import { captureAsSvg, serializeSvg } from '../../picture/svg/svg-file.ts';
-import { getMessages, type Messages } from '../../texts/index.ts';
+import { getHiddenValues, getSceneDiagram, getTimestampMode, getTopic } from '#page/api/scene.ts';
+import { appStore, currentTimeline, useToolTexts } from '#page/api/state.ts';
+import { SelectField } from '#page/api/ui.ts';
+import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
+import type { FigureTheme } from '#picture/marks/mark.ts';
+import { captureAsSvg, serializeSvg } from '#picture/svg/svg-file.ts';
+import { getMessages, type Messages } from '#texts/index.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,
   EXPORT_VIEWS,

@@ -1,19 +1,19 @@
-import type { RunStop } from '../../analysis/questions/answer.ts';
-import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
-import { findSceneEnd, simulateToLastStop } from '../../analysis/questions/locate-stops.ts';
-import type { QuizItem } from '../../analysis/questions/quiz-item.ts';
-import { formatFixedMs } from '../../base/time.ts';
-import { findAllSceneStops, getTimestampMode, withUnmodifiedScene } from '../../page/api/scene.ts';
-import { buildQuizItems } from '../../page/api/sharing.ts';
-import { type AppState, currentTimeline, getRunStops, type TextContext } from '../../page/api/state.ts';
-import { listKnownPeers } from '../../picture/cluster/connections.ts';
-import { createFigureInput, type FigureInput } from '../../picture/figure-input.ts';
-import { listLogRows } from '../../picture/logs/log-facts.ts';
-import { hasClocks } from '../../picture/protocols/clock-chart.ts';
-import { buildStoryPages } from '../../picture/story/export.ts';
-import { figureToSvg } from '../../picture/svg/svg.ts';
-import type { StopJson } from '../../scenario/types.ts';
-import { listMessageTransits } from '../../timeline/history/message-transits.ts';
+import type { RunStop } from '#analysis/questions/answer.ts';
+import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { findSceneEnd, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
+import type { QuizItem } from '#analysis/questions/quiz-item.ts';
+import { formatFixedMs } from '#base/time.ts';
+import { findAllSceneStops, getTimestampMode, withUnmodifiedScene } from '#page/api/scene.ts';
+import { buildQuizItems } from '#page/api/sharing.ts';
+import { type AppState, currentTimeline, getRunStops, type TextContext } from '#page/api/state.ts';
+import { listKnownPeers } from '#picture/cluster/connections.ts';
+import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
+import { listLogRows } from '#picture/logs/log-facts.ts';
+import { hasClocks } from '#picture/protocols/clock-chart.ts';
+import { buildStoryPages } from '#picture/story/export.ts';
+import { figureToSvg } from '#picture/svg/svg.ts';
+import type { StopJson } from '#scenario/types.ts';
+import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from './formats/picture.ts';
 
 /** A scene's stop, prepared for printing. */

@@ -1,12 +1,12 @@
-import { formatFixedMs } from '../../base/time.ts';
-import type { AsyncWork } from '../../base/work.ts';
-import type { FigureInput, RunPosition } from '../../picture/figure-input.ts';
-import type { Size } from '../../picture/layout/point.ts';
-import { listLogRows } from '../../picture/logs/log-facts.ts';
-import type { Figure, FigureMark, FigureTheme } from '../../picture/marks/mark.ts';
-import { figureToSvg } from '../../picture/svg/svg.ts';
-import { loadSvgImage } from '../../picture/svg/svg-file.ts';
-import { runWork } from '../../scheduler/run-work.ts';
+import { formatFixedMs } from '#base/time.ts';
+import type { AsyncWork } from '#base/work.ts';
+import type { FigureInput, RunPosition } from '#picture/figure-input.ts';
+import type { Size } from '#picture/layout/point.ts';
+import { listLogRows } from '#picture/logs/log-facts.ts';
+import type { Figure, FigureMark, FigureTheme } from '#picture/marks/mark.ts';
+import { figureToSvg } from '#picture/svg/svg.ts';
+import { loadSvgImage } from '#picture/svg/svg-file.ts';
+import { runWork } from '#scheduler/run-work.ts';
 import { FIGURE_BUILDERS, type FigureName } from './formats/picture.ts';
 
 /** What an exported animation shows, and at what speed. */

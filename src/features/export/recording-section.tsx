@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import { downloadFile } from '../../page/api/sharing.ts';
-import { useToolTexts } from '../../page/api/state.ts';
-import { Button, SelectField } from '../../page/api/ui.ts';
+import { downloadFile } from '#page/api/sharing.ts';
+import { useToolTexts } from '#page/api/state.ts';
+import { Button, SelectField } from '#page/api/ui.ts';
 import type { FigureName } from './formats/picture.ts';
 import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
 import { getAnimationSeconds, recordAnimation } from './recorder.ts';

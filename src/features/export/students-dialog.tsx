@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { createOwnSceneId, estimateMinutes, useSceneTitle } from '../../page/api/scene.ts';
+import { createOwnSceneId, estimateMinutes, useSceneTitle } from '#page/api/scene.ts';
 import {
   type AppState,
   appStore,
@@ -7,9 +7,9 @@ import {
   getBranchScenario,
   getCurrentRun,
   toScenarioWithActions,
-} from '../../page/api/state.ts';
-import { canonicalScenario } from '../../scenario/format.ts';
-import type { SceneRef } from '../../scenario/library/playlist.ts';
+} from '#page/api/state.ts';
+import { canonicalScenario } from '#scenario/format.ts';
+import type { SceneRef } from '#scenario/library/playlist.ts';
 import CourseExportDialog from './course-dialog.tsx';
 import { getPicturesTexts } from './texts/index.ts';
 

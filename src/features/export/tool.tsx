@@ -6,11 +6,11 @@ import {
   useAppState,
   useText,
   useToolTexts,
-} from '../../page/api/state.ts';
-import { Button, lazyComponent } from '../../page/api/ui.ts';
+} from '#page/api/state.ts';
+import { Button, lazyComponent } from '#page/api/ui.ts';
 import { getPicturesLabels } from './texts/labels.ts';
 
-declare module '../../page/api/state.ts' {
+declare module '#page/api/state.ts' {
   interface DialogParams {
     picture: object;
     students: object;

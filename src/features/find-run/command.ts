@@ -1,10 +1,10 @@
-import { findClosestName } from '../../base/closest-name.ts';
-import { joinLines } from '../../base/escape-controls.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import { runToCompletion } from '../../base/work.ts';
-import { BROKEN_RULE_NAMES, type BrokenRuleName, preservesLiveness } from '../../engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../engine/cluster/cluster.ts';
-import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { joinLines } from '#base/escape-controls.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { runToCompletion } from '#base/work.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { INVARIANTS, type InvariantName } from '#engine/safety/invariants.ts';
 import {
   type CliIo,
   ExitCode,
@@ -12,33 +12,33 @@ import {
   printResult,
   showRunProgress,
   writeOutputFile,
-} from '../../package/cli/io.ts';
-import { chooseMoment, type LinkArgument, type RunLimit } from '../../package/cli/link-argument.ts';
-import { readScriptOnce } from '../../package/cli/read-script.ts';
-import { formatUnusedMembers, listUnusedMembers } from '../../package/cli/source.ts';
+} from '#package/cli/io.ts';
+import { chooseMoment, type LinkArgument, type RunLimit } from '#package/cli/link-argument.ts';
+import { readScriptOnce } from '#package/cli/read-script.ts';
+import { formatUnusedMembers, listUnusedMembers } from '#package/cli/source.ts';
 import {
   getFileArgument,
   parseArguments,
   parseTimeOption,
   type Subcommand,
   UsageError,
-} from '../../package/cli/subcommand.ts';
-import { findUnusedInput } from '../../scenario/checks/unused-input.ts';
-import { parseClaim } from '../../scenario/conditions/compile.ts';
-import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '../../scenario/conditions/goal.ts';
-import { formatScenario } from '../../scenario/format.ts';
-import type { LinkToolRequest } from '../../scenario/links/handwritten-link.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '../../scenario/types.ts';
-import { startJob } from '../../scheduler/background-job.ts';
-import { describeEvent } from '../../texts/describe/events/events.ts';
-import { describeQueryError, describeUnusedInput } from '../../texts/describe/problems.ts';
-import { describeBrokenRuleCost } from '../../texts/describe/violations.ts';
-import { pickPrincipalEvent } from '../../texts/principal.ts';
-import type { HostNamer } from '../../texts/types.ts';
-import { findScriptEnd } from '../../timeline/source-map.ts';
-import { listStopsReachedBy } from '../../timeline/stop-finder.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+} from '#package/cli/subcommand.ts';
+import { findUnusedInput } from '#scenario/checks/unused-input.ts';
+import { parseClaim } from '#scenario/conditions/compile.ts';
+import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '#scenario/conditions/goal.ts';
+import { formatScenario } from '#scenario/format.ts';
+import type { LinkToolRequest } from '#scenario/links/handwritten-link.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '#scenario/types.ts';
+import { startJob } from '#scheduler/background-job.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { describeQueryError, describeUnusedInput } from '#texts/describe/problems.ts';
+import { describeBrokenRuleCost } from '#texts/describe/violations.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
+import type { HostNamer } from '#texts/types.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
+import { listStopsReachedBy } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { formatCounterexample } from './describe/counterexample-transcript.ts';
 import { buildNarrationStops, toCounterexample } from './describe/narration.ts';
 import { formatScriptedCounterexample } from './describe/scripted-counterexample.ts';

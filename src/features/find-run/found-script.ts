@@ -1,6 +1,6 @@
-import type { Work } from '../../base/work.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import { findScriptEnd } from '../../timeline/source-map.ts';
+import type { Work } from '#base/work.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
 import { writeCounterexample } from './model/counterexample-script.ts';
 import { affectsLivenessOnly } from './model/methods.ts';
 import { type PlayedCounterexample, playCounterexample } from './model/played-counterexample.ts';

@@ -1,11 +1,11 @@
-import { openClusterRun } from '../../engine/cluster/cluster.ts';
-import type { Violation } from '../../engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
-import { getLastActionUs } from '../../engine/simulation/plan.ts';
-import { type CliIo, showRunProgress } from '../../package/cli/io.ts';
-import { DEFAULT_UNTIL_US } from '../../package/cli/link-argument.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import type { Scenario } from '../../scenario/types.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { getLastActionUs } from '#engine/simulation/plan.ts';
+import { type CliIo, showRunProgress } from '#package/cli/io.ts';
+import { DEFAULT_UNTIL_US } from '#package/cli/link-argument.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 
 export const OWN_RUN = 'This is the run of the scenario itself, which is not shortened.';
 /** Bounds the time spent on a scenario that plans actions for hours. */

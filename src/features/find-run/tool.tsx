@@ -1,4 +1,4 @@
-import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import {
   type CommandContext,
   createCommand,
@@ -10,8 +10,8 @@ import {
   toDemonstrationRoute,
   type UiCommand,
   useAppState,
-} from '../../page/api/state.ts';
-import { lazyComponent } from '../../page/api/ui.ts';
+} from '#page/api/state.ts';
+import { lazyComponent } from '#page/api/ui.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 import { ScriptSearchSlot } from './view/script-search-slot.tsx';

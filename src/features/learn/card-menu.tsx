@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { useToolTexts } from '../../page/api/state.ts';
-import { PopoverMenu } from '../../page/api/ui.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
+import { useToolTexts } from '#page/api/state.ts';
+import { PopoverMenu } from '#page/api/ui.ts';
+import { Icon } from '#picture/svg/icons.tsx';
 import { getLearnTexts } from './texts/index.ts';
 
 /** Holds all actions of a card but its main one. */

@@ -1,10 +1,10 @@
 import './course.css';
 import { useSyncExternalStore } from 'react';
-import { useSceneTitle } from '../../page/api/scene.ts';
-import { startTypingLogs, useToolTexts } from '../../page/api/state.ts';
-import { Button, LazySceneThumbnail, RouteLink, RoutePageHeader } from '../../page/api/ui.ts';
-import { COURSE_PARTS } from '../../scenario/library/course.ts';
-import { SYMPTOMS_PART } from '../../scenario/library/demonstrations.ts';
+import { useSceneTitle } from '#page/api/scene.ts';
+import { startTypingLogs, useToolTexts } from '#page/api/state.ts';
+import { Button, LazySceneThumbnail, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
+import { COURSE_PARTS } from '#scenario/library/course.ts';
+import { SYMPTOMS_PART } from '#scenario/library/demonstrations.ts';
 import {
   type CourseStep,
   findNextOpenStep,

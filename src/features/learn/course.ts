@@ -1,5 +1,5 @@
-import { activatePlaylist, isCourseActive, openSceneByRef, persistedAnswers } from '../../page/api/scene.ts';
-import { type AppState, appStore, getTools, openRoute, persistedValue, type ToolPlugin } from '../../page/api/state.ts';
+import { activatePlaylist, isCourseActive, openSceneByRef, persistedAnswers } from '#page/api/scene.ts';
+import { type AppState, appStore, getTools, openRoute, persistedValue, type ToolPlugin } from '#page/api/state.ts';
 import {
   COURSE_CHAPTERS,
   COURSE_PARTS,
@@ -7,8 +7,8 @@ import {
   type CourseChapter,
   type CoursePart,
   type CourseStepKind,
-} from '../../scenario/library/course.ts';
-import { NAMED_PLAYLISTS } from '../../scenario/library/playlist.ts';
+} from '#scenario/library/course.ts';
+import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { getLearnLabels } from './texts/labels.ts';
 
 /** The subpage of the Learn page that recaps the rules. Each part of the course ends there. */

@@ -1,4 +1,4 @@
-import type { ToolSlotProps } from '../../page/api/state.ts';
+import type { ToolSlotProps } from '#page/api/state.ts';
 import { RECAP_PART } from './course.ts';
 import { CoursePage } from './course-page.tsx';
 import { Library } from './library.tsx';

@@ -1,11 +1,11 @@
 import './library.css';
 import { CHAPTERS, LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
 import { useEffect, useRef } from 'react';
-import { openSceneByRef, useLibrarySearch } from '../../page/api/scene.ts';
-import { titleToFileName, UnknownPageNotice } from '../../page/api/sharing.ts';
-import { setRouteQuery, useRoute, useSceneTextLocalizer, useToolTexts } from '../../page/api/state.ts';
-import { Button, RouteLink, RoutePageHeader } from '../../page/api/ui.ts';
-import { SYMPTOMS_PART } from '../../scenario/library/demonstrations.ts';
+import { openSceneByRef, useLibrarySearch } from '#page/api/scene.ts';
+import { titleToFileName, UnknownPageNotice } from '#page/api/sharing.ts';
+import { setRouteQuery, useRoute, useSceneTextLocalizer, useToolTexts } from '#page/api/state.ts';
+import { Button, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
+import { SYMPTOMS_PART } from '#scenario/library/demonstrations.ts';
 import { SymptomsPage } from './causes/symptoms-page.tsx';
 import { SceneCard } from './scene-card.tsx';
 import { SearchResultList } from './search-results.tsx';

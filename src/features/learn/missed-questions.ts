@@ -1,6 +1,6 @@
 import { LIBRARY } from 'virtual:library';
-import { openSceneByRef, persistedAnswers, seekToStop } from '../../page/api/scene.ts';
-import { appStore, openRoute } from '../../page/api/state.ts';
+import { openSceneByRef, persistedAnswers, seekToStop } from '#page/api/scene.ts';
+import { appStore, openRoute } from '#page/api/state.ts';
 import { getBaseKind, listCourseSteps, RECAP_PART, repeatedQuestions } from './course.ts';
 
 interface MissedQuestion {

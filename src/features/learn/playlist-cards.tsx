@@ -8,23 +8,23 @@ import {
   persistedUserPlaylist,
   updateUserPlaylist,
   useSceneTitle,
-} from '../../page/api/scene.ts';
-import { buildPlaylistHash, downloadFile, getPageBaseUrl, OpenFileButton } from '../../page/api/sharing.ts';
-import { appStore, openDialog, useAppState, useToolTexts } from '../../page/api/state.ts';
-import { Button, copyLinkToClipboard, LazySceneThumbnail, RouteLink, ToolSlot } from '../../page/api/ui.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
-import { isCoursePlaylist } from '../../scenario/library/course.ts';
+} from '#page/api/scene.ts';
+import { buildPlaylistHash, downloadFile, getPageBaseUrl, OpenFileButton } from '#page/api/sharing.ts';
+import { appStore, openDialog, useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button, copyLinkToClipboard, LazySceneThumbnail, RouteLink, ToolSlot } from '#page/api/ui.ts';
+import { Icon } from '#picture/svg/icons.tsx';
+import { isCoursePlaylist } from '#scenario/library/course.ts';
 import {
   formatPlaylist,
   formatSceneRef,
   NAMED_PLAYLISTS,
   type Playlist,
   type SceneRef,
-} from '../../scenario/library/playlist.ts';
-import { formatPlaylistFile } from '../../scenario/library/playlist-file.ts';
-import { isLinkTooLong } from '../../scenario/links/link.ts';
-import { hasNotes } from '../../script/writing/student-copy.ts';
-import { getMessages } from '../../texts/index.ts';
+} from '#scenario/library/playlist.ts';
+import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
+import { isLinkTooLong } from '#scenario/links/link.ts';
+import { hasNotes } from '#script/writing/student-copy.ts';
+import { getMessages } from '#texts/index.ts';
 import { CardMenu } from './card-menu.tsx';
 import { LIBRARY_PART } from './library.tsx';
 import { getLearnTexts } from './texts/index.ts';

@@ -6,12 +6,12 @@ import {
   persistedUserPlaylist,
   updateUserPlaylist,
   useSceneTitle,
-} from '../../page/api/scene.ts';
-import { useAppState, useToolTexts } from '../../page/api/state.ts';
-import { Button, RouteLink } from '../../page/api/ui.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
-import { COURSE_CHAPTERS } from '../../scenario/library/course.ts';
-import { MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../scenario/library/playlist.ts';
+} from '#page/api/scene.ts';
+import { useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button, RouteLink } from '#page/api/ui.ts';
+import { Icon } from '#picture/svg/icons.tsx';
+import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
+import { MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
 import { getCurrentAndNextStep } from './course.ts';
 import { getLearnTexts } from './texts/index.ts';
 

@@ -1,5 +1,5 @@
-import type { ClauseId } from '../../engine/cluster/clauses.ts';
-import type { CoursePart } from '../../scenario/library/course.ts';
+import type { ClauseId } from '#engine/cluster/clauses.ts';
+import type { CoursePart } from '#scenario/library/course.ts';
 
 /** A stop of a scene, counted from 0. */
 export type RecapMoment = readonly [scene: string, stop: number, variant?: string];

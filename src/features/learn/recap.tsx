@@ -1,9 +1,9 @@
 import './recap.css';
-import { CLAUSES, type ClauseId } from '../../engine/cluster/clauses.ts';
-import { openSceneByRef, seekToStop, useSceneTitle } from '../../page/api/scene.ts';
-import { openRoute, useToolTexts } from '../../page/api/state.ts';
-import { Button, RoutePageHeader } from '../../page/api/ui.ts';
-import { COURSE_PARTS, type CoursePart } from '../../scenario/library/course.ts';
+import { CLAUSES, type ClauseId } from '#engine/cluster/clauses.ts';
+import { openSceneByRef, seekToStop, useSceneTitle } from '#page/api/scene.ts';
+import { openRoute, useToolTexts } from '#page/api/state.ts';
+import { Button, RoutePageHeader } from '#page/api/ui.ts';
+import { COURSE_PARTS, type CoursePart } from '#scenario/library/course.ts';
 import { findNextOpenStep, getBaseKind, isStepDone, listCourseSteps, openCourseStep } from './course.ts';
 import { askAgain, listMissedQuestions } from './missed-questions.ts';
 import { RECAP_MOMENTS, type RecapMoment, type RecapMoments } from './recap-moments.ts';

@@ -1,8 +1,8 @@
 import type { ListedScene } from 'virtual:library';
-import { openSceneByRef, useSceneTitle } from '../../page/api/scene.ts';
-import { getPageBaseUrl } from '../../page/api/sharing.ts';
-import { openDialog, useSceneTextLocalizer, useToolTexts } from '../../page/api/state.ts';
-import { Button, LazySceneThumbnail, ToolSlot } from '../../page/api/ui.ts';
+import { openSceneByRef, useSceneTitle } from '#page/api/scene.ts';
+import { getPageBaseUrl } from '#page/api/sharing.ts';
+import { openDialog, useSceneTextLocalizer, useToolTexts } from '#page/api/state.ts';
+import { Button, LazySceneThumbnail, ToolSlot } from '#page/api/ui.ts';
 import { CardMenu } from './card-menu.tsx';
 import { AddToPlaylistButton } from './playlists.tsx';
 import { getLearnTexts } from './texts/index.ts';

@@ -1,6 +1,6 @@
 import { LIBRARY } from 'virtual:library';
-import { type SearchEntry, useAppState, useToolTexts } from '../../page/api/state.ts';
-import { Button } from '../../page/api/ui.ts';
+import { type SearchEntry, useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
 import { CauseList, listFoundCauses } from './causes/cause-list.tsx';
 import { SceneCard } from './scene-card.tsx';
 import { getLearnTexts } from './texts/index.ts';

@@ -1,7 +1,7 @@
-import { startScriptFromLogs, type ToolSlotProps, useToolTexts } from '../../page/api/state.ts';
-import { Button, PopoverMenu, RouteCard, RoutePageHeader, ToolSlot } from '../../page/api/ui.ts';
-import { COURSE_PARTS } from '../../scenario/library/course.ts';
-import { NAMED_PLAYLISTS } from '../../scenario/library/playlist.ts';
+import { startScriptFromLogs, type ToolSlotProps, useToolTexts } from '#page/api/state.ts';
+import { Button, PopoverMenu, RouteCard, RoutePageHeader, ToolSlot } from '#page/api/ui.ts';
+import { COURSE_PARTS } from '#scenario/library/course.ts';
+import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { Library } from './library.tsx';
 import { PlaylistCards } from './playlist-cards.tsx';
 import { getLearnTexts } from './texts/index.ts';

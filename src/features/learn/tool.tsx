@@ -5,8 +5,8 @@ import {
   startTypingLogs,
   type ToolPlugin,
   useAppState,
-} from '../../page/api/state.ts';
-import { lazyComponent, preload } from '../../page/api/ui.ts';
+} from '#page/api/state.ts';
+import { lazyComponent, preload } from '#page/api/ui.ts';
 import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
 import { getLearnLabels } from './texts/labels.ts';
 

@@ -1,5 +1,5 @@
 import { type ComponentProps, type CSSProperties, type PointerEvent, useState } from 'react';
-import { clamp } from '../../base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 
 interface Drag {
   readonly from: number;

@@ -1,19 +1,19 @@
 import { type KeyboardEvent, useId, useState } from 'react';
-import { omit } from '../../base/omit.ts';
-import { computeCorrectAnswer } from '../../page/api/scene.ts';
-import { appStore, useCurrentTimeline, useHostNamer, useText, useToolTexts } from '../../page/api/state.ts';
-import { Button, SelectField } from '../../page/api/ui.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
-import { parseQuestionQuery } from '../../scenario/question.ts';
+import { omit } from '#base/omit.ts';
+import { computeCorrectAnswer } from '#page/api/scene.ts';
+import { appStore, useCurrentTimeline, useHostNamer, useText, useToolTexts } from '#page/api/state.ts';
+import { Button, SelectField } from '#page/api/ui.ts';
+import { Icon } from '#picture/svg/icons.tsx';
+import { parseQuestionQuery } from '#scenario/question.ts';
 import {
   type AnswerChoiceJson,
   type ClaimChoiceJson,
   getChoiceText,
   isClaimChoice,
   type StopJson,
-} from '../../scenario/types.ts';
-import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
-import { describeQueryError } from '../../texts/describe/problems.ts';
+} from '#scenario/types.ts';
+import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
+import { describeQueryError } from '#texts/describe/problems.ts';
 import { BLANK_TEXT } from './editing.ts';
 import { SceneTextField } from './text-field.tsx';
 import { getLectureTexts } from './texts/index.ts';

@@ -1,6 +1,6 @@
-import { useSceneTitle } from '../../page/api/scene.ts';
-import { loadWithRetry, type ToolSlotProps, useToolTexts } from '../../page/api/state.ts';
-import { Button } from '../../page/api/ui.ts';
+import { useSceneTitle } from '#page/api/scene.ts';
+import { loadWithRetry, type ToolSlotProps, useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { findUnsavedEdit } from './unsaved-edits.ts';
 import { withEditor } from './with-editor.ts';

@@ -1,7 +1,7 @@
-import { validateScene } from '../../analysis/questions/check.ts';
-import { isDeepEqual } from '../../base/deep-equal.ts';
-import { omit } from '../../base/omit.ts';
-import { usToMs } from '../../base/time.ts';
+import { validateScene } from '#analysis/questions/check.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { omit } from '#base/omit.ts';
+import { usToMs } from '#base/time.ts';
 import {
   activatePlaylist,
   buildPlaylistSchedule,
@@ -17,7 +17,7 @@ import {
   updateUserPlaylist,
   withScriptRuntime,
   withUnmodifiedScene,
-} from '../../page/api/scene.ts';
+} from '#page/api/scene.ts';
 import {
   type AppState,
   appStore,
@@ -35,14 +35,14 @@ import {
   type ScenarioOrigin,
   toScenarioWithActions,
   withStopsOrNone,
-} from '../../page/api/state.ts';
-import { defaultScenario } from '../../scenario/defaults.ts';
-import { canonicalScenario } from '../../scenario/format.ts';
-import { triggerFromJson } from '../../scenario/json/action-json.ts';
-import { formatSceneRef, MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../scenario/library/playlist.ts';
-import { parseScenario, parseScenarioText } from '../../scenario/parse.ts';
-import { formatScenarioProblem } from '../../scenario/problem.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
+} from '#page/api/state.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { canonicalScenario } from '#scenario/format.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { formatSceneRef, MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
+import { parseScenario, parseScenarioText } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import {
   getChoiceText,
   getStops,
@@ -50,10 +50,10 @@ import {
   type Scenario,
   type StopJson,
   type TriggerJson,
-} from '../../scenario/types.ts';
-import { describeSceneProblem } from '../../texts/describe/problems.ts';
-import { StopFinder } from '../../timeline/stop-finder.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+} from '#scenario/types.ts';
+import { describeSceneProblem } from '#texts/describe/problems.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { getLectureTexts } from './texts/index.ts';
 import { findUnsavedEdit, getSavedScriptText, setUnsavedEdit } from './unsaved-edits.ts';

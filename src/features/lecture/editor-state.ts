@@ -1,4 +1,4 @@
-import { appStore, closeScriptEditor, createToolFieldAction } from '../../page/api/state.ts';
+import { appStore, closeScriptEditor, createToolFieldAction } from '#page/api/state.ts';
 
 interface SceneEditorState {
   /** The index of the stop whose fields are shown. */
@@ -8,7 +8,7 @@ interface SceneEditorState {
   readonly problems: readonly string[];
 }
 
-declare module '../../page/api/state.ts' {
+declare module '#page/api/state.ts' {
   interface ViewState {
     /** The open scene editor. It has a file of its own, because the tool reads it before the editor has loaded. */
     readonly sceneEditor?: SceneEditorState | undefined;

@@ -1,7 +1,7 @@
-import type { RunStop } from '../../analysis/questions/answer.ts';
+import type { RunStop } from '#analysis/questions/answer.ts';
 import './speaker.css';
 import { type ChangeEvent, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import type { ClusterAction } from '../../engine/cluster/types.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
 import {
   buildPlaylistSchedule,
   computeCorrectAnswer,
@@ -16,7 +16,7 @@ import {
   seekToStop,
   syncPresentationWindows,
   useSceneTitle,
-} from '../../page/api/scene.ts';
+} from '#page/api/scene.ts';
 import {
   appStore,
   clearPenStrokes,
@@ -32,12 +32,12 @@ import {
   useTextContext,
   useToolTexts,
   useWorldAtCursor,
-} from '../../page/api/state.ts';
-import { Button, PresentationPicture, ToolSlot } from '../../page/api/ui.ts';
-import { formatSceneRef } from '../../scenario/library/playlist.ts';
-import type { StopJson } from '../../scenario/types.ts';
-import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
-import { fillTemplate } from '../../texts/text.ts';
+} from '#page/api/state.ts';
+import { Button, PresentationPicture, ToolSlot } from '#page/api/ui.ts';
+import { formatSceneRef } from '#scenario/library/playlist.ts';
+import type { StopJson } from '#scenario/types.ts';
+import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { getLectureTexts } from './texts/index.ts';
 
 /** The speaker's window: a preview of the audience's display, notes, the expected answer, the next stop and a clock. */

@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
-import { omit } from '../../base/omit.ts';
-import { formatAddress } from '../../engine/cluster/names.ts';
-import { appStore, findStopByIndex, getStopFinder, useAppState, useToolTexts } from '../../page/api/state.ts';
-import { Button } from '../../page/api/ui.ts';
-import type { StopJson, TriggerJson } from '../../scenario/types.ts';
-import { compareCursors } from '../../timeline/stop-finder.ts';
+import { omit } from '#base/omit.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { appStore, findStopByIndex, getStopFinder, useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
+import type { StopJson, TriggerJson } from '#scenario/types.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
 import { QuestionAnswerEditor } from './answer-fields.tsx';
 import { BLANK_QUESTION, getCursorPosition, moveStopToCursor, toRunStopIndex } from './editing.ts';
 import { SceneTextField } from './text-field.tsx';

@@ -1,6 +1,6 @@
 import { type ComponentProps, type KeyboardEvent, useId } from 'react';
-import { useAppState, useSceneTextLocalizer } from '../../page/api/state.ts';
-import type { TranslatedTextJson } from '../../scenario/types.ts';
+import { useAppState, useSceneTextLocalizer } from '#page/api/state.ts';
+import type { TranslatedTextJson } from '#scenario/types.ts';
 
 interface Props extends Pick<ComponentProps<'textarea'>, 'ref' | 'autoFocus'> {
   readonly label: string;

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/deep-equal.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import {
   getActivePlaylist,
   getDisplayedQuestion,
@@ -6,7 +6,7 @@ import {
   persistedUserPlaylist,
   startPresenting,
   withScriptRuntime,
-} from '../../page/api/scene.ts';
+} from '#page/api/scene.ts';
 import {
   type AppState,
   appStore,
@@ -21,9 +21,9 @@ import {
   useLayout,
   useText,
   useToolTexts,
-} from '../../page/api/state.ts';
-import { Button, lazyComponent } from '../../page/api/ui.ts';
-import { isSelfStudyPlaylist } from '../../scenario/library/playlist.ts';
+} from '#page/api/state.ts';
+import { Button, lazyComponent } from '#page/api/ui.ts';
+import { isSelfStudyPlaylist } from '#scenario/library/playlist.ts';
 import type * as Editing from './editing.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { withEditor } from './with-editor.ts';

@@ -1,12 +1,6 @@
-import { getSourceSceneRef, persistedUserPlaylist } from '../../page/api/scene.ts';
-import {
-  type AppState,
-  appStore,
-  currentTimeline,
-  persistedValue,
-  toScenarioWithActions,
-} from '../../page/api/state.ts';
-import { formatSceneRef, type SceneRef } from '../../scenario/library/playlist.ts';
+import { getSourceSceneRef, persistedUserPlaylist } from '#page/api/scene.ts';
+import { type AppState, appStore, currentTimeline, persistedValue, toScenarioWithActions } from '#page/api/state.ts';
+import { formatSceneRef, type SceneRef } from '#scenario/library/playlist.ts';
 
 /** Keeps the changes to the scenes of the user's playlist until they are saved or discarded. */
 

@@ -1,11 +1,11 @@
-import { fail, ok } from '../../base/result.ts';
-import { type CliIo, ExitCode, extendWithProgress } from '../../package/cli/io.ts';
-import type { RunLimit, TaskLoader } from '../../package/cli/link-argument.ts';
-import type { LinkParamWarning } from '../../scenario/links/handwritten-link.ts';
-import { formatScenarioProblem } from '../../scenario/problem.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import type { Scenario } from '../../scenario/types.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+import { fail, ok } from '#base/result.ts';
+import { type CliIo, ExitCode, extendWithProgress } from '#package/cli/io.ts';
+import type { RunLimit, TaskLoader } from '#package/cli/link-argument.ts';
+import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import {
   createTaskScenarioWithActionsOf,
   createTaskScenarioWithMoves,

@@ -13,14 +13,14 @@ import {
   type UiCommand,
   useAppState,
   useToolTexts,
-} from '../../page/api/state.ts';
-import { lazyComponent, lazyModule, preload, RouteCard, RouteLink } from '../../page/api/ui.ts';
+} from '#page/api/state.ts';
+import { lazyComponent, lazyModule, preload, RouteCard, RouteLink } from '#page/api/ui.ts';
 import type { LabOutcome } from './model/lab.ts';
 import type { RandomQuestionParams } from './model/random/question.ts';
 import { bestMoveCountByTask } from './state/solved-tasks.ts';
 import { getPractiseLabels } from './texts/labels.ts';
 
-declare module '../../page/api/state.ts' {
+declare module '#page/api/state.ts' {
   interface ScenarioOriginParams {
     /** A random question. If `inTurn` is true, the next one is of another kind. */
     random: { readonly order: RandomQuestionParams; readonly inTurn: boolean };

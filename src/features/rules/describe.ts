@@ -1,8 +1,8 @@
-import { formatAddress } from '../../engine/cluster/names.ts';
-import type { RuleInputs } from '../../engine/custom-rules/definitions.ts';
-import { formatListWithAnd } from '../../texts/describe/events/event-context.ts';
-import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '../find-run/model/rule-difference.ts';
-import type { RuleVerdict } from '../find-run/model/rule-verdict.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { RuleInputs } from '#engine/custom-rules/definitions.ts';
+import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '#features/find-run/model/rule-difference.ts';
+import type { RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
+import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
 import type { RuleTrial } from './state/editor-store.ts';
 import type { RuleTexts } from './texts/index.ts';
 

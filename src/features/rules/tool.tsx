@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
-import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../engine/custom-rules/definitions.ts';
-import { leaveCourse } from '../../page/api/scene.ts';
-import { buildScenarioLinkHash } from '../../page/api/sharing.ts';
+import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import { leaveCourse } from '#page/api/scene.ts';
+import { buildScenarioLinkHash } from '#page/api/sharing.ts';
 import {
   appStore,
   createCommand,
@@ -9,13 +9,13 @@ import {
   type ToolSlotProps,
   useAppState,
   useToolTexts,
-} from '../../page/api/state.ts';
-import { Button, lazyComponent, lazyModule } from '../../page/api/ui.ts';
+} from '#page/api/state.ts';
+import { Button, lazyComponent, lazyModule } from '#page/api/ui.ts';
 import { getRuleEditor } from './state/editor-store.ts';
 import { solvedRules } from './state/solved-rules.ts';
 import { getRuleLabels } from './texts/labels.ts';
 
-declare module '../../page/api/state.ts' {
+declare module '#page/api/state.ts' {
   interface ScenarioOriginParams {
     /** A counterexample to a custom rule, or a plain cluster that uses the rule of an `exercise`. */
     rule: { readonly exercise?: CustomRuleName };

@@ -1,6 +1,6 @@
+import { findClosestName } from '#base/closest-name.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import { version } from '../../../package.json';
-import { findClosestName } from '../../base/closest-name.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
 import { checkSubcommand } from './check-command.ts';
 import { type CliIo, ExitCode, printDiagnostics, type ServePageOptions } from './io.ts';
 import { isLink, loadLinkArgument, type TaskLoader } from './link-argument.ts';

@@ -1,7 +1,7 @@
-import { joinLines } from '../../base/escape-controls.ts';
-import { US_PER_SECOND } from '../../base/time.ts';
-import type { Scenario } from '../../scenario/types.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { joinLines } from '#base/escape-controls.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import type { Scenario } from '#scenario/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** Options for serving the page. */
 export interface ServePageOptions {

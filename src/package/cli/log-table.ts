@@ -1,14 +1,14 @@
-import type { LogTable } from '../../analysis/driver/fate-types.ts';
-import type { EntryVerdict } from '../../analysis/logs/entry-verdict.ts';
-import { listCounted } from '../../analysis/tallies/tally.ts';
+import type { LogTable } from '#analysis/driver/fate-types.ts';
+import type { EntryVerdict } from '#analysis/logs/entry-verdict.ts';
+import { listCounted } from '#analysis/tallies/tally.ts';
 import {
   describeOutlook,
   describeTableVerdicts,
   describeTableWinners,
   getOutlookHeading,
-} from '../../texts/describe/script/log-table.ts';
-import { texts } from '../../texts/en/texts.ts';
-import type { HostNamer } from '../../texts/types.ts';
+} from '#texts/describe/script/log-table.ts';
+import { texts } from '#texts/en/texts.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 const MARKS: Record<EntryVerdict, string> = { safe: '', open: '~', doomed: 'x', lost: 'x', unknown: '?' };
 const LEGEND = 'Cells are terms: ~ could go either way, x doomed, ? unknown, others safe.';

@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { createGunzip } from 'node:zlib';
-import { TOOL_CLI_COMMANDS, TOOL_TASK_LOADERS } from '../../features/commands.ts';
+import { TOOL_CLI_COMMANDS, TOOL_TASK_LOADERS } from '#features/commands.ts';
 import { runCommandLine } from './command.ts';
 import { type CliIo, MAX_FILE_BYTES, type OutputSink } from './io.ts';
 import { servePage } from './page.ts';

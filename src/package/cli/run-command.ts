@@ -1,9 +1,9 @@
-import type { Json } from '../../base/canonical.ts';
-import { joinLines } from '../../base/escape-controls.ts';
-import { formatFixedMs } from '../../base/time.ts';
-import type { DecideOrder } from '../../engine/broken-rules/forced-answer.ts';
-import { openClusterRun } from '../../engine/cluster/cluster.ts';
-import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
+import type { Json } from '#base/canonical.ts';
+import { joinLines } from '#base/escape-controls.ts';
+import { formatFixedMs } from '#base/time.ts';
+import type { DecideOrder } from '#engine/broken-rules/forced-answer.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { encodeWorld, stateHash } from '#engine/cluster/encode.ts';
 import {
   type ClusterAction,
   type ClusterHost,
@@ -13,26 +13,26 @@ import {
   isDecideOrder,
   type TraceEvent,
   type World,
-} from '../../engine/cluster/types.ts';
-import type { Violation } from '../../engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
-import { formatOnOneLine } from '../../scenario/conditions/tokens.ts';
-import { scheduledActionsFromJson, triggerFromJson } from '../../scenario/json/action-json.ts';
-import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '../../scenario/json/state-json.ts';
-import { SCENARIO_DEFAULTS } from '../../scenario/schema/published.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import { getHostLabel, getStops, type Scenario } from '../../scenario/types.ts';
-import { describeEvent } from '../../texts/describe/events/events.ts';
-import type { DescribedLine } from '../../texts/describe/script/script.ts';
-import { describeViolationDetails } from '../../texts/describe/violations.ts';
-import { texts } from '../../texts/en/texts.ts';
-import { getNamerAt } from '../../texts/host-namer.ts';
-import type { HostNamer } from '../../texts/types.ts';
-import { isActionRefusal } from '../../timeline/changes.ts';
-import { isOverruledDecision } from '../../timeline/editing/edit.ts';
-import { findLastScriptedStep, isScaffoldingStep } from '../../timeline/source-map.ts';
-import { StopFinder } from '../../timeline/stop-finder.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+} from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { formatOnOneLine } from '#scenario/conditions/tokens.ts';
+import { scheduledActionsFromJson, triggerFromJson } from '#scenario/json/action-json.ts';
+import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '#scenario/json/state-json.ts';
+import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getHostLabel, getStops, type Scenario } from '#scenario/types.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import type { DescribedLine } from '#texts/describe/script/script.ts';
+import { describeViolationDetails } from '#texts/describe/violations.ts';
+import { texts } from '#texts/en/texts.ts';
+import { getNamerAt } from '#texts/host-namer.ts';
+import type { HostNamer } from '#texts/types.ts';
+import { isActionRefusal } from '#timeline/changes.ts';
+import { isOverruledDecision } from '#timeline/editing/edit.ts';
+import { findLastScriptedStep, isScaffoldingStep } from '#timeline/source-map.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { type CliIo, ExitCode, extendWithProgress, printResult, showRunProgress } from './io.ts';
 import { DEFAULT_UNTIL_US } from './link-argument.ts';
 import { openRecorders } from './recorders.ts';

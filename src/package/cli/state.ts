@@ -1,16 +1,16 @@
-import { formatFixedMs } from '../../base/time.ts';
-import { formatCommand, formatConfiguration, formatOperation } from '../../engine/cluster/command-text.ts';
-import { encodeMessage } from '../../engine/cluster/encode.ts';
-import { machineFromSnapshotData } from '../../engine/cluster/machine.ts';
-import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
-import type { ClusterEnvelope, ClusterHost, World } from '../../engine/cluster/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import type { Durable, Server } from '../../raft/server.ts';
-import { formatAddressOrNull, machineContentsToJson, roleStateToJson } from '../../scenario/json/state-json.ts';
-import { getHostLabel, type Scenario } from '../../scenario/types.ts';
-import { lessonTexts } from '../../texts/en/protocols/index.ts';
-import { texts } from '../../texts/en/texts.ts';
-import { formatProcessFields } from '../../texts/protocols/describe.ts';
+import { formatFixedMs } from '#base/time.ts';
+import { formatCommand, formatConfiguration, formatOperation } from '#engine/cluster/command-text.ts';
+import { encodeMessage } from '#engine/cluster/encode.ts';
+import { machineFromSnapshotData } from '#engine/cluster/machine.ts';
+import { formatAddress, formatMessageRef } from '#engine/cluster/names.ts';
+import type { ClusterEnvelope, ClusterHost, World } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Durable, Server } from '#raft/server.ts';
+import { formatAddressOrNull, machineContentsToJson, roleStateToJson } from '#scenario/json/state-json.ts';
+import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { texts } from '#texts/en/texts.ts';
+import { formatProcessFields } from '#texts/protocols/describe.ts';
 
 /** Formats a message's fields, such as `term 1, prevLogIndex 0`. */
 function messageFields(envelope: ClusterEnvelope): string {

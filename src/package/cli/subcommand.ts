@@ -1,6 +1,6 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util';
-import { msToUs, parseDurationMs } from '../../base/time.ts';
-import type { Scenario } from '../../scenario/types.ts';
+import { msToUs, parseDurationMs } from '#base/time.ts';
+import type { Scenario } from '#scenario/types.ts';
 import type { CliIo, ExitCode } from './io.ts';
 import type { LinkArgument, LinkPart } from './link-argument.ts';
 

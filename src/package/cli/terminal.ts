@@ -1,4 +1,4 @@
-import { escapeControls } from '../../base/escape-controls.ts';
+import { escapeControls } from '#base/escape-controls.ts';
 import type { CliIo } from './io.ts';
 
 export interface OutputStream {

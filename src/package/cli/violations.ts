@@ -1,8 +1,8 @@
-import { formatFixedMs } from '../../base/time.ts';
-import { INVARIANTS, type Violation } from '../../engine/safety/invariants.ts';
-import { describeViolationDetails } from '../../texts/describe/violations.ts';
-import { texts } from '../../texts/en/texts.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import { formatFixedMs } from '#base/time.ts';
+import { INVARIANTS, type Violation } from '#engine/safety/invariants.ts';
+import { describeViolationDetails } from '#texts/describe/violations.ts';
+import { texts } from '#texts/en/texts.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 /** Formats a violation on one line, with its script line or else its event and time. */
 export function formatViolation(violation: Violation, name: HostNamer): string {

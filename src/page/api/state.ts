@@ -1,6 +1,6 @@
 /** What tools may import from the page. The store, the layout, commands and the plugin interface. */
 
-export { getHostNamer } from '../../texts/host-namer.ts';
+export { getHostNamer } from '#texts/host-namer.ts';
 export { performActions } from '../commands/action-command.ts';
 export { listServerAddresses } from '../commands/topology.ts';
 export { openPane, openQueryList, showRuleInSummary, showStoryAbout, toggleDebugger } from '../layout/panes.ts';

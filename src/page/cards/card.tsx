@@ -1,10 +1,10 @@
 import '../styles/card.css';
 import { type ComponentProps, type RefObject, useEffect, useLayoutEffect } from 'react';
-import { usToMs } from '../../base/time.ts';
-import { getElectionTimerRemainingUs } from '../../picture/cluster/hosts.ts';
-import { describeMark } from '../../picture/legend/describe-mark.ts';
-import { moveCard, placeCard } from '../../picture/marks/card-placement.ts';
-import { type DrawnMark, getViewportBox } from '../../picture/marks/drawn-marks.ts';
+import { usToMs } from '#base/time.ts';
+import { getElectionTimerRemainingUs } from '#picture/cluster/hosts.ts';
+import { describeMark } from '#picture/legend/describe-mark.ts';
+import { moveCard, placeCard } from '#picture/marks/card-placement.ts';
+import { type DrawnMark, getViewportBox } from '#picture/marks/drawn-marks.ts';
 import { getNamerOfMark, isOfCurrentRun } from '../commands/mark-subject.ts';
 import { useDismissal } from '../commands/menu-lifecycle.ts';
 import { useLayout } from '../layout/use-layout.ts';

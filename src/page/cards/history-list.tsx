@@ -1,21 +1,21 @@
 import './history-list.css';
 import { type AriaRole, useMemo, useState } from 'react';
-import { usToMs } from '../../base/time.ts';
-import type { Work } from '../../base/work.ts';
-import { parseAddress } from '../../engine/cluster/names.ts';
-import type { QueryScalar } from '../../scenario/conditions/values.ts';
-import { describeMilestone, describeValueChange } from '../../texts/describe/value-history.ts';
-import type { Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import { usToMs } from '#base/time.ts';
+import type { Work } from '#base/work.ts';
+import { parseAddress } from '#engine/cluster/names.ts';
+import type { QueryScalar } from '#scenario/conditions/values.ts';
+import { describeMilestone, describeValueChange } from '#texts/describe/value-history.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
 import {
   type EntryCopy,
   type EntryMilestone,
   type ServerField,
   searchEntryHistory,
   searchValueHistory,
-} from '../../timeline/history/value-history.ts';
-import type { ValueChange } from '../../timeline/query-scan.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+} from '#timeline/history/value-history.ts';
+import type { ValueChange } from '#timeline/query-scan.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { Button } from '../controls/button.tsx';
 import { useWork } from '../loading/use-work.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';

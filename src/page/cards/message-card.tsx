@@ -1,11 +1,11 @@
 import './message-card.css';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { usToMs } from '../../base/time.ts';
-import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
-import { toMessageRef } from '../../engine/simulation/world.ts';
-import { describeKind } from '../../picture/legend/describe-mark.ts';
-import { getMessageMeaning, getMessageName, getPayloadAppearance } from '../../picture/messages/message-appearance.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
+import { usToMs } from '#base/time.ts';
+import type { ClusterEnvelope, World } from '#engine/cluster/types.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import { describeKind } from '#picture/legend/describe-mark.ts';
+import { getMessageMeaning, getMessageName, getPayloadAppearance } from '#picture/messages/message-appearance.ts';
+import { Icon } from '#picture/svg/icons.tsx';
 import { listCommands } from '../commands/commands.ts';
 import { runCommand } from '../commands/menu-lifecycle.ts';
 import { findMessageInFlight } from '../commands/message-commands.ts';

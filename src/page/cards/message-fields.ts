@@ -1,14 +1,14 @@
-import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
-import { formatCommand, formatOperation } from '../../engine/cluster/command-text.ts';
-import { listChunkKeyValues } from '../../engine/cluster/machine.ts';
-import { MESSAGE_FIELDS } from '../../engine/cluster/message-fields.ts';
-import type { WireMessage } from '../../engine/cluster/types.ts';
-import type { SnapshotPart } from '../../raft/extensions/state.ts';
-import { type EntryRange, entriesOf } from '../../raft/log.ts';
-import { formatCommandResult } from '../../texts/describe/events/message.ts';
-import type { Messages } from '../../texts/index.ts';
-import { getLessonFormatters } from '../../texts/protocols/formatters.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
+import { formatCommand, formatOperation } from '#engine/cluster/command-text.ts';
+import { listChunkKeyValues } from '#engine/cluster/machine.ts';
+import { MESSAGE_FIELDS } from '#engine/cluster/message-fields.ts';
+import type { WireMessage } from '#engine/cluster/types.ts';
+import type { SnapshotPart } from '#raft/extensions/state.ts';
+import { type EntryRange, entriesOf } from '#raft/log.ts';
+import { formatCommandResult } from '#texts/describe/events/message.ts';
+import type { Messages } from '#texts/index.ts';
+import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 export type Field = readonly [name: string, value: string];
 

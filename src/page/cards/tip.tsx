@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { isStillDrawn, type PointedMark } from '../../picture/marks/drawn-marks.ts';
-import { watchPointedMark } from '../../picture/marks/pointed-mark.ts';
+import { isStillDrawn, type PointedMark } from '#picture/marks/drawn-marks.ts';
+import { watchPointedMark } from '#picture/marks/pointed-mark.ts';
 import { appStore } from '../store/store.ts';
 import { cancelMenu, closeMenu, openMarkCard } from '../store/view/open-menu.ts';
 import type { MenuRequest } from '../store/view/view-types.ts';

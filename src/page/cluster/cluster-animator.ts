@@ -1,9 +1,9 @@
-import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import { isSameMessage } from '../../engine/simulation/choice.ts';
-import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import { getAreasOccupiedByHosts, type OccupiedAreas } from '../../picture/cluster/cluster-layout.ts';
-import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '../../picture/cluster/hosts.ts';
-import { boxesOverlap } from '../../picture/layout/point.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import type { Address, MessageRef } from '#engine/simulation/types.ts';
+import { getAreasOccupiedByHosts, type OccupiedAreas } from '#picture/cluster/cluster-layout.ts';
+import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '#picture/cluster/hosts.ts';
+import { boxesOverlap } from '#picture/layout/point.ts';
 import {
   getGlyphBox,
   isFlood,
@@ -12,13 +12,13 @@ import {
   type MessageEmphasis,
   type MessageMoment,
   type PlacedMessage,
-} from '../../picture/messages/message-layout.ts';
+} from '#picture/messages/message-layout.ts';
 import {
   MIN_NAME_MS,
   type NameInput,
   nameMovingMessages,
   nameRestingMessages,
-} from '../../picture/messages/message-names.ts';
+} from '#picture/messages/message-names.ts';
 import { shouldEase } from '../hooks/motion.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';

@@ -1,15 +1,15 @@
 import { memo, useLayoutEffect, useMemo } from 'react';
 import { createPortal } from 'react-dom';
-import { isDeepEqual } from '../../base/deep-equal.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import {
   buildClusterAnnotations,
   buildProcessFigure,
   type ClusterOverlay,
   listViolatingServers,
-} from '../../picture/cluster/cluster.ts';
-import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '../../picture/cluster/connections.ts';
-import type { ClusterDrawContext } from '../../picture/cluster/hosts.ts';
-import { SvgMarks } from '../../picture/svg/drawing.tsx';
+} from '#picture/cluster/cluster.ts';
+import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '#picture/cluster/connections.ts';
+import type { ClusterDrawContext } from '#picture/cluster/hosts.ts';
+import { SvgMarks } from '#picture/svg/drawing.tsx';
 import type { RenderedStep } from '../hooks/displayed-step.ts';
 import { useSelectableProps } from '../input/pointing.ts';
 import { showsVotersAsSeats } from '../logs/table-layers.ts';

@@ -1,15 +1,15 @@
 import { shallow } from 'zustand/vanilla/shallow';
-import type { WireMessage } from '../../engine/cluster/types.ts';
-import type { MessageRef } from '../../engine/simulation/types.ts';
-import type { ClusterDrawContext } from '../../picture/cluster/hosts.ts';
-import { type Box, boxAround, expandBox, ORIGIN } from '../../picture/layout/point.ts';
-import { roundToTenth } from '../../picture/marks/mark.ts';
-import { getGlyphHalfSize } from '../../picture/messages/message-glyph.ts';
-import type { PlacedMessage } from '../../picture/messages/message-layout.ts';
-import { drawMessageTrail, drawPlacedMessage } from '../../picture/messages/message-marks.ts';
-import { formatTravelledPath } from '../../picture/messages/message-path.ts';
-import { createSvgElement, patchMarksIntoElement } from '../../picture/svg/drawing.tsx';
-import { describeWireMessage } from '../../texts/describe/events/message.ts';
+import type { WireMessage } from '#engine/cluster/types.ts';
+import type { MessageRef } from '#engine/simulation/types.ts';
+import type { ClusterDrawContext } from '#picture/cluster/hosts.ts';
+import { type Box, boxAround, expandBox, ORIGIN } from '#picture/layout/point.ts';
+import { roundToTenth } from '#picture/marks/mark.ts';
+import { getGlyphHalfSize } from '#picture/messages/message-glyph.ts';
+import type { PlacedMessage } from '#picture/messages/message-layout.ts';
+import { drawMessageTrail, drawPlacedMessage } from '#picture/messages/message-marks.ts';
+import { formatTravelledPath } from '#picture/messages/message-path.ts';
+import { createSvgElement, patchMarksIntoElement } from '#picture/svg/drawing.tsx';
+import { describeWireMessage } from '#texts/describe/events/message.ts';
 
 export function getMessageId({ from, to, ordinal, copy }: MessageRef): string {
   return `${from} ${to} ${ordinal} ${copy}`;

@@ -1,8 +1,8 @@
 import { animate } from 'framer-motion/dom/mini';
-import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import { isSameMessage } from '../../engine/simulation/choice.ts';
-import { drawMessageName, type PlacedName } from '../../picture/messages/message-names.ts';
-import { createSvgElement, patchMarksIntoElement } from '../../picture/svg/drawing.tsx';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { drawMessageName, type PlacedName } from '#picture/messages/message-names.ts';
+import { createSvgElement, patchMarksIntoElement } from '#picture/svg/drawing.tsx';
 import { DURATIONS } from '../hooks/motion.ts';
 
 interface ShownName {

@@ -1,6 +1,6 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import type { ClusterLayout } from '../../picture/cluster/cluster-layout.ts';
-import { distance } from '../../picture/layout/point.ts';
+import type { ClusterLayout } from '#picture/cluster/cluster-layout.ts';
+import { distance } from '#picture/layout/point.ts';
 import { shouldEase, useEaser } from '../hooks/motion.ts';
 import { appStore } from '../store/store.ts';
 

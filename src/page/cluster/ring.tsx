@@ -5,9 +5,9 @@ import {
   findHostByAddress,
   layOutCluster,
   simplifyForScene,
-} from '../../picture/cluster/cluster-layout.ts';
-import { buildHostFigure, type ClusterDrawContext } from '../../picture/cluster/hosts.ts';
-import type { Size } from '../../picture/layout/point.ts';
+} from '#picture/cluster/cluster-layout.ts';
+import { buildHostFigure, type ClusterDrawContext } from '#picture/cluster/hosts.ts';
+import type { Size } from '#picture/layout/point.ts';
 import type { RenderedStep } from '../hooks/displayed-step.ts';
 import { findSelectionForElement } from '../input/pointing.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';

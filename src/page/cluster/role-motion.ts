@@ -1,6 +1,6 @@
 import { animate } from 'framer-motion/dom/mini';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import type { ServerDiscStyle } from '../../picture/cluster/hosts.ts';
+import type { ServerDiscStyle } from '#picture/cluster/hosts.ts';
 import { DURATIONS, shouldEase } from '../hooks/motion.ts';
 
 /** The transforms through which a new disc settles. It never shrinks below its text, which stays still and readable. */

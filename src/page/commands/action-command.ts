@@ -1,6 +1,6 @@
-import type { ClusterAction } from '../../engine/cluster/types.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import { getMessages } from '../../texts/index.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { getMessages } from '#texts/index.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import type { CommandOptions } from '../store/command.ts';

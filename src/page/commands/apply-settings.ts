@@ -1,6 +1,6 @@
-import { SWITCHES } from '../../raft/switches.ts';
-import type { ScenarioProblem } from '../../scenario/problem.ts';
-import type { Scenario } from '../../scenario/types.ts';
+import { SWITCHES } from '#raft/switches.ts';
+import type { ScenarioProblem } from '#scenario/problem.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { openVariant } from '../store/branches/variants.ts';

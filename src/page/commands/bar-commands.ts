@@ -1,7 +1,7 @@
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import type { ClusterHost } from '../../engine/cluster/types.ts';
-import { type Address, isClient } from '../../engine/simulation/types.ts';
-import type { Operation } from '../../raft/command.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { ClusterHost } from '#engine/cluster/types.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
+import type { Operation } from '#raft/command.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';

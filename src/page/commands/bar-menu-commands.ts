@@ -1,6 +1,6 @@
-import type { ClusterHost } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
+import type { ClusterHost } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
 import { currentTimeline } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';

@@ -1,15 +1,15 @@
-import { findRulesToBreakAt } from '../../analysis/broken-rules/broken-rule-effects.ts';
-import { weakMemoize } from '../../base/memoize.ts';
-import { usToMs } from '../../base/time.ts';
-import { type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import { toMessageRef } from '../../engine/simulation/world.ts';
-import { findTimePastRow } from '../../story/navigation.ts';
-import { describeUserAction } from '../../texts/describe/actions.ts';
-import type { Messages } from '../../texts/index.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
-import { isRoutineDecision, listDecisionsAt, type StepDecision, toFlippingAction } from '../../timeline/decisions.ts';
-import { canReplayAfter, insertActions } from '../../timeline/editing/edit.ts';
+import { findRulesToBreakAt } from '#analysis/broken-rules/broken-rule-effects.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import { usToMs } from '#base/time.ts';
+import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import { findTimePastRow } from '#story/navigation.ts';
+import { describeUserAction } from '#texts/describe/actions.ts';
+import type { Messages } from '#texts/index.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
+import { isRoutineDecision, listDecisionsAt, type StepDecision, toFlippingAction } from '#timeline/decisions.ts';
+import { canReplayAfter, insertActions } from '#timeline/editing/edit.ts';
 import {
   findMovable,
   findReceivedAt,
@@ -17,9 +17,9 @@ import {
   listActionsBehind,
   type Movable,
   planMove,
-} from '../../timeline/editing/move.ts';
-import { getRunAhead } from '../../timeline/playback/look-ahead.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+} from '#timeline/editing/move.ts';
+import { getRunAhead } from '#timeline/playback/look-ahead.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { editActions } from '../store/branches/action-edit.ts';
 import { listStopsKept } from '../store/branches/branching.ts';

@@ -1,7 +1,7 @@
-import { formatAddress } from '../../engine/cluster/names.ts';
-import { parseCondition } from '../../scenario/conditions/compile.ts';
-import { type QueryServers, renameServer } from '../../scenario/conditions/server-names.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { parseCondition } from '#scenario/conditions/compile.ts';
+import { type QueryServers, renameServer } from '#scenario/conditions/server-names.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { showStoryAbout } from '../layout/panes.ts';
 import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';
 import { getQueryServers } from '../store/breakpoints/query-servers.ts';

@@ -1,4 +1,4 @@
-import { getMessages } from '../../texts/index.ts';
+import { getMessages } from '#texts/index.ts';
 import { getAnswerKeyHandler } from '../scene/quiz.ts';
 import { createCommandContext, type UiCommand } from '../store/command.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';

@@ -1,8 +1,8 @@
-import { formatAddress } from '../../engine/cluster/names.ts';
-import type { DrawnMark } from '../../picture/marks/drawn-marks.ts';
-import type { MarkKind } from '../../picture/marks/meaning.ts';
-import type { HostNamer } from '../../texts/types.ts';
-import type { EntryCopy, HistoryField, ServerField } from '../../timeline/history/value-history.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { DrawnMark } from '#picture/marks/drawn-marks.ts';
+import type { MarkKind } from '#picture/marks/meaning.ts';
+import type { HostNamer } from '#texts/types.ts';
+import type { EntryCopy, HistoryField, ServerField } from '#timeline/history/value-history.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';

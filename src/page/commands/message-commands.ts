@@ -1,7 +1,7 @@
-import { weakMemoize } from '../../base/memoize.ts';
-import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
-import type { MessageRef } from '../../engine/simulation/types.ts';
-import { formatMessageName, messagesInFlight } from '../../engine/simulation/world.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import type { ClusterEnvelope, World } from '#engine/cluster/types.ts';
+import type { MessageRef } from '#engine/simulation/types.ts';
+import { formatMessageName, messagesInFlight } from '#engine/simulation/world.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
 import { findEditableLine } from '../store/script/script.ts';
 import { openDialog } from '../store/view/open-dialog.ts';

@@ -1,9 +1,9 @@
-import { encodeWorld } from '../../engine/cluster/encode.ts';
-import { defaultScenario } from '../../scenario/defaults.ts';
-import { type Language, listLanguages } from '../../texts/index.ts';
-import { LANGUAGE_NAMES } from '../../texts/languages.ts';
-import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { loadTextsForLanguage } from '../../texts/protocols/load.ts';
+import { encodeWorld } from '#engine/cluster/encode.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { type Language, listLanguages } from '#texts/index.ts';
+import { LANGUAGE_NAMES } from '#texts/languages.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
+import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { DEBUGGER_PANES } from '../layout/layout.ts';
 import {
   closePane,

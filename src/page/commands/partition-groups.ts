@@ -1,7 +1,7 @@
-import { type Tally, tallyCopies, tallyVotes } from '../../analysis/tallies/tally.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { isQuorum, majorityOf, votersOf } from '../../raft/configuration.ts';
-import type { ClusterView } from '../../timeline/cluster-view.ts';
+import { type Tally, tallyCopies, tallyVotes } from '#analysis/tallies/tally.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { isQuorum, majorityOf, votersOf } from '#raft/configuration.ts';
+import type { ClusterView } from '#timeline/cluster-view.ts';
 import { listServerAddresses } from './topology.ts';
 
 /** Returns `first` and as many of the servers after it on the ring as leave a majority of the voters to the others. */

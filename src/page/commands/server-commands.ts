@@ -1,17 +1,17 @@
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import { findCurrentLeader } from '../../engine/cluster/leader.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import {
   type ClusterAction,
   type ClusterHost,
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
   type World,
-} from '../../engine/cluster/types.ts';
-import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
-import { type Address, type DiskSpeed, isClient } from '../../engine/simulation/types.ts';
-import { type ConfigurationChange, isVoter } from '../../raft/configuration.ts';
-import { getLessonFormatters } from '../../texts/protocols/formatters.ts';
+} from '#engine/cluster/types.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { type Address, type DiskSpeed, isClient } from '#engine/simulation/types.ts';
+import { type ConfigurationChange, isVoter } from '#raft/configuration.ts';
+import { getLessonFormatters } from '#texts/protocols/formatters.ts';
 import {
   type CommandContext,
   createCommand,

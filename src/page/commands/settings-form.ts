@@ -1,14 +1,8 @@
-import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
-import { pickSwitches, SWITCHES } from '../../raft/switches.ts';
-import { defaultScenario } from '../../scenario/defaults.ts';
-import { SCENARIO_DEFAULTS } from '../../scenario/schema/published.ts';
-import {
-  clientCount,
-  hasSlowWrites,
-  type Scenario,
-  type ScheduledActionJson,
-  serverCount,
-} from '../../scenario/types.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { pickSwitches, SWITCHES } from '#raft/switches.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
+import { clientCount, hasSlowWrites, type Scenario, type ScheduledActionJson, serverCount } from '#scenario/types.ts';
 import type { FormSchema, FormValues } from '../controls/form.ts';
 
 const MS = { unit: 'ms', most: 100_000 } as const;

@@ -1,7 +1,7 @@
-import type { Work } from '../../base/work.ts';
-import { findCurrentLeader } from '../../engine/cluster/leader.ts';
-import { type ClusterAction, ELECTION_TIMER } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import type { Work } from '#base/work.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { type ClusterAction, ELECTION_TIMER } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { applyActionsAtCursor } from '../store/branches/branching.ts';
 import { getSnapshotBranch } from '../store/current-run.ts';
 import type { UndoSnapshot } from '../store/types.ts';

@@ -1,15 +1,15 @@
-import { US_PER_SECOND } from '../../base/time.ts';
-import type { TraceEvent } from '../../engine/cluster/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { parseCondition } from '../../scenario/conditions/compile.ts';
-import { findLogDivergence } from '../../scenario/conditions/values.ts';
-import { describeEvent } from '../../texts/describe/events/events.ts';
-import { getHostNamer } from '../../texts/host-namer.ts';
-import { getMessages } from '../../texts/index.ts';
-import { findFirstCausalReply } from '../../timeline/causality/cones.ts';
-import { listMessageTransits } from '../../timeline/history/message-transits.ts';
-import type { StepIndex } from '../../timeline/step-index.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { parseCondition } from '#scenario/conditions/compile.ts';
+import { findLogDivergence } from '#scenario/conditions/values.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
+import { getMessages } from '#texts/index.ts';
+import { findFirstCausalReply } from '#timeline/causality/cones.ts';
+import { listMessageTransits } from '#timeline/history/message-transits.ts';
+import type { StepIndex } from '#timeline/step-index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { openPane } from '../layout/panes.ts';
 import { playStep } from '../scene/played-step.ts';
 import {

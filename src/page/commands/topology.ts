@@ -1,5 +1,5 @@
-import type { World } from '../../engine/cluster/types.ts';
-import { type Address, isClient, type NetworkLink } from '../../engine/simulation/types.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { type Address, isClient, type NetworkLink } from '#engine/simulation/types.ts';
 
 export function listServerAddresses(world: World): Address[] {
   return world.hosts.map((host) => host.address).filter((address) => !isClient(address));

@@ -1,8 +1,8 @@
-import { formatAddress } from '../../engine/cluster/names.ts';
-import type { DrawnMark } from '../../picture/marks/drawn-marks.ts';
-import { parseCondition, parseQuery } from '../../scenario/conditions/compile.ts';
-import { listServerNames } from '../../scenario/conditions/server-names.ts';
-import { formatServerField } from '../../timeline/history/value-history.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { DrawnMark } from '#picture/marks/drawn-marks.ts';
+import { parseCondition, parseQuery } from '#scenario/conditions/compile.ts';
+import { listServerNames } from '#scenario/conditions/server-names.ts';
+import { formatServerField } from '#timeline/history/value-history.ts';
 import { openQueryList } from '../layout/panes.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';

@@ -1,5 +1,5 @@
-import type { RangeJson } from '../../scenario/types.ts';
-import type { Messages } from '../../texts/index.ts';
+import type { RangeJson } from '#scenario/types.ts';
+import type { Messages } from '#texts/index.ts';
 
 /** The type and constraints of a form field. The Raft switches (raft/switches.ts) have this shape too. */
 export type FormFieldSpec =

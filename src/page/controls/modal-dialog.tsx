@@ -1,5 +1,5 @@
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
-import { Icon } from '../../picture/svg/icons.tsx';
+import { Icon } from '#picture/svg/icons.tsx';
 import { useText } from '../store/text.ts';
 import { isSandboxed } from '../store/view/page-url.ts';
 import '../styles/controls.css';

@@ -1,9 +1,9 @@
 import './query-editor.css';
 import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { QueryCompletion } from '../../scenario/conditions/complete.ts';
-import type { QueryProblem } from '../../scenario/conditions/syntax.ts';
-import { expectsFraction } from '../../scenario/conditions/tokens.ts';
-import { describeQueryError } from '../../texts/describe/problems.ts';
+import type { QueryCompletion } from '#scenario/conditions/complete.ts';
+import type { QueryProblem } from '#scenario/conditions/syntax.ts';
+import { expectsFraction } from '#scenario/conditions/tokens.ts';
+import { describeQueryError } from '#texts/describe/problems.ts';
 import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';
 

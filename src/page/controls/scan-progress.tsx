@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { IncrementalScan } from '../../timeline/query-scan.ts';
+import type { IncrementalScan } from '#timeline/query-scan.ts';
 import { useWork } from '../loading/use-work.ts';
 import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';

@@ -1,4 +1,4 @@
-import { findSubject, getAnswerFocus } from '../../story/moment/subject.ts';
+import { findSubject, getAnswerFocus } from '#story/moment/subject.ts';
 import { getTopic } from '../scene/narration.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';

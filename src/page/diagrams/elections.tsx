@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useCallback, useState } from 'react';
-import { weakMemoize } from '../../base/memoize.ts';
-import { isServerHost } from '../../engine/cluster/hosts.ts';
-import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import { isServerHost } from '#engine/cluster/hosts.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import {
   computeElectionStats,
   ELECTION_SAMPLE_COUNT,
@@ -9,10 +9,10 @@ import {
   type ElectionTiming,
   type ElectionTrialResult,
   electionTimeLimitUs,
-} from '../../engine/safety/elections.ts';
-import { layOutElectionHistogram } from '../../picture/layout/elections.ts';
-import { getTermCssVariables, getTermPatternFill } from '../../picture/marks/term-pattern.ts';
-import { useSvgPatterns } from '../../picture/svg/patterns.ts';
+} from '#engine/safety/elections.ts';
+import { layOutElectionHistogram } from '#picture/layout/elections.ts';
+import { getTermCssVariables, getTermPatternFill } from '#picture/marks/term-pattern.ts';
+import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { Button } from '../controls/button.tsx';
 import { useElementSize } from '../hooks/use-size.ts';
 import { useWork } from '../loading/use-work.ts';

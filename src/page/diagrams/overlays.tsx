@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
-import { clamp } from '../../base/clamp.ts';
-import { captionAt } from '../../picture/figure-input.ts';
-import { getTruthIntervals } from '../../picture/layout/truth-strip.ts';
-import type { SpaceTimeDrawing } from '../../picture/space-time/diagram.ts';
+import { clamp } from '#base/clamp.ts';
+import { captionAt } from '#picture/figure-input.ts';
+import { getTruthIntervals } from '#picture/layout/truth-strip.ts';
+import type { SpaceTimeDrawing } from '#picture/space-time/diagram.ts';
 import {
   buildCausalConePath,
   CLAIM_ROW_HEIGHT,
@@ -10,12 +10,12 @@ import {
   getLaneY,
   type SpaceTimeFrame,
   timeToX,
-} from '../../picture/space-time/layout.ts';
-import { meaningProps, SvgMarks } from '../../picture/svg/drawing.tsx';
-import type { CausalCones } from '../../timeline/causality/cones.ts';
-import type { MessageTransit } from '../../timeline/history/message-transits.ts';
-import { getClaimScan } from '../../timeline/query-scan.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+} from '#picture/space-time/layout.ts';
+import { meaningProps, SvgMarks } from '#picture/svg/drawing.tsx';
+import type { CausalCones } from '#timeline/causality/cones.ts';
+import type { MessageTransit } from '#timeline/history/message-transits.ts';
+import { getClaimScan } from '#timeline/query-scan.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { highlightsWhereClaimHolds } from '../controls/claim-state.tsx';
 import { useScans } from '../controls/scan-progress.tsx';
 import type { TimelineStep } from '../hooks/displayed-step.ts';

@@ -1,7 +1,7 @@
 import './pictures.css';
 import { type ComponentType, type ReactNode, useEffect, useRef } from 'react';
-import { listLogRows } from '../../picture/logs/log-facts.ts';
-import type { PictureName } from '../../scenario/types.ts';
+import { listLogRows } from '#picture/logs/log-facts.ts';
+import type { PictureName } from '#scenario/types.ts';
 import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../input/pointing.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';

@@ -1,8 +1,8 @@
-import { angleTo, boxAround } from '../../picture/layout/point.ts';
-import { type FigureMark, groupAt, labelAt, strokedPathMark, withMeaning } from '../../picture/marks/mark.ts';
-import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
-import type { RoleTransition } from '../../raft/notes.ts';
-import type { Role } from '../../raft/server.ts';
+import { angleTo, boxAround } from '#picture/layout/point.ts';
+import { type FigureMark, groupAt, labelAt, strokedPathMark, withMeaning } from '#picture/marks/mark.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import type { RoleTransition } from '#raft/notes.ts';
+import type { Role } from '#raft/server.ts';
 import { ariaRoleProps } from '../input/pointing.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { useHostNamer, useText } from '../store/text.ts';

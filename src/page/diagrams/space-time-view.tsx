@@ -9,23 +9,23 @@ import {
   useRef,
   useState,
 } from 'react';
-import { type HiddenValues, NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
-import { clamp } from '../../base/clamp.ts';
-import { formatMs } from '../../base/time.ts';
-import type { ClusterHost } from '../../engine/cluster/types.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import { listLaneAddresses } from '../../picture/figure-input.ts';
-import { distance, type Point, type Size } from '../../picture/layout/point.ts';
-import { findMarkAt } from '../../picture/marks/drawn-marks.ts';
-import type { MarkKind } from '../../picture/marks/meaning.ts';
+import { type HiddenValues, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { clamp } from '#base/clamp.ts';
+import { formatMs } from '#base/time.ts';
+import type { ClusterHost } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { listLaneAddresses } from '#picture/figure-input.ts';
+import { distance, type Point, type Size } from '#picture/layout/point.ts';
+import { findMarkAt } from '#picture/marks/drawn-marks.ts';
+import type { MarkKind } from '#picture/marks/meaning.ts';
 import {
   chooseTimeScale,
   computeLaneStartX,
   drawLaneLabel,
   drawSpaceTimeDiagram,
   type SpaceTimeDrawing,
-} from '../../picture/space-time/diagram.ts';
-import { withoutIdleMessages } from '../../picture/space-time/idle-messages.ts';
+} from '#picture/space-time/diagram.ts';
+import { withoutIdleMessages } from '#picture/space-time/idle-messages.ts';
 import {
   createSpaceTimeFrame,
   findNearestMessageLine,
@@ -33,17 +33,17 @@ import {
   type SpaceTimeFrame,
   type TimeWindow,
   xToTime,
-} from '../../picture/space-time/layout.ts';
-import { drawInitialStamp } from '../../picture/space-time/stamps.ts';
-import { findBarsEndUs } from '../../picture/space-time/time-bars.ts';
-import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
-import { useSvgPatterns } from '../../picture/svg/patterns.ts';
-import type { LogicalClockKind } from '../../scenario/types.ts';
-import type { Messages } from '../../texts/index.ts';
-import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { listOperationPeriods } from '../../timeline/history/operation-periods.ts';
-import { dependsOnDurations } from '../../timeline/history/periods.ts';
-import { findLastScriptedStep } from '../../timeline/source-map.ts';
+} from '#picture/space-time/layout.ts';
+import { drawInitialStamp } from '#picture/space-time/stamps.ts';
+import { findBarsEndUs } from '#picture/space-time/time-bars.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { useSvgPatterns } from '#picture/svg/patterns.ts';
+import type { LogicalClockKind } from '#scenario/types.ts';
+import type { Messages } from '#texts/index.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
+import { listOperationPeriods } from '#timeline/history/operation-periods.ts';
+import { dependsOnDurations } from '#timeline/history/periods.ts';
+import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { Button } from '../controls/button.tsx';
 import { getCausalCones, useSelectedCausalCones } from '../hooks/cones.ts';
 import { type TimelineStep, useDeferredIfRunIsLong, useDisplayedStep } from '../hooks/displayed-step.ts';

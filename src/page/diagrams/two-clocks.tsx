@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import { getTermCssVariables } from '../../picture/marks/term-pattern.ts';
-import { describeEvent } from '../../texts/describe/events/events.ts';
-import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { type LamportAndTermRow, listLamportAndTermRows } from '../../timeline/causality/two-clocks.ts';
+import { getTermCssVariables } from '#picture/marks/term-pattern.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
+import { type LamportAndTermRow, listLamportAndTermRows } from '#timeline/causality/two-clocks.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';

@@ -7,12 +7,12 @@ import {
   traceRaftVoteCode,
   traceSlideVoteCode,
   type VoteCodeTrace,
-} from '../../engine/cluster/vote-code.ts';
-import type { VoteValues } from '../../raft/rules/basic.ts';
-import type { RuleName } from '../../raft/rules/catalog.ts';
-import type { Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
-import { findLastVoteDecision, type VoteDecisionStep } from '../../timeline/history/vote-step.ts';
+} from '#engine/cluster/vote-code.ts';
+import type { VoteValues } from '#raft/rules/basic.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
+import { findLastVoteDecision, type VoteDecisionStep } from '#timeline/history/vote-step.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { useHostNamer, useText } from '../store/text.ts';

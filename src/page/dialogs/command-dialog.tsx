@@ -1,8 +1,8 @@
 import { type SubmitEvent, useState } from 'react';
-import { US_PER_SECOND } from '../../base/time.ts';
-import type { ClientOrder } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import type { Operation, ReadMode } from '../../raft/command.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import type { ClientOrder } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Operation, ReadMode } from '#raft/command.ts';
 import { performActions } from '../commands/action-command.ts';
 import { parseTypedOperation } from '../commands/client-commands.ts';
 import { listClientAddresses, listServerAddresses } from '../commands/topology.ts';

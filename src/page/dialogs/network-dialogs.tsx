@@ -1,10 +1,10 @@
 import { type SubmitEvent, useState } from 'react';
-import { US_PER_MS } from '../../base/time.ts';
-import type { ClusterAction, World } from '../../engine/cluster/types.ts';
-import type { Address, NetworkLink } from '../../engine/simulation/types.ts';
-import { percentToPpm, ppmToPercent, rangeToJson } from '../../scenario/json/units.ts';
-import { formatTally } from '../../texts/describe/tally.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
+import { US_PER_MS } from '#base/time.ts';
+import type { ClusterAction, World } from '#engine/cluster/types.ts';
+import type { Address, NetworkLink } from '#engine/simulation/types.ts';
+import { percentToPpm, ppmToPercent, rangeToJson } from '#scenario/json/units.ts';
+import { formatTally } from '#texts/describe/tally.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import { performActions } from '../commands/action-command.ts';
 import { describeMenuTarget } from '../commands/commands.ts';
 import { chooseMinority, tallyGroup } from '../commands/partition-groups.ts';

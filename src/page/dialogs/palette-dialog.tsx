@@ -1,11 +1,11 @@
 import { LIBRARY } from 'virtual:library';
 import { type KeyboardEvent, useId, useMemo, useState } from 'react';
-import { msToUs, parseDurationMs } from '../../base/time.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import type { Messages } from '../../texts/index.ts';
-import { getMessages } from '../../texts/index.ts';
+import { msToUs, parseDurationMs } from '#base/time.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Messages } from '#texts/index.ts';
+import { getMessages } from '#texts/index.ts';
 import { describeMenuTarget, listCommands } from '../commands/commands.ts';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { openSceneByRef } from '../scene/playlist.ts';

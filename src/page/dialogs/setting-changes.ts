@@ -1,6 +1,6 @@
-import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import type { Scenario } from '../../scenario/types.ts';
-import type { Messages } from '../../texts/index.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import type { Scenario } from '#scenario/types.ts';
+import type { Messages } from '#texts/index.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, listChangedSettings } from '../commands/settings-form.ts';
 
 /** Names the settings and rules in which a what-if differs from its original. */

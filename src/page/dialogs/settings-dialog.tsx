@@ -4,12 +4,12 @@ import {
   BROKEN_RULE_NAMES,
   type BrokenRuleName,
   getBrokenRule,
-} from '../../engine/broken-rules/broken-rules.ts';
-import { SWITCH_NAMES, SWITCHES } from '../../raft/switches.ts';
-import { findMatchingPreset, PRESETS } from '../../scenario/presets.ts';
-import { formatScenarioProblem } from '../../scenario/problem.ts';
-import type { Scenario } from '../../scenario/types.ts';
-import { describeBrokenRuleCost } from '../../texts/describe/violations.ts';
+} from '#engine/broken-rules/broken-rules.ts';
+import { SWITCH_NAMES, SWITCHES } from '#raft/switches.ts';
+import { findMatchingPreset, PRESETS } from '#scenario/presets.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { describeBrokenRuleCost } from '#texts/describe/violations.ts';
 import { applySettings, doSettingsWriteLines } from '../commands/apply-settings.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from '../commands/settings-form.ts';
 import { CheckboxField, FormFields, SelectField } from '../controls/fields.tsx';

@@ -1,9 +1,9 @@
 import { type MouseEvent, useEffect, useState } from 'react';
-import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '../../analysis/questions/answer.ts';
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import { getTermCssVariables } from '../../picture/marks/term-pattern.ts';
-import { getChoiceText, isClaimChoice } from '../../scenario/types.ts';
-import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
+import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '#analysis/questions/answer.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { getTermCssVariables } from '#picture/marks/term-pattern.ts';
+import { getChoiceText, isClaimChoice } from '#scenario/types.ts';
+import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
 import { Button } from '../controls/button.tsx';
 import { interceptSelectionClicks } from '../input/pointing.ts';
 import { useLayout } from '../layout/use-layout.ts';

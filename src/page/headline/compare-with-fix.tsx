@@ -1,4 +1,4 @@
-import type { Scenario } from '../../scenario/types.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { compareWith } from '../store/branches/comparison.ts';
 import { openVariant } from '../store/branches/variants.ts';

@@ -1,7 +1,7 @@
 import './first-steps.css';
 import { useLayoutEffect, useRef } from 'react';
-import type { Address } from '../../engine/simulation/types.ts';
-import { fillTemplate } from '../../texts/text.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { performActions } from '../commands/action-command.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';

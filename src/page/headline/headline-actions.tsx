@@ -1,5 +1,5 @@
-import { detectStallAt, getLeadershipStatus } from '../../analysis/preconditions/stall.ts';
-import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { detectStallAt, getLeadershipStatus } from '#analysis/preconditions/stall.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
 import { returnToOriginal } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';

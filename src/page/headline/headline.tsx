@@ -1,10 +1,10 @@
 import './headline.css';
 import { useDeferredValue, useEffect, useState } from 'react';
-import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import { ViolationIcon } from '../../picture/svg/icons.tsx';
-import { type FocusJson, getChoiceText } from '../../scenario/types.ts';
-import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
+import { parseAddressOrThrow, parseMessageRef } from '#engine/cluster/names.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { ViolationIcon } from '#picture/svg/icons.tsx';
+import { type FocusJson, getChoiceText } from '#scenario/types.ts';
+import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { growFromClickedCard, useEnterAnimation } from '../hooks/motion.ts';
 import { useLayout } from '../layout/use-layout.ts';

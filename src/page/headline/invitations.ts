@@ -1,10 +1,10 @@
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import { findCurrentLeader } from '../../engine/cluster/leader.ts';
-import type { ClusterAction, World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { isQuorum } from '../../raft/configuration.ts';
-import type { Server } from '../../raft/server.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterAction, World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { isQuorum } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { buildSendActions, pickClient, suggestOperation } from '../commands/client-commands.ts';
 import { isLinkCut, listServerAddresses } from '../commands/topology.ts';
 import { withoutScriptedActions } from '../scene/first-run.ts';

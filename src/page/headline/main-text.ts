@@ -1,4 +1,4 @@
-import { countDisplayColumns } from '../../picture/layout/text-metrics.ts';
+import { countDisplayColumns } from '#picture/layout/text-metrics.ts';
 
 /** Number of characters that fill two lines in the large font. */
 const MAX_MAIN_TEXT_LENGTH = 118;

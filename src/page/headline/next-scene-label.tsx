@@ -1,4 +1,4 @@
-import type { SceneRef } from '../../scenario/library/playlist.ts';
+import type { SceneRef } from '#scenario/library/playlist.ts';
 import { useSceneTitle } from '../scene/playlist-schedule.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useText } from '../store/text.ts';

@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
-import { describeActionChanges } from '../../texts/describe/action-changes.ts';
-import { findActionChanges } from '../../timeline/editing/action-changes.ts';
-import { findScriptLine } from '../../timeline/source-map.ts';
+import { describeActionChanges } from '#texts/describe/action-changes.ts';
+import { findActionChanges } from '#timeline/editing/action-changes.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
 import { describeSettingChanges } from '../dialogs/setting-changes.ts';
 import { useWork } from '../loading/use-work.ts';
 import { getCurrentRun } from '../store/current-run.ts';

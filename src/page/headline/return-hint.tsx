@@ -1,4 +1,4 @@
-import { createWeakCache } from '../../base/memoize.ts';
+import { createWeakCache } from '#base/memoize.ts';
 import { findNextWhatIfStep } from '../scene/row-stepping.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';

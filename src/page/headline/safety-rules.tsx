@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import { INVARIANTS, type InvariantName, type Violation } from '../../engine/safety/invariants.ts';
+import { INVARIANTS, type InvariantName, type Violation } from '#engine/safety/invariants.ts';
 import { Button } from '../controls/button.tsx';
 import { ToolSlot } from '../loading/tool-slot.tsx';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';

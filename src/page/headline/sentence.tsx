@@ -1,6 +1,6 @@
 import './sentence.css';
-import { listMentions, type Mention, splitMentions } from '../../picture/layout/mentions.ts';
-import { getTermCssVariables, isPaleTerm } from '../../picture/marks/term-pattern.ts';
+import { listMentions, type Mention, splitMentions } from '#picture/layout/mentions.ts';
+import { getTermCssVariables, isPaleTerm } from '#picture/marks/term-pattern.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';

@@ -1,12 +1,12 @@
-import { getLeadershipStatus, type LeadershipStatus } from '../../analysis/preconditions/stall.ts';
-import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { listServerHosts } from '../../engine/cluster/hosts.ts';
-import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
-import type { CommittedPrefix } from '../../picture/logs/log-facts.ts';
-import type { Server } from '../../raft/server.ts';
-import { describeLeadership } from '../../texts/describe/leadership.ts';
-import type { Messages } from '../../texts/index.ts';
+import { getLeadershipStatus, type LeadershipStatus } from '#analysis/preconditions/stall.ts';
+import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listServerHosts } from '#engine/cluster/hosts.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import type { CommittedPrefix } from '#picture/logs/log-facts.ts';
+import type { Server } from '#raft/server.ts';
+import { describeLeadership } from '#texts/describe/leadership.ts';
+import type { Messages } from '#texts/index.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
 import type { TextContext } from '../store/text.ts';
 

@@ -1,10 +1,10 @@
 import { createElement, Fragment, memo, type ReactNode } from 'react';
-import type { RunStop } from '../../analysis/questions/answer.ts';
-import { NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import { listMentions, splitMentions } from '../../picture/layout/mentions.ts';
-import { getChoiceText } from '../../scenario/types.ts';
+import type { RunStop } from '#analysis/questions/answer.ts';
+import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { listMentions, splitMentions } from '#picture/layout/mentions.ts';
+import { getChoiceText } from '#scenario/types.ts';
 import { narrator } from '../scene/narration.ts';
 import { REVEALED_WITHOUT_GUESS } from '../scene/quiz.ts';
 import { type SceneSurvey, withoutWhatIf } from '../scene/survey.ts';

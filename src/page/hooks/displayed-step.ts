@@ -1,6 +1,6 @@
 import { useDeferredValue, useMemo, useSyncExternalStore } from 'react';
-import type { World } from '../../engine/cluster/types.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { useAppState } from '../store/hooks.ts';
 import { getDrawnCursor } from '../store/playback/drawn-moment.ts';
 import { appStore, currentTimeline, isRunLong } from '../store/store.ts';

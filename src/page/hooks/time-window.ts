@@ -1,21 +1,21 @@
 import { select, type ZoomTransform, zoom, zoomIdentity, zoomTransform } from 'd3';
 import { type RefObject, useCallback, useEffect, useRef, useState } from 'react';
-import { clamp } from '../../base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 import {
   getTimeAtFraction,
   type SpaceTimeFrame,
   scrollWindowToTime,
   type TimeWindow,
   type VisibleStepRange,
-} from '../../picture/space-time/layout.ts';
-import type { TimeScale } from '../../picture/space-time/time-scale.ts';
-import type { Scenario } from '../../scenario/types.ts';
+} from '#picture/space-time/layout.ts';
+import type { TimeScale } from '#picture/space-time/time-scale.ts';
+import type { Scenario } from '#scenario/types.ts';
 import {
   listMessageTransits,
   listMessageTransitsIncrementally,
   type MessageTransit,
-} from '../../timeline/history/message-transits.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+} from '#timeline/history/message-transits.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { DEFAULT_SPEED } from '../store/playback/playback-speed.ts';
 import { appStore } from '../store/store.ts';

@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { Size } from '../../picture/layout/point.ts';
+import type { Size } from '#picture/layout/point.ts';
 
 const ZERO_SIZE: Size = { width: 0, height: 0 };
 

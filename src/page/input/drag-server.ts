@@ -1,4 +1,4 @@
-import type { Point } from '../../picture/layout/point.ts';
+import type { Point } from '#picture/layout/point.ts';
 
 const DRAG_THRESHOLD_PX = 6;
 

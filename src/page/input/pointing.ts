@@ -1,6 +1,6 @@
 import type { AriaAttributes, AriaRole, MouseEvent, PointerEvent } from 'react';
-import { findMarkAt, listMarks, locateMark, type PointedMark } from '../../picture/marks/drawn-marks.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import { findMarkAt, listMarks, locateMark, type PointedMark } from '#picture/marks/drawn-marks.ts';
+import type { HostNamer } from '#texts/types.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore, isSameSelection } from '../store/store.ts';
 import { isSelection, openMarkCard, openMenu } from '../store/view/open-menu.ts';

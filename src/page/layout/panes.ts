@@ -1,6 +1,6 @@
-import type { PanelQuestion } from '../../analysis/preconditions/question.ts';
-import type { RuleName } from '../../raft/rules/catalog.ts';
-import type { PictureName } from '../../scenario/types.ts';
+import type { PanelQuestion } from '#analysis/preconditions/question.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import type { PictureName } from '#scenario/types.ts';
 import { appStore, isPresentationMode, updateStoredField } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';

@@ -1,4 +1,4 @@
-import type { ProtocolName } from '../../engine/protocols/index.ts';
+import type { ProtocolName } from '#engine/protocols/index.ts';
 import type { AppState } from '../store/types.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
 

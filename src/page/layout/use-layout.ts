@@ -1,10 +1,10 @@
 import { shallow } from 'zustand/vanilla/shallow';
-import { NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
-import { isDeepEqual } from '../../base/deep-equal.ts';
-import { createWeakCache } from '../../base/memoize.ts';
-import type { Scenario, TableColumn } from '../../scenario/types.ts';
-import { areLogsPremise, findPremises } from '../../story/moment/premises.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
+import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import type { Scenario, TableColumn } from '#scenario/types.ts';
+import { areLogsPremise, findPremises } from '#story/moment/premises.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { getRequestedView, getTablePlacement } from '../scene/focus.ts';
 import { narrator } from '../scene/narration.ts';

@@ -1,6 +1,6 @@
 import { Component, type ReactNode, useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
-import { markBusy } from '../../scheduler/busy.ts';
+import { markBusy } from '#scheduler/busy.ts';
 import { Button } from '../controls/button.tsx';
 import { type LoadableResource, reloadPage, retryFailedLoads, useLoadFailures } from '../store/resource-loading.ts';
 import { useText } from '../store/text.ts';

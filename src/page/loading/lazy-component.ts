@@ -1,6 +1,6 @@
 import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
-import { whenIdle } from '../../scheduler/busy.ts';
-import { loadMessages } from '../../texts/index.ts';
+import { whenIdle } from '#scheduler/busy.ts';
+import { loadMessages } from '#texts/index.ts';
 import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../store/resource-loading.ts';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder } from './error-boundary.tsx';
 

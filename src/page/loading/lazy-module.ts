@@ -1,4 +1,4 @@
-import { whileBusy } from '../../scheduler/busy.ts';
+import { whileBusy } from '#scheduler/busy.ts';
 import { refreshViews } from '../store/view/page-actions.ts';
 
 interface LazyModule<Module> {

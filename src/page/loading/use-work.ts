@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useReducer } from 'react';
-import type { Work } from '../../base/work.ts';
-import { whileBusy } from '../../scheduler/busy.ts';
-import { delay, runSlice, runWork, SLICE_MS } from '../../scheduler/run-work.ts';
+import type { Work } from '#base/work.ts';
+import { whileBusy } from '#scheduler/busy.ts';
+import { delay, runSlice, runWork, SLICE_MS } from '#scheduler/run-work.ts';
 import { appStore } from '../store/store.ts';
 
 /** The pause between two slices, in wall-clock ms. It is long during playback, so that the animation stays smooth. */

@@ -1,8 +1,8 @@
-import { drawLogCell, type LogCell } from '../../picture/logs/log-cell.ts';
-import { getLogCellBox } from '../../picture/logs/log-grid.ts';
-import type { LogsDrawing } from '../../picture/logs/logs.ts';
-import { groupAt } from '../../picture/marks/mark.ts';
-import { createSvgElement, patchMarksIntoElement } from '../../picture/svg/drawing.tsx';
+import { drawLogCell, type LogCell } from '#picture/logs/log-cell.ts';
+import { getLogCellBox } from '#picture/logs/log-grid.ts';
+import type { LogsDrawing } from '#picture/logs/logs.ts';
+import { groupAt } from '#picture/marks/mark.ts';
+import { createSvgElement, patchMarksIntoElement } from '#picture/svg/drawing.tsx';
 import type { Easer } from '../hooks/motion.ts';
 
 /** More changes at once are a distant jump or a flood, which nobody can follow. */

@@ -1,8 +1,8 @@
 import { memo } from 'react';
-import { isDeepEqual } from '../../base/deep-equal.ts';
-import { COUNT_LINE_HEIGHT, type LogGrid } from '../../picture/logs/log-grid.ts';
-import type { ColumnChoices } from '../../picture/logs/logs.ts';
-import type { TableColumn } from '../../scenario/types.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { COUNT_LINE_HEIGHT, type LogGrid } from '#picture/logs/log-grid.ts';
+import type { ColumnChoices } from '#picture/logs/logs.ts';
+import type { TableColumn } from '#scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { PopoverMenu } from '../controls/popover-menu.tsx';
 import { useLayout } from '../layout/use-layout.ts';

@@ -1,23 +1,17 @@
 import './logs.css';
 import { type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react';
-import { clamp } from '../../base/clamp.ts';
-import { expandBox, type Size } from '../../picture/layout/point.ts';
-import { drawLogCell, type LogCell } from '../../picture/logs/log-cell.ts';
-import { formatRole } from '../../picture/logs/log-columns.ts';
-import { listLogRows } from '../../picture/logs/log-facts.ts';
-import type { LogGrid } from '../../picture/logs/log-grid.ts';
-import {
-  drawLogs,
-  type LogsDrawing,
-  type LogViewOptions,
-  omitColumns,
-  requestColumns,
-} from '../../picture/logs/logs.ts';
-import { findMarkAt, type PointedMark } from '../../picture/marks/drawn-marks.ts';
-import type { MarkKind } from '../../picture/marks/meaning.ts';
-import { isCommitGuaranteed, listNotRaftReasons } from '../../picture/not-raft.ts';
-import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
-import { useSvgPatterns } from '../../picture/svg/patterns.ts';
+import { clamp } from '#base/clamp.ts';
+import { expandBox, type Size } from '#picture/layout/point.ts';
+import { drawLogCell, type LogCell } from '#picture/logs/log-cell.ts';
+import { formatRole } from '#picture/logs/log-columns.ts';
+import { listLogRows } from '#picture/logs/log-facts.ts';
+import type { LogGrid } from '#picture/logs/log-grid.ts';
+import { drawLogs, type LogsDrawing, type LogViewOptions, omitColumns, requestColumns } from '#picture/logs/logs.ts';
+import { findMarkAt, type PointedMark } from '#picture/marks/drawn-marks.ts';
+import type { MarkKind } from '#picture/marks/meaning.ts';
+import { isCommitGuaranteed, listNotRaftReasons } from '#picture/not-raft.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { useCausalConeClassName } from '../hooks/cones.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useElementSize } from '../hooks/use-size.ts';

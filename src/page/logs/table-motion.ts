@@ -1,6 +1,6 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
-import type { Size } from '../../picture/layout/point.ts';
+import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
+import type { Size } from '#picture/layout/point.ts';
 import { DURATIONS, type Easer, shouldEase, useEaser } from '../hooks/motion.ts';
 import { appStore } from '../store/store.ts';
 import type { ScenarioOrigin } from '../store/types.ts';

@@ -8,8 +8,8 @@ import {
   useRef,
   useState,
 } from 'react';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { Icon } from '#picture/svg/icons.tsx';
 import {
   createHealAllCommand,
   createPartitionCommand,

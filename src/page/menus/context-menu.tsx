@@ -1,7 +1,7 @@
 import './context-menu.css';
 import { Fragment, type KeyboardEvent, type RefObject, useId, useLayoutEffect, useRef, useState } from 'react';
-import type { Meaning } from '../../picture/marks/meaning.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
+import type { Meaning } from '#picture/marks/meaning.ts';
+import { Icon } from '#picture/svg/icons.tsx';
 import { Card, MarkHeading } from '../cards/card.tsx';
 import { HistoryList } from '../cards/history-list.tsx';
 import { listCardMessages, MessageCard } from '../cards/message-card.tsx';

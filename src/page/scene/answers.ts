@@ -1,4 +1,4 @@
-import { formatSceneRef, resolveMergedScene } from '../../scenario/library/playlist.ts';
+import { formatSceneRef, resolveMergedScene } from '#scenario/library/playlist.ts';
 import { persistedValue } from '../store/persisted.ts';
 
 /** Whether each question was answered correctly, by scene and stop. */

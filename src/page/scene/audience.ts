@@ -1,4 +1,4 @@
-import { compareCursors } from '../../timeline/stop-finder.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { followOtherWindow } from '../store/scene/scene-actions.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';

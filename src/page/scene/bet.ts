@@ -1,4 +1,4 @@
-import type { Address } from '../../engine/simulation/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { recordBet } from '../store/scene/scene-actions.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';

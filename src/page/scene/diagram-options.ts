@@ -1,4 +1,4 @@
-import type { LogicalClockKind, PictureName } from '../../scenario/types.ts';
+import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import type { AppState } from '../store/types.ts';
 
 /** Returns which logical timestamps the space-time diagram shows on its events. */

@@ -1,7 +1,7 @@
-import { defaultScenario } from '../../scenario/defaults.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import type { Scenario } from '../../scenario/types.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { appStore } from '../store/store.ts';
 
 /** The default cluster with three commands. At `FIRST_MOMENT_US`, two are committed and the third is on its way. */

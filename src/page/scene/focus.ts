@@ -1,9 +1,9 @@
-import type { RunStop } from '../../analysis/questions/answer.ts';
-import { findHiddenValues, type HiddenValues, NOTHING_HIDDEN } from '../../analysis/questions/hidden-values.ts';
-import { createWeakCache, weakMemoize } from '../../base/memoize.ts';
-import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
-import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import type { FocusJson, TableColumn, TranslatedTextJson } from '../../scenario/types.ts';
+import type { RunStop } from '#analysis/questions/answer.ts';
+import { findHiddenValues, type HiddenValues, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { createWeakCache, weakMemoize } from '#base/memoize.ts';
+import { parseAddressOrThrow, parseMessageRef } from '#engine/cluster/names.ts';
+import type { Address, MessageRef } from '#engine/simulation/types.ts';
+import type { FocusJson, TableColumn, TranslatedTextJson } from '#scenario/types.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { getLastReachedStop, getRunStops, getStopAtCursor } from '../store/scene/scene-stops.ts';
 import type { AppState } from '../store/types.ts';

@@ -1,5 +1,5 @@
-import type { Topic } from '../../story/moment/subject.ts';
-import { loadMessages } from '../../texts/index.ts';
+import type { Topic } from '#story/moment/subject.ts';
+import { loadMessages } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { isPictureMoving } from '../store/playback/drawn-moment.ts';

@@ -1,21 +1,21 @@
-import { getGuaranteeCaveatsAt } from '../../analysis/broken-rules/deviations.ts';
-import { createWeakCache, weakMemoize } from '../../base/memoize.ts';
-import type { TraceEvent } from '../../engine/cluster/types.ts';
-import type { StoryFact } from '../../story/facts/types.ts';
-import { findNarratedFact } from '../../story/narrated-fact.ts';
-import { Pacer } from '../../story/pace.ts';
-import { describeEvent } from '../../texts/describe/events/events.ts';
-import { describeHeadline, type HeadlineText } from '../../texts/describe/story/headline.ts';
-import type { Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
-import type { Pace } from '../../timeline/playback/speed-limits.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
+import { createWeakCache, weakMemoize } from '#base/memoize.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import type { StoryFact } from '#story/facts/types.ts';
+import { findNarratedFact } from '#story/narrated-fact.ts';
+import { Pacer } from '#story/pace.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { describeHeadline, type HeadlineText } from '#texts/describe/story/headline.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
+import type { Pace } from '#timeline/playback/speed-limits.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
 import type { RunCursor } from '../store/types.ts';
 
 /** The story, the tallies, the trail and the sentences about events. They are large, so narration.ts loads them after the first render. */
 
-export { describeViolationDetails } from '../../texts/describe/violations.ts';
+export { describeViolationDetails } from '#texts/describe/violations.ts';
 export { countSceneTallyColumns, getRingLayer, getTableLayers } from './moment-view.ts';
 
 export function describeRunEvent(timeline: Timeline, event: TraceEvent, texts: Messages, name: HostNamer): string {

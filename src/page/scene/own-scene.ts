@@ -1,6 +1,6 @@
-import { hash64 } from '../../base/hash.ts';
-import { formatSceneRef, type Playlist } from '../../scenario/library/playlist.ts';
-import type { Scenario } from '../../scenario/types.ts';
+import { hash64 } from '#base/hash.ts';
+import { formatSceneRef, type Playlist } from '#scenario/library/playlist.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import { appStore } from '../store/store.ts';
 import { withReplacedScenario, withUnmodifiedScene } from './quiz.ts';

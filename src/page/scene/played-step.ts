@@ -1,4 +1,4 @@
-import { compareCursors } from '../../timeline/stop-finder.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { isAwaitingAnswer } from './quiz.ts';
 

@@ -1,5 +1,5 @@
 import { SCENES } from 'virtual:scenes';
-import { COURSE_CHAPTERS, isCoursePlaylist } from '../../scenario/library/course.ts';
+import { COURSE_CHAPTERS, isCoursePlaylist } from '#scenario/library/course.ts';
 import {
   findSceneByName,
   formatPlaylist,
@@ -8,9 +8,9 @@ import {
   type Playlist,
   restorePlaylist,
   type SceneRef,
-} from '../../scenario/library/playlist.ts';
-import type { LinkViewOptions } from '../../scenario/links/scene-link.ts';
-import { formatScenarioProblem } from '../../scenario/problem.ts';
+} from '#scenario/library/playlist.ts';
+import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { persistedValue } from '../store/persisted.ts';
 import { withLoadError } from '../store/resource-loading.ts';
@@ -102,7 +102,7 @@ export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>):
 export async function openSceneByRef(ref: SceneRef, onOpened?: () => void): Promise<void> {
   const navigation = beginNavigation();
   // The scenario parser is not in the first chunk.
-  const loading = import('../../scenario/library/scene.ts').then(({ loadPlaylistScene }) => loadPlaylistScene(ref));
+  const loading = import('#scenario/library/scene.ts').then(({ loadPlaylistScene }) => loadPlaylistScene(ref));
   const found = await withLoadError('scene', loading);
   if (navigation.isSuperseded()) return;
   const { openScenario, setNotice } = appStore.getState();

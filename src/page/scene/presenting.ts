@@ -1,7 +1,7 @@
-import type { SceneRef } from '../../scenario/library/playlist.ts';
-import { getMessages } from '../../texts/index.ts';
-import type { SceneStop } from '../../timeline/stop-finder.ts';
-import { compareCursors } from '../../timeline/stop-finder.ts';
+import type { SceneRef } from '#scenario/library/playlist.ts';
+import { getMessages } from '#texts/index.ts';
+import type { SceneStop } from '#timeline/stop-finder.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { dismissAnswer, showAnswerAgain, withdrawGuess } from '../store/scene/scene-actions.ts';

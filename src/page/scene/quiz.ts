@@ -1,10 +1,10 @@
-import { type CorrectAnswer, evaluateQuestion, isGuessCorrect, type RunStop } from '../../analysis/questions/answer.ts';
-import { runToCompletion } from '../../base/work.ts';
-import { type ParsedQuestion, parseQuestionOfStop } from '../../scenario/question.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import { type Scenario, type StopJson, withStops } from '../../scenario/types.ts';
-import { compareCursors, type SceneStop } from '../../timeline/stop-finder.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+import { type CorrectAnswer, evaluateQuestion, isGuessCorrect, type RunStop } from '#analysis/questions/answer.ts';
+import { runToCompletion } from '#base/work.ts';
+import { type ParsedQuestion, parseQuestionOfStop } from '#scenario/question.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { type Scenario, type StopJson, withStops } from '#scenario/types.ts';
+import { compareCursors, type SceneStop } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';

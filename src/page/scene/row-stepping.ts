@@ -1,6 +1,6 @@
-import { US_PER_SECOND } from '../../base/time.ts';
-import { findAdjacentRowStep } from '../../story/navigation.ts';
-import { simulateAhead } from '../../timeline/playback/look-ahead.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import { findAdjacentRowStep } from '#story/navigation.ts';
+import { simulateAhead } from '#timeline/playback/look-ahead.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';

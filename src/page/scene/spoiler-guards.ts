@@ -1,4 +1,4 @@
-import { compareCursors } from '../../timeline/stop-finder.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
 import { findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import type { AppState } from '../store/types.ts';
 import { getSceneDiagram } from './diagram-options.ts';

@@ -1,7 +1,7 @@
-import { assert } from '../../base/assert.ts';
-import { parseSetupLine } from '../../script/setup/lines.ts';
-import { splitLines } from '../../script/source-lines.ts';
-import { getMomentAfterLine, listServerLines, type ScriptMoment } from '../../script/writing/next-lines.ts';
+import { assert } from '#base/assert.ts';
+import { parseSetupLine } from '#script/setup/lines.ts';
+import { splitLines } from '#script/source-lines.ts';
+import { getMomentAfterLine, listServerLines, type ScriptMoment } from '#script/writing/next-lines.ts';
 import { createCommand, type UiCommand } from '../store/command.ts';
 import { findEditableLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
 import { getDraft } from '../store/script/script-drafts.ts';

@@ -1,7 +1,7 @@
-import type { CompiledScript } from '../../script/compile.ts';
-import { parseSetupLine } from '../../script/setup/lines.ts';
-import { splitLines } from '../../script/source-lines.ts';
-import { isAnsweredByVerdicts } from '../../script/verdict-questions.ts';
+import type { CompiledScript } from '#script/compile.ts';
+import { parseSetupLine } from '#script/setup/lines.ts';
+import { splitLines } from '#script/source-lines.ts';
+import { isAnsweredByVerdicts } from '#script/verdict-questions.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { hasStops } from '../store/current-run.ts';
 import { getScriptLine, getStepAfterLine } from '../store/script/script.ts';

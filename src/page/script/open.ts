@@ -1,6 +1,6 @@
-import type { Scenario } from '../../scenario/types.ts';
-import type { ExampleName } from '../../script/writing/examples.ts';
-import { loadMessages } from '../../texts/index.ts';
+import type { Scenario } from '#scenario/types.ts';
+import type { ExampleName } from '#script/writing/examples.ts';
+import { loadMessages } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';

@@ -1,10 +1,10 @@
-import { fail, ok, type Result } from '../../base/result.ts';
-import { runWork } from '../../scheduler/run-work.ts';
-import { normalizeLineBreaks } from '../../script/source-lines.ts';
-import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../../script/transcription/write-run.ts';
-import type { ExampleName } from '../../script/writing/examples.ts';
-import { describeRunDifferences } from '../../texts/describe/script/written-run.ts';
-import { getMessages } from '../../texts/index.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { runWork } from '#scheduler/run-work.ts';
+import { normalizeLineBreaks } from '#script/source-lines.ts';
+import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '#script/transcription/write-run.ts';
+import type { ExampleName } from '#script/writing/examples.ts';
+import { describeRunDifferences } from '#texts/describe/script/written-run.ts';
+import { getMessages } from '#texts/index.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
 import { showScriptDraft } from '../store/script/script.ts';

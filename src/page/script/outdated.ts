@@ -1,6 +1,6 @@
-import { getMessages, loadMessages } from '../../texts/index.ts';
-import { fillTemplate } from '../../texts/text.ts';
-import { findFirstOutdatedLine } from '../../timeline/source-map.ts';
+import { getMessages, loadMessages } from '#texts/index.ts';
+import { fillTemplate } from '#texts/text.ts';
+import { findFirstOutdatedLine } from '#timeline/source-map.ts';
 import { getDraft, prepareDraft } from '../store/script/script-drafts.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';

@@ -1,4 +1,4 @@
-import { getMessages } from '../../texts/index.ts';
+import { getMessages } from '#texts/index.ts';
 import { hasStops } from '../store/current-run.ts';
 import { continueOnNewBranch, schedulePause } from '../store/scene/scene-actions.ts';
 import { getScriptLine, getStepAfterLine } from '../store/script/script.ts';

@@ -1,12 +1,12 @@
-import type { RunStop } from '../../analysis/questions/answer.ts';
-import { simulateToLastStop } from '../../analysis/questions/locate-stops.ts';
-import { createWeakCache } from '../../base/memoize.ts';
-import type { AttachedScript, ClusterSpec } from '../../engine/cluster/types.ts';
-import { getStops, type Scenario } from '../../scenario/types.ts';
-import { listOutdatedStops, listScriptStops } from '../../texts/describe/script/script-stops.ts';
-import { getMessages, type Language } from '../../texts/index.ts';
-import { findFirstOutdatedLine, listScriptLines } from '../../timeline/source-map.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+import type { RunStop } from '#analysis/questions/answer.ts';
+import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import type { AttachedScript, ClusterSpec } from '#engine/cluster/types.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
+import { listOutdatedStops, listScriptStops } from '#texts/describe/script/script-stops.ts';
+import { getMessages, type Language } from '#texts/index.ts';
+import { findFirstOutdatedLine, listScriptLines } from '#timeline/source-map.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { getDraft } from '../store/script/script-drafts.ts';
 
 const getCachedStops = createWeakCache<object, readonly RunStop[]>();

@@ -1,4 +1,4 @@
-import { delay } from '../../scheduler/run-work.ts';
+import { delay } from '#scheduler/run-work.ts';
 import { playStep } from '../scene/played-step.ts';
 import { prepareDraft, tryGetDraft } from '../store/script/script-drafts.ts';
 import { appStore } from '../store/store.ts';

@@ -1,8 +1,8 @@
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import type { Scenario } from '../../scenario/types.ts';
-import { parseSetupLine } from '../../script/setup/lines.ts';
-import { splitLines } from '../../script/source-lines.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { parseSetupLine } from '#script/setup/lines.ts';
+import { splitLines } from '#script/source-lines.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { saveCurrentBranch } from '../store/branches/branching.ts';
 import { getSnapshotBranch } from '../store/current-run.ts';
 import type { Branch, UndoSnapshot } from '../store/types.ts';

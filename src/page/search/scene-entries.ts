@@ -1,6 +1,6 @@
 import { LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
 import { SCENE_TRANSLATIONS } from 'virtual:scene-translations';
-import { getMessages, type Language } from '../../texts/index.ts';
+import { getMessages, type Language } from '#texts/index.ts';
 import { openSceneByRef } from '../scene/playlist.ts';
 import type { QueryRating, SearchEntry } from '../store/search-entry.ts';
 import { OTHER_PROTOCOL_NAMES } from './vocabulary.ts';

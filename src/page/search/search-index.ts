@@ -1,5 +1,5 @@
 import MiniSearch from 'minisearch';
-import { at } from '../../base/assert.ts';
+import { at } from '#base/assert.ts';
 import type { SearchDocument } from '../store/search-entry.ts';
 import { dropStopWords, parseWords, stem, tokenize, type Word } from './words.ts';
 

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import type { Language } from '../../texts/index.ts';
+import type { Language } from '#texts/index.ts';
 import { useAppState } from '../store/hooks.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
 import type { SearchEntry } from '../store/search-entry.ts';

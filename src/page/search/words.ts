@@ -1,6 +1,6 @@
 import { stemmer } from 'stemmer';
-import { at } from '../../base/assert.ts';
-import { expandNegations } from '../../base/contractions.ts';
+import { at } from '#base/assert.ts';
+import { expandNegations } from '#base/contractions.ts';
 import { STOP_WORDS, SYNONYMS } from './vocabulary.ts';
 
 /** A word, or an expression that has a synonym. */

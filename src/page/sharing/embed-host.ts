@@ -1,15 +1,15 @@
-import { US_PER_MS, US_PER_SECOND, usToMs } from '../../base/time.ts';
-import { formatAddress } from '../../engine/cluster/names.ts';
-import { INVARIANTS } from '../../engine/safety/invariants.ts';
-import { scheduledActionsFromJson } from '../../scenario/json/action-json.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { formatScenarioProblem } from '../../scenario/problem.ts';
-import type { ScheduledActionJson } from '../../scenario/types.ts';
-import { isScript } from '../../script/detect.ts';
-import { describeEvent } from '../../texts/describe/events/events.ts';
-import { getHostNamer } from '../../texts/host-namer.ts';
-import { getMessages, loadMessages } from '../../texts/index.ts';
-import { isActionRefusal } from '../../timeline/changes.ts';
+import { US_PER_MS, US_PER_SECOND, usToMs } from '#base/time.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { INVARIANTS } from '#engine/safety/invariants.ts';
+import { scheduledActionsFromJson } from '#scenario/json/action-json.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import type { ScheduledActionJson } from '#scenario/types.ts';
+import { isScript } from '#script/detect.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
+import { getMessages, loadMessages } from '#texts/index.ts';
+import { isActionRefusal } from '#timeline/changes.ts';
 import { appStore, currentTimeline, isEmbedded } from '../store/store.ts';
 import { openScenarioFile, waitForSeekToFinish } from './share.ts';
 

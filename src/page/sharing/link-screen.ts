@@ -1,16 +1,16 @@
-import type { AsyncWork, Work } from '../../base/work.ts';
-import { stateHashIncrementally } from '../../engine/cluster/encode.ts';
+import type { AsyncWork, Work } from '#base/work.ts';
+import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import {
   applyScenarioPatch,
   createScenarioPatch,
   isAboutExistingHosts,
   type LinkScreen,
-} from '../../scenario/links/link-screen.ts';
-import { loadLesson } from '../../scenario/protocols.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import { findMatchingStep } from '../../timeline/editing/comparison.ts';
-import { shareActions } from '../../timeline/editing/lapsed-actions.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+} from '#scenario/links/link-screen.ts';
+import { loadLesson } from '#scenario/protocols.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { findMatchingStep } from '#timeline/editing/comparison.ts';
+import { shareActions } from '#timeline/editing/lapsed-actions.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { getPaneChoice } from '../layout/layout.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { switchSides } from '../store/branches/comparison.ts';

@@ -1,6 +1,6 @@
-import { formatScenarioProblem } from '../../scenario/problem.ts';
-import { normalizeScriptText } from '../../script/source-lines.ts';
-import { getMessages, loadMessages } from '../../texts/index.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { normalizeScriptText } from '#script/source-lines.ts';
+import { getMessages, loadMessages } from '#texts/index.ts';
 import type { Navigation } from '../store/navigation.ts';
 import { chooseScriptLine, showScriptDraft } from '../store/script/script.ts';
 import { getDraft, prepareDraft } from '../store/script/script-drafts.ts';

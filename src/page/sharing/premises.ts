@@ -1,24 +1,24 @@
-import type { RunStop } from '../../analysis/questions/answer.ts';
+import type { RunStop } from '#analysis/questions/answer.ts';
 import {
   findHiddenValues,
   type HiddenValues,
   hidesServerState,
   NOTHING_HIDDEN,
-} from '../../analysis/questions/hidden-values.ts';
-import type { Premise, QuizItem } from '../../analysis/questions/quiz-item.ts';
-import { groupBy } from '../../base/arrays.ts';
-import { type ClusterEnvelope, ELECTION_TIMER } from '../../engine/cluster/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { listNotRaftReasons } from '../../picture/not-raft.ts';
-import { DEFAULT_SWITCHES, SWITCH_NAMES } from '../../raft/switches.ts';
-import { isClaimChoice, type Scenario } from '../../scenario/types.ts';
-import { findPremises } from '../../story/moment/premises.ts';
-import { findPartition } from '../../story/network.ts';
-import { formatHostList } from '../../texts/describe/events/event-context.ts';
-import { describeWireMessage } from '../../texts/describe/events/message.ts';
-import { describeCuts } from '../../texts/describe/premises.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+} from '#analysis/questions/hidden-values.ts';
+import type { Premise, QuizItem } from '#analysis/questions/quiz-item.ts';
+import { groupBy } from '#base/arrays.ts';
+import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { listNotRaftReasons } from '#picture/not-raft.ts';
+import { DEFAULT_SWITCHES, SWITCH_NAMES } from '#raft/switches.ts';
+import { isClaimChoice, type Scenario } from '#scenario/types.ts';
+import { findPremises } from '#story/moment/premises.ts';
+import { findPartition } from '#story/network.ts';
+import { formatHostList } from '#texts/describe/events/event-context.ts';
+import { describeWireMessage } from '#texts/describe/events/message.ts';
+import { describeCuts } from '#texts/describe/premises.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { TextContext } from '../store/text.ts';
 import { buildPremiseTable } from './premise-table.ts';
 

@@ -1,4 +1,4 @@
-import { parseClaim, parseCondition, parseQuery, type Query } from '../../scenario/conditions/compile.ts';
+import { parseClaim, parseCondition, parseQuery, type Query } from '#scenario/conditions/compile.ts';
 import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';
 import { type SerializedDebugQueries, setClaims, setWatches } from '../store/breakpoints/debug-queries.ts';
 import { getQueryServers } from '../store/breakpoints/query-servers.ts';

@@ -1,6 +1,6 @@
-import type { PageLink } from '../../scenario/links/link.ts';
-import { applyScenarioPatch } from '../../scenario/links/link-screen.ts';
-import { getVisibleBrokenRules, type Scenario } from '../../scenario/types.ts';
+import type { PageLink } from '#scenario/links/link.ts';
+import { applyScenarioPatch } from '#scenario/links/link-screen.ts';
+import { getVisibleBrokenRules, type Scenario } from '#scenario/types.ts';
 
 /** Whether `scenario` shows a broken rule that `other` hides. */
 export function revealsSecretRule(scenario: Scenario, other: Scenario): boolean {

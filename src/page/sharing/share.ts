@@ -1,19 +1,19 @@
-import { US_PER_MS } from '../../base/time.ts';
-import type { AsyncWork } from '../../base/work.ts';
-import { stateHashIncrementally } from '../../engine/cluster/encode.ts';
-import { findUnusedInput, withoutSecrets } from '../../scenario/checks/unused-input.ts';
-import { formatScenario } from '../../scenario/format.ts';
-import { decodeFileText } from '../../scenario/json/json-text.ts';
-import { formatPlaylist, hasOwnScenes, type Playlist } from '../../scenario/library/playlist.ts';
-import { isPlaylistFile, parsePlaylistFile } from '../../scenario/library/playlist-file.ts';
-import { loadSceneScenario } from '../../scenario/library/scene.ts';
+import { US_PER_MS } from '#base/time.ts';
+import type { AsyncWork } from '#base/work.ts';
+import { stateHashIncrementally } from '#engine/cluster/encode.ts';
+import { findUnusedInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
+import { formatScenario } from '#scenario/format.ts';
+import { decodeFileText } from '#scenario/json/json-text.ts';
+import { formatPlaylist, hasOwnScenes, type Playlist } from '#scenario/library/playlist.ts';
+import { isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type {
   HandwrittenLink,
   LinkMoment,
   LinkParamWarning,
   LinkToolRequest,
-} from '../../scenario/links/handwritten-link.ts';
-import { formatScriptLink } from '../../scenario/links/handwritten-link.ts';
+} from '#scenario/links/handwritten-link.ts';
+import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import {
   appendLinkOriginal,
   appendLinkScreen,
@@ -23,23 +23,23 @@ import {
   type PageLink,
   parseLinkIncrementally,
   type RunLink,
-} from '../../scenario/links/link.ts';
-import type { LinkProblem } from '../../scenario/links/mangled-link.ts';
-import { failWithLinkProblem } from '../../scenario/links/mangled-link.ts';
-import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../scenario/links/scene-link.ts';
-import { parseScenarioFile } from '../../scenario/parse.ts';
-import { formatScenarioProblem } from '../../scenario/problem.ts';
-import { loadLesson } from '../../scenario/protocols.ts';
-import { listQuestionParseErrors } from '../../scenario/question.ts';
-import { finalServerCount, getStops, type Scenario, withStops } from '../../scenario/types.ts';
-import { deflateCompression } from '../../scheduler/compression.ts';
-import { runWork } from '../../scheduler/run-work.ts';
-import { isScript } from '../../script/detect.ts';
-import { describeQueryError, summarizeUnusedInput } from '../../texts/describe/problems.ts';
-import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
-import { listLanguages } from '../../texts/languages.ts';
-import { loadTextsForLanguage } from '../../texts/protocols/load.ts';
-import { resolveLinkVariant } from '../../timeline/older-links/former-run.ts';
+} from '#scenario/links/link.ts';
+import type { LinkProblem } from '#scenario/links/mangled-link.ts';
+import { failWithLinkProblem } from '#scenario/links/mangled-link.ts';
+import { formatSceneLink, type LinkViewOptions, type SceneLink } from '#scenario/links/scene-link.ts';
+import { parseScenarioFile } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { loadLesson } from '#scenario/protocols.ts';
+import { listQuestionParseErrors } from '#scenario/question.ts';
+import { finalServerCount, getStops, type Scenario, withStops } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { runWork } from '#scheduler/run-work.ts';
+import { isScript } from '#script/detect.ts';
+import { describeQueryError, summarizeUnusedInput } from '#texts/describe/problems.ts';
+import { getMessages, loadMessages, matchLanguageTag } from '#texts/index.ts';
+import { listLanguages } from '#texts/languages.ts';
+import { loadTextsForLanguage } from '#texts/protocols/load.ts';
+import { resolveLinkVariant } from '#timeline/older-links/former-run.ts';
 import { getPlaylistLinkView, getPlaylistPosition, openPlaylist } from '../scene/playlist.ts';
 import { seekToStop } from '../scene/presenting.ts';
 import { loadScriptStops } from '../script/open.ts';

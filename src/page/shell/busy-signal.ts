@@ -1,4 +1,4 @@
-import { markBusy, onBusyChange } from '../../scheduler/busy.ts';
+import { markBusy, onBusyChange } from '#scheduler/busy.ts';
 import { appStore } from '../store/store.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
-import { traceEventToJson } from '../../scenario/json/trace-json.ts';
+import { encodeWorld, stateHash } from '#engine/cluster/encode.ts';
+import { traceEventToJson } from '#scenario/json/trace-json.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 

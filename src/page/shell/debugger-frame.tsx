@@ -1,7 +1,7 @@
 import './debugger-frame.css';
 import { type ReactNode, useCallback } from 'react';
 import { Group, type Layout, Panel, Separator } from 'react-resizable-panels';
-import { Icon } from '../../picture/svg/icons.tsx';
+import { Icon } from '#picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { TabList } from '../controls/tab-list.tsx';
 import type { PaneSlot } from '../layout/layout.ts';

@@ -1,5 +1,5 @@
-import { getMessages } from '../../texts/index.ts';
-import { loadTextsForLanguage } from '../../texts/protocols/load.ts';
+import { getMessages } from '#texts/index.ts';
+import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { openScenarioFile } from '../sharing/share.ts';
 import { type LoadableResource, loadWithRetry, ResourceLoadError } from '../store/resource-loading.ts';
 import { appStore, isEmbedded } from '../store/store.ts';

@@ -1,5 +1,5 @@
 import { type MouseEvent, useEffect, useState, useSyncExternalStore } from 'react';
-import { Icon } from '../../picture/svg/icons.tsx';
+import { Icon } from '#picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { toggleFullScreen } from '../scene/presenting.ts';
 import { buildShareUrl } from '../sharing/share.ts';

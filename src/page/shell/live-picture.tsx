@@ -1,8 +1,8 @@
 import './live-picture.css';
 import './stage.css';
 import { type CSSProperties, Fragment, type ReactNode, type TouchEvent, useRef } from 'react';
-import { takesPart } from '../../engine/protocols/process-state.ts';
-import { listLogRows } from '../../picture/logs/log-facts.ts';
+import { takesPart } from '#engine/protocols/process-state.ts';
+import { listLogRows } from '#picture/logs/log-facts.ts';
 import { navigateByArrowKey } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { QuestionAnswers } from '../headline/answers.tsx';

@@ -1,4 +1,4 @@
-import { listNotRaftReasons } from '../../picture/not-raft.ts';
+import { listNotRaftReasons } from '#picture/not-raft.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
 import { useText } from '../store/text.ts';

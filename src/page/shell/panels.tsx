@@ -1,6 +1,6 @@
 import { type CSSProperties, type ReactNode, useDeferredValue } from 'react';
-import { listLogRows } from '../../picture/logs/log-facts.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
+import { listLogRows } from '#picture/logs/log-facts.ts';
+import { Icon } from '#picture/svg/icons.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../controls/button.tsx';
 import { TabList } from '../controls/tab-list.tsx';

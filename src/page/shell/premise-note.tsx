@@ -1,7 +1,7 @@
-import { findPremises, listShownLeaders } from '../../story/moment/premises.ts';
-import { formatHostList } from '../../texts/describe/events/event-context.ts';
-import { describePremises } from '../../texts/describe/premises.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
+import { findPremises, listShownLeaders } from '#story/moment/premises.ts';
+import { formatHostList } from '#texts/describe/events/event-context.ts';
+import { describePremises } from '#texts/describe/premises.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';

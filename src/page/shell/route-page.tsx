@@ -3,7 +3,7 @@ import '../styles/controls.css';
 import '../styles/dialogs.css';
 import './places.css';
 import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react';
-import { getMessages } from '../../texts/index.ts';
+import { getMessages } from '#texts/index.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { ToolSlot } from '../loading/tool-slot.tsx';
 import { useAppState } from '../store/hooks.ts';

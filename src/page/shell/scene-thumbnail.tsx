@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
-import { drawThumbnail } from '../../picture/cluster/thumbnail.ts';
-import type { FigureMark } from '../../picture/marks/mark.ts';
-import { SvgCanvas, SvgMarks } from '../../picture/svg/drawing.tsx';
-import { useSvgPatterns } from '../../picture/svg/patterns.ts';
-import { loadSceneScenario } from '../../scenario/library/scene.ts';
-import { markBusy } from '../../scheduler/busy.ts';
-import type { Messages } from '../../texts/index.ts';
+import { drawThumbnail } from '#picture/cluster/thumbnail.ts';
+import type { FigureMark } from '#picture/marks/mark.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { useSvgPatterns } from '#picture/svg/patterns.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { markBusy } from '#scheduler/busy.ts';
+import type { Messages } from '#texts/index.ts';
 import { useText } from '../store/text.ts';
 
 /** Thumbnails are built one at a time, so that the page stays responsive. */

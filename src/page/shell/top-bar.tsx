@@ -1,6 +1,6 @@
 import './topbar.css';
 import type { ComponentProps, MouseEvent, ReactNode } from 'react';
-import { Icon, Logo } from '../../picture/svg/icons.tsx';
+import { Icon, Logo } from '#picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { LegendButton } from '../legend/legend-button.tsx';

@@ -1,6 +1,6 @@
-import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { getMessages, type Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import type { ClusterHost, World } from '#engine/cluster/types.ts';
+import { getMessages, type Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
 import { getCurrentRun } from './current-run.ts';
 import { getCurrentNamer } from './text.ts';
 import type { AppStore } from './types.ts';

@@ -1,5 +1,5 @@
-import { at } from '../../base/assert.ts';
-import { findScriptEnd } from '../../timeline/source-map.ts';
+import { at } from '#base/assert.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
 import { hasStopList } from './scene/stop-list.ts';
 import type { AppState, Branch, UndoSnapshot } from './types.ts';
 

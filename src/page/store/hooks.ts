@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import type { World } from '../../engine/cluster/types.ts';
-import type { Violation } from '../../engine/safety/invariants.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { appStore, currentTimeline } from './store.ts';
 import type { AppState, AppStore } from './types.ts';
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../scenario/types.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { appStore } from './store.ts';
 import type { ScenarioOrigin } from './types.ts';
 

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { whileBusy } from '../../scheduler/busy.ts';
-import type { Messages } from '../../texts/index.ts';
+import { whileBusy } from '#scheduler/busy.ts';
+import type { Messages } from '#texts/index.ts';
 
 /** The kinds of resource for which the page can report a load failure. */
 export type LoadableResource = keyof Messages['missing']['things'];

@@ -1,4 +1,4 @@
-import type { Language } from '../../texts/index.ts';
+import type { Language } from '#texts/index.ts';
 
 /** The texts by which something is found, from the most telling to the least. */
 export interface SearchDocument {

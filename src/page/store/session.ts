@@ -1,11 +1,11 @@
-import { isDeepEqual } from '../../base/deep-equal.ts';
-import { fromStoredMode, type LinkViewOptions, toStoredView } from '../../scenario/links/scene-link.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { loadLesson } from '../../scenario/protocols.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import type { Scenario, ScheduledActionJson, StopJson } from '../../scenario/types.ts';
-import { shareActions } from '../../timeline/editing/lapsed-actions.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { fromStoredMode, type LinkViewOptions, toStoredView } from '#scenario/links/scene-link.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { loadLesson } from '#scenario/protocols.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario, ScheduledActionJson, StopJson } from '#scenario/types.ts';
+import { shareActions } from '#timeline/editing/lapsed-actions.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { serializeActions } from './branches/scenario-actions.ts';
 import type { AppState, Branch, GuessesByStop, RestoredSession, RunCursor, ScenarioOrigin } from './types.ts';
 

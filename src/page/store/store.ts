@@ -1,18 +1,18 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { clamp } from '../../base/clamp.ts';
-import { US_PER_SECOND } from '../../base/time.ts';
-import type { Work } from '../../base/work.ts';
-import type { ClusterAction, TraceEvent } from '../../engine/cluster/types.ts';
-import { defaultScenario } from '../../scenario/defaults.ts';
-import { setLessonTextsLoader } from '../../scenario/protocols.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import type { Scenario } from '../../scenario/types.ts';
-import { getMessages, type Messages } from '../../texts/index.ts';
-import { loadLessonTexts } from '../../texts/protocols/load.ts';
-import { isStepAmong } from '../../timeline/playback/following.ts';
-import { findLastScriptedStep, skipScaffolding } from '../../timeline/source-map.ts';
-import { type SceneStop, toCursor } from '../../timeline/stop-finder.ts';
-import { Timeline } from '../../timeline/timeline.ts';
+import { clamp } from '#base/clamp.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import type { Work } from '#base/work.ts';
+import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { setLessonTextsLoader } from '#scenario/protocols.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { getMessages, type Messages } from '#texts/index.ts';
+import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { isStepAmong } from '#timeline/playback/following.ts';
+import { findLastScriptedStep, skipScaffolding } from '#timeline/source-map.ts';
+import { type SceneStop, toCursor } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import {
   applyActionsAtCursor,
   listStopsKept,

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import type { ClusterPlacedAction } from '../../engine/cluster/types.ts';
-import { getActionTimeUs, listActionsInRunOrder } from '../../timeline/editing/edit.ts';
-import { isWithinScript } from '../../timeline/source-map.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import type { ClusterPlacedAction } from '#engine/cluster/types.ts';
+import { getActionTimeUs, listActionsInRunOrder } from '#timeline/editing/edit.ts';
+import { isWithinScript } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { findOriginalSceneBranch, getCurrentRun, isSceneDraft } from '../store/current-run.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';

@@ -1,11 +1,11 @@
 import './pins.css';
 import { type CSSProperties, Fragment, useId, useMemo, useState } from 'react';
-import { usToMs } from '../../base/time.ts';
-import { layOutPins, type PinExtent } from '../../picture/layout/pins.ts';
-import { estimateTextWidth, truncateWithEllipsis } from '../../picture/layout/text-metrics.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
-import { describeLapsedAction, describeUserAction, getShortActionLabel } from '../../texts/describe/actions.ts';
-import { isEditable } from '../../timeline/editing/move.ts';
+import { usToMs } from '#base/time.ts';
+import { layOutPins, type PinExtent } from '#picture/layout/pins.ts';
+import { estimateTextWidth, truncateWithEllipsis } from '#picture/layout/text-metrics.ts';
+import { Icon } from '#picture/svg/icons.tsx';
+import { describeLapsedAction, describeUserAction, getShortActionLabel } from '#texts/describe/actions.ts';
+import { isEditable } from '#timeline/editing/move.ts';
 import { Button } from '../controls/button.tsx';
 import { openWhatIfs } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';

@@ -1,7 +1,7 @@
 import './timeline-bar.css';
 import { useEffect, useRef, useState } from 'react';
-import { US_PER_MS } from '../../base/time.ts';
-import { Icon } from '../../picture/svg/icons.tsx';
+import { US_PER_MS } from '#base/time.ts';
+import { Icon } from '#picture/svg/icons.tsx';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';

@@ -1,8 +1,8 @@
 import { type HTMLAttributes, type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
-import { clamp } from '../../base/clamp.ts';
-import { US_PER_MS, usToMs } from '../../base/time.ts';
-import { describeUserAction } from '../../texts/describe/actions.ts';
-import { moveActionTo } from '../../timeline/editing/edit.ts';
+import { clamp } from '#base/clamp.ts';
+import { US_PER_MS, usToMs } from '#base/time.ts';
+import { describeUserAction } from '#texts/describe/actions.ts';
+import { moveActionTo } from '#timeline/editing/edit.ts';
 import { ActionEdit, editActions } from '../store/branches/action-edit.ts';
 import { appStore, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';

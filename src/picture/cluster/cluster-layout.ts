@@ -1,6 +1,6 @@
-import { weakMemoize } from '../../base/memoize.ts';
-import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { type Address, isClient, type NetworkLink } from '../../engine/simulation/types.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import type { ClusterHost, World } from '#engine/cluster/types.ts';
+import { type Address, isClient, type NetworkLink } from '#engine/simulation/types.ts';
 import {
   type Box,
   boxesOverlap,

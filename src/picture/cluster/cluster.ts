@@ -1,12 +1,12 @@
-import { formatConfigurationLabel } from '../../engine/cluster/command-text.ts';
-import { isServerHost, listServerHosts } from '../../engine/cluster/hosts.ts';
-import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { formsRing, isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { isVoter } from '../../raft/configuration.ts';
-import type { Server } from '../../raft/server.ts';
-import { getLessonFormatters } from '../../texts/protocols/formatters.ts';
-import { isWithinScript } from '../../timeline/source-map.ts';
+import { formatConfigurationLabel } from '#engine/cluster/command-text.ts';
+import { isServerHost, listServerHosts } from '#engine/cluster/hosts.ts';
+import type { ClusterHost, World } from '#engine/cluster/types.ts';
+import { formsRing, isEmptyChordPosition } from '#engine/protocols/process-state.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { isVoter } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { isWithinScript } from '#timeline/source-map.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { distance, ORIGIN, type Point, type Size } from '../layout/point.ts';
 import {

@@ -1,6 +1,6 @@
-import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { isServerHost } from '../../engine/cluster/hosts.ts';
+import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { isServerHost } from '#engine/cluster/hosts.ts';
 import {
   type ClientMember,
   type ClusterHost,
@@ -8,12 +8,12 @@ import {
   type PendingOperation,
   TIMER_NAMES,
   type World,
-} from '../../engine/cluster/types.ts';
-import { isVoter } from '../../raft/configuration.ts';
-import type { Server } from '../../raft/server.ts';
-import type { Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+} from '#engine/cluster/types.ts';
+import { isVoter } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { boxAround, ORIGIN, type Point } from '../layout/point.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../engine/simulation/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
 import { buildPolylinePath, type FigureMark } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../engine/simulation/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { angleTo, type Point, polarToPoint } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
 import type { FigureMark } from '../marks/mark.ts';

@@ -1,5 +1,5 @@
 import { polygonContains, polygonHull } from 'd3';
-import { clamp } from '../../base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 import {
   angleTo,
   clampInsideBounds,

@@ -1,9 +1,9 @@
-import { findRaftState } from '../../engine/cluster/hosts.ts';
-import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
-import { isSameMessage } from '../../engine/simulation/choice.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import type { MomentView } from '../../story/moment/moment-view.ts';
-import { describeDecision } from '../../texts/describe/events/decision-labels.ts';
+import { findRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import type { MomentView } from '#story/moment/moment-view.ts';
+import { describeDecision } from '#texts/describe/events/decision-labels.ts';
 import { expandBox } from '../layout/point.ts';
 import { formatStateMachine } from '../logs/log-facts.ts';
 import type { AnnotationLayout } from '../marks/annotations.ts';

@@ -1,6 +1,6 @@
-import { formatMs } from '../../base/time.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import type { Deposal, TimerReset, Trail } from '../../story/trail.ts';
+import { formatMs } from '#base/time.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Deposal, TimerReset, Trail } from '#story/trail.ts';
 import { type Point, polarToPoint } from '../layout/point.ts';
 import { describeMarks } from '../logs/table-note.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants, buildTextLines } from '../marks/annotations.ts';

@@ -1,4 +1,4 @@
-import { clamp } from '../../base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 import {
   type Box,
   boxAround,

@@ -1,9 +1,9 @@
-import { weakMemoize } from '../../base/memoize.ts';
-import { isServerHost } from '../../engine/cluster/hosts.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import { isVoter } from '../../raft/configuration.ts';
-import type { Server } from '../../raft/server.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import { isServerHost } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { isVoter } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { ORIGIN, polarToPoint } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
 import { groupAt, strokedPathMark } from '../marks/mark.ts';

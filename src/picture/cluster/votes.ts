@@ -1,8 +1,8 @@
-import { getPoll, tallyVotes } from '../../analysis/tallies/tally.ts';
-import { at } from '../../base/assert.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import type { Server } from '../../raft/server.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
+import { getPoll, tallyVotes } from '#analysis/tallies/tally.ts';
+import { at } from '#base/assert.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { Server } from '#raft/server.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import { type AnnotationLayout, buildTextLines, STRONG_TEXT } from '../marks/annotations.ts';
 import { frameAsTag, isClearOfLanes, listRimPositions } from '../marks/tags.ts';
 import { listLanesOfHost } from '../messages/message-lane.ts';

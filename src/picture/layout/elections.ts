@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3';
-import type { ElectionTrialResult } from '../../engine/safety/elections.ts';
+import type { ElectionTrialResult } from '#engine/safety/elections.ts';
 import type { Box, Size } from './point.ts';
 
 const MIN_AXIS_COUNT = 10;

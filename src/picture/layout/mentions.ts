@@ -1,11 +1,11 @@
-import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { isServerHost } from '../../engine/cluster/hosts.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { entriesOf } from '../../raft/log.ts';
-import type { Server } from '../../raft/server.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { isServerHost } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { entriesOf } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 /** A word of a sentence that names something in the picture. */
 export type Mention = { readonly text: string; readonly term: number } & (

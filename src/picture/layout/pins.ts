@@ -1,4 +1,4 @@
-import { clamp } from '../../base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 
 /** A pin's position on the timeline and the width of its label, in px. */
 export interface PinExtent {

@@ -1,4 +1,4 @@
-import { clamp } from '../../base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 
 /** A position in the drawing, in CSS pixels from its top left corner. */
 export interface Point {

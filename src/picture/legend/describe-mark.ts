@@ -1,6 +1,6 @@
-import type { Messages } from '../../texts/index.ts';
-import { fillTemplateUnchecked } from '../../texts/text.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import type { Messages } from '#texts/index.ts';
+import { fillTemplateUnchecked } from '#texts/text.ts';
+import type { HostNamer } from '#texts/types.ts';
 import type { MarkKind, Meaning } from '../marks/meaning.ts';
 
 export interface MarkText {

@@ -1,4 +1,4 @@
-import type { Violation } from '../../engine/safety/invariants.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
 import { expandBox } from '../layout/point.ts';
 import { VIOLATION_OCTAGON } from '../marks/annotations.ts';
 import { type FigureMark, groupAt, type ShapeStyle } from '../marks/mark.ts';

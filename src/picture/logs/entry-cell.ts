@@ -1,4 +1,4 @@
-import { clamp } from '../../base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { expandBox, type Size } from '../layout/point.ts';

@@ -1,10 +1,10 @@
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import type { ClusterSpec } from '../../engine/cluster/types.ts';
-import { configurationOfVoters, membersOf, type ServerId } from '../../raft/configuration.ts';
-import { type Entry, latestConfiguration } from '../../raft/log.ts';
-import type { Server } from '../../raft/server.ts';
-import type { Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { configurationOfVoters, membersOf, type ServerId } from '#raft/configuration.ts';
+import { type Entry, latestConfiguration } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 /** Whether a script's log gave this entry as a bare term. The engine stores it as a no-op, but its command is unknown. */
 export function isTermOnlyEntry({ script, initial }: ClusterSpec, index: number, { term, command }: Entry): boolean {

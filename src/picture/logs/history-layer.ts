@@ -1,5 +1,5 @@
-import type { Trail } from '../../story/trail.ts';
-import { findSessionHistory, readSessionOwners } from '../../timeline/history/session-history.ts';
+import type { Trail } from '#story/trail.ts';
+import { findSessionHistory, readSessionOwners } from '#timeline/history/session-history.ts';
 import { captionAt, type FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';

@@ -1,5 +1,5 @@
-import type { Entry } from '../../raft/log.ts';
-import type { ErasedEntries } from '../../story/trail.ts';
+import type { Entry } from '#raft/log.ts';
+import type { ErasedEntries } from '#story/trail.ts';
 import type { FigureMark } from '../marks/mark.ts';
 import type { LogRowData } from './log-facts.ts';
 import type { LogGrid } from './log-grid.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../engine/simulation/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { Box } from '../layout/point.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';

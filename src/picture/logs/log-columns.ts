@@ -1,8 +1,8 @@
-import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
-import type { Leader } from '../../raft/server.ts';
-import { followersOf } from '../../raft/server.ts';
-import type { Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
+import type { Leader } from '#raft/server.ts';
+import { followersOf } from '#raft/server.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
 import { describeRole, getServerMeaning } from '../cluster/hosts.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';

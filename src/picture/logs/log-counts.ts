@@ -1,10 +1,10 @@
-import { findCommitTally, listDiskHolders } from '../../analysis/tallies/commit-tally.ts';
-import { isMajority, type Tally, tallyCopies } from '../../analysis/tallies/tally.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import { formatTallyHalf } from '../../texts/describe/tally.ts';
-import type { Messages } from '../../texts/index.ts';
-import { ClusterView } from '../../timeline/cluster-view.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { findCommitTally, listDiskHolders } from '#analysis/tallies/commit-tally.ts';
+import { isMajority, type Tally, tallyCopies } from '#analysis/tallies/tally.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { formatTallyHalf } from '#texts/describe/tally.ts';
+import type { Messages } from '#texts/index.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box } from '../layout/point.ts';

@@ -1,15 +1,15 @@
-import { isServerHost } from '../../engine/cluster/hosts.ts';
-import { listSortedKeyValues, type StateMachine } from '../../engine/cluster/machine.ts';
-import type { ServerMember, TraceEvent, World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { type FlowState, flowOf } from '../../raft/extensions/state.ts';
-import type { Log } from '../../raft/log.ts';
-import { type ComparisonName, explainComparisons } from '../../raft/rules/explain.ts';
-import { isAtLeastAsUpToDate } from '../../raft/rules/votes.ts';
-import { followersOf, type Leader, type Server } from '../../raft/server.ts';
-import type { Switches } from '../../raft/switches.ts';
-import type { Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import { isServerHost } from '#engine/cluster/hosts.ts';
+import { listSortedKeyValues, type StateMachine } from '#engine/cluster/machine.ts';
+import type { ServerMember, TraceEvent, World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { type FlowState, flowOf } from '#raft/extensions/state.ts';
+import type { Log } from '#raft/log.ts';
+import { type ComparisonName, explainComparisons } from '#raft/rules/explain.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
+import { followersOf, type Leader, type Server } from '#raft/server.ts';
+import type { Switches } from '#raft/switches.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 /** The data of one server that its row in the log view shows. */
 export interface LogRowData {

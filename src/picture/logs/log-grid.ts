@@ -1,5 +1,5 @@
-import { clamp } from '../../base/clamp.ts';
-import type { TableColumn } from '../../scenario/types.ts';
+import { clamp } from '#base/clamp.ts';
+import type { TableColumn } from '#scenario/types.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box, Size } from '../layout/point.ts';
 

@@ -1,5 +1,5 @@
-import { clamp } from '../../base/clamp.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import { clamp } from '#base/clamp.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { type Box, boxAround, type Point } from '../layout/point.ts';

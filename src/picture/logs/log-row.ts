@@ -1,7 +1,7 @@
-import { machineFromSnapshotData } from '../../engine/cluster/machine.ts';
-import type { Log } from '../../raft/log.ts';
-import type { Server } from '../../raft/server.ts';
-import type { Messages } from '../../texts/index.ts';
+import { machineFromSnapshotData } from '#engine/cluster/machine.ts';
+import type { Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import type { Messages } from '#texts/index.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box, Size } from '../layout/point.ts';

@@ -1,10 +1,10 @@
-import { weakMemoize } from '../../base/memoize.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import type { Violation } from '../../engine/safety/invariants.ts';
-import type { Entry, Log } from '../../raft/log.ts';
-import type { Leader, Server } from '../../raft/server.ts';
-import type { FocusJson, TableColumn } from '../../scenario/types.ts';
-import type { ErasedEntries } from '../../story/trail.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import type { Entry, Log } from '#raft/log.ts';
+import type { Leader, Server } from '#raft/server.ts';
+import type { FocusJson, TableColumn } from '#scenario/types.ts';
+import type { ErasedEntries } from '#story/trail.ts';
 import { captionAt, type FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Size } from '../layout/point.ts';

@@ -1,9 +1,9 @@
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { type ClientSession, sortResponsesByLogIndex } from '../../engine/cluster/sessions.ts';
-import type { ClusterSpec } from '../../engine/cluster/types.ts';
-import type { Entry } from '../../raft/log.ts';
-import { formatCommandResult } from '../../texts/describe/events/message.ts';
-import type { SessionHistory, SkippedEntry } from '../../timeline/history/session-history.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { type ClientSession, sortResponsesByLogIndex } from '#engine/cluster/sessions.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { Entry } from '#raft/log.ts';
+import { formatCommandResult } from '#texts/describe/events/message.ts';
+import type { SessionHistory, SkippedEntry } from '#timeline/history/session-history.ts';
 import { captionAt, type FigureInput, horizontalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';

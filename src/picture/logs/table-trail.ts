@@ -1,5 +1,5 @@
-import { at } from '../../base/assert.ts';
-import type { MatchSearch, SnapshotCatchUp } from '../../story/trail.ts';
+import { at } from '#base/assert.ts';
+import type { MatchSearch, SnapshotCatchUp } from '#story/trail.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box, Point } from '../layout/point.ts';

@@ -1,14 +1,14 @@
-import type { Majorities, Pair, ShownTally } from '../../analysis/majorities/types.ts';
-import type { TallyHalf } from '../../analysis/tallies/tally.ts';
-import { at } from '../../base/assert.ts';
-import { clamp } from '../../base/clamp.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { Majorities, Pair, ShownTally } from '#analysis/majorities/types.ts';
+import type { TallyHalf } from '#analysis/tallies/tally.ts';
+import { at } from '#base/assert.ts';
+import { clamp } from '#base/clamp.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import {
   describeAssumedRestarts,
   describePair,
   describeTallyHeading,
   describeTallyResult,
-} from '../../texts/describe/majorities.ts';
+} from '#texts/describe/majorities.ts';
 import { drawSeat, drawSeatTrack, type SeatState } from '../cluster/seat.ts';
 import { captionAt, type FigureInput, horizontalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';

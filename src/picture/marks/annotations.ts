@@ -1,9 +1,9 @@
-import { clamp } from '../../base/clamp.ts';
-import { formatCommandLabel, formatConfigurationLabel, formatOperation } from '../../engine/cluster/command-text.ts';
-import { type ClientMember, type ClusterHost, ELECTION_TIMER } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import type { Server } from '../../raft/server.ts';
-import { formatCommandResult } from '../../texts/describe/events/message.ts';
+import { clamp } from '#base/clamp.ts';
+import { formatCommandLabel, formatConfigurationLabel, formatOperation } from '#engine/cluster/command-text.ts';
+import { type ClientMember, type ClusterHost, ELECTION_TIMER } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Server } from '#raft/server.ts';
+import { formatCommandResult } from '#texts/describe/events/message.ts';
 import {
   type ClusterLayout,
   getHostPosition,

@@ -1,4 +1,4 @@
-import { clamp } from '../../base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 import { type Box, boxesOverlap, type Point, type Size } from '../layout/point.ts';
 import { type DrawnMark, getViewportBox, listMarks, PICTURE_SELECTOR } from './drawn-marks.ts';
 

@@ -1,4 +1,4 @@
-import type { Address } from '../../engine/simulation/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { type ClusterLayout, getHostPosition } from '../cluster/cluster-layout.ts';
 import { clientBox, SERVER_RADIUS } from '../cluster/ring.ts';
 import { boxAround, ORIGIN, type Point, type Size } from '../layout/point.ts';

@@ -1,5 +1,5 @@
-import { weakMemoize } from '../../base/memoize.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { type ClusterLayout, getHostPosition, getPathBetweenHosts } from '../cluster/cluster-layout.ts';
 import { SERVER_RADIUS } from '../cluster/ring.ts';
 import { type Box, distance, distanceToBox, type Point, segmentCrossesBox } from '../layout/point.ts';

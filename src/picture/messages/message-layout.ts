@@ -1,10 +1,10 @@
-import { clamp } from '../../base/clamp.ts';
-import { createWeakCache } from '../../base/memoize.ts';
-import type { ClusterEnvelope, ClusterSpec, World } from '../../engine/cluster/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { type DrawnMoment, getDrawnProgress } from '../../timeline/playback/message-progress.ts';
-import { isLeftoverVoteRequest, isScaffoldingMessage } from '../../timeline/source-map.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { clamp } from '#base/clamp.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import type { ClusterEnvelope, ClusterSpec, World } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { type DrawnMoment, getDrawnProgress } from '#timeline/playback/message-progress.ts';
+import { isLeftoverVoteRequest, isScaffoldingMessage } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import {
   type ClusterLayout,
   findConnectedGroups,

@@ -1,9 +1,9 @@
-import { clamp } from '../../base/clamp.ts';
-import { createWeakCache } from '../../base/memoize.ts';
-import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import { isSameMessage } from '../../engine/simulation/choice.ts';
-import type { Pace } from '../../timeline/playback/speed-limits.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { clamp } from '#base/clamp.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import type { Pace } from '#timeline/playback/speed-limits.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { isOnArrow, type OccupiedAreas } from '../cluster/cluster-layout.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import { FontSize } from '../layout/font-size.ts';

@@ -1,4 +1,4 @@
-import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
+import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
 import { getHostPosition } from '../cluster/cluster-layout.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import { OUTER_RADIUS } from '../cluster/ring.ts';

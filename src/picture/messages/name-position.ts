@@ -1,5 +1,5 @@
-import { weakMemoize } from '../../base/memoize.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { type ClusterLayout, getAreasOccupiedByHosts, getHostPosition, isAreaFree } from '../cluster/cluster-layout.ts';
 import { SERVER_RADIUS } from '../cluster/ring.ts';
 import { FontSize } from '../layout/font-size.ts';

@@ -1,5 +1,5 @@
-import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { LessonMoment } from '../cluster/cluster.ts';
 import { drawLostMessage } from '../cluster/connections.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';

@@ -1,9 +1,9 @@
-import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
-import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { readClockAt } from '../../engine/simulation/clock.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
+import { formatMs, US_PER_MS, US_PER_SECOND } from '#base/time.ts';
+import type { ClusterHost, World } from '#engine/cluster/types.ts';
+import { readClockAt } from '#engine/simulation/clock.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
 import { captionAt, type FigureInput, horizontalLine, verticalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { distance, interpolatePoint, type Point, type Size } from '../layout/point.ts';

@@ -1,9 +1,9 @@
-import type { World } from '../../engine/cluster/types.ts';
-import type { ProcessValues } from '../../engine/protocols/process.ts';
-import { formsRing } from '../../engine/protocols/process-state.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { fillTemplate } from '../../texts/text.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { ProcessValues } from '#engine/protocols/process.ts';
+import { formsRing } from '#engine/protocols/process-state.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { fillTemplate } from '#texts/text.ts';
 import type { LessonMoment } from '../cluster/cluster.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import type { AnnotationLayout } from '../marks/annotations.ts';

@@ -1,7 +1,7 @@
-import { clamp } from '../../base/clamp.ts';
-import type { TraceEvent } from '../../engine/cluster/types.ts';
-import { fillTemplate } from '../../texts/text.ts';
-import { getLogicalClocks } from '../../timeline/causality/causality.ts';
+import { clamp } from '#base/clamp.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import { fillTemplate } from '#texts/text.ts';
+import { getLogicalClocks } from '#timeline/causality/causality.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { interpolatePoint, type Point } from '../layout/point.ts';

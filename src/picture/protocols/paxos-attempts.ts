@@ -1,5 +1,5 @@
-import type { TraceEvent, World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import type { TraceEvent, World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { listPastEvents } from './recent-events.ts';
 

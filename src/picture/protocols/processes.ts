@@ -1,9 +1,9 @@
-import { formatFixedMs } from '../../base/time.ts';
-import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { takesPart } from '../../engine/protocols/process-state.ts';
-import type { Messages } from '../../texts/index.ts';
-import { getLessonFormatters } from '../../texts/protocols/formatters.ts';
-import type { HostNamer } from '../../texts/types.ts';
+import { formatFixedMs } from '#base/time.ts';
+import type { ClusterHost, World } from '#engine/cluster/types.ts';
+import { takesPart } from '#engine/protocols/process-state.ts';
+import type { Messages } from '#texts/index.ts';
+import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import type { HostNamer } from '#texts/types.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';

@@ -1,7 +1,7 @@
-import type { TraceEvent } from '../../engine/cluster/types.ts';
-import type { ProcessNote, ProcessValues } from '../../engine/protocols/process.ts';
-import type { ProcessEventKind } from '../../engine/protocols/process-events.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import type { ProcessNote, ProcessValues } from '#engine/protocols/process.ts';
+import type { ProcessEventKind } from '#engine/protocols/process-events.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { FigureInput } from '../figure-input.ts';
 
 type Moment = Pick<FigureInput, 'timeline' | 'step'>;

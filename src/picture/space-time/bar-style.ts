@@ -1,4 +1,4 @@
-import type { Period } from '../../timeline/history/periods.ts';
+import type { Period } from '#timeline/history/periods.ts';
 import type { ShapeStyle } from '../marks/mark.ts';
 import { inGeneral } from '../marks/meaning.ts';
 

@@ -1,6 +1,6 @@
-import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import type { MessageTransit } from '../../timeline/history/message-transits.ts';
-import { type StepIndex, StepMark } from '../../timeline/step-index.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import type { MessageTransit } from '#timeline/history/message-transits.ts';
+import { type StepIndex, StepMark } from '#timeline/step-index.ts';
 import { getMessageAppearance } from '../messages/message-appearance.ts';
 
 const NO_EFFECT = StepMark.delivered | StepMark.lost | StepMark.heartbeat;

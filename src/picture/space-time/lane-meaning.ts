@@ -1,4 +1,4 @@
-import type { LaneChange } from '../../timeline/changes.ts';
+import type { LaneChange } from '#timeline/changes.ts';
 import type { Meaning } from '../marks/meaning.ts';
 
 /** Returns the meaning of a stretch of a lane, in the story or in a space-time diagram. */

@@ -1,7 +1,7 @@
-import { clamp } from '../../base/clamp.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import type { Messages } from '../../texts/index.ts';
-import { type CutChange, getServerPairKey, type LaneChange } from '../../timeline/changes.ts';
+import { clamp } from '#base/clamp.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import type { Messages } from '#texts/index.ts';
+import { type CutChange, getServerPairKey, type LaneChange } from '#timeline/changes.ts';
 import { captionAt, horizontalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';

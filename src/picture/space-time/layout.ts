@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3';
-import { clamp } from '../../base/clamp.ts';
-import type { CutChange, LaneChange } from '../../timeline/changes.ts';
-import type { MessageTransit } from '../../timeline/history/message-transits.ts';
+import { clamp } from '#base/clamp.ts';
+import type { CutChange, LaneChange } from '#timeline/changes.ts';
+import type { MessageTransit } from '#timeline/history/message-transits.ts';
 import {
   distanceToSegment,
   getNearestFractionOnSegment,

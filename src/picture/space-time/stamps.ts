@@ -1,6 +1,6 @@
-import { type Address, isClient } from '../../engine/simulation/types.ts';
-import { getLessonFormatters } from '../../texts/protocols/formatters.ts';
-import { formatVectorClock, getLogicalClocks } from '../../timeline/causality/causality.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
+import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causality.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { FigureMark } from '../marks/mark.ts';

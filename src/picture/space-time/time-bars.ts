@@ -1,21 +1,16 @@
-import { clamp } from '../../base/clamp.ts';
-import { formatMs } from '../../base/time.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import {
-  getClockRate,
-  localToVirtualTime,
-  NOMINAL_CLOCK_RATE_PPM,
-  readClockAt,
-} from '../../engine/simulation/clock.ts';
-import { formatCommandResult } from '../../texts/describe/events/message.ts';
-import { listOperationPeriods, type OperationPeriod } from '../../timeline/history/operation-periods.ts';
+import { clamp } from '#base/clamp.ts';
+import { formatMs } from '#base/time.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { getClockRate, localToVirtualTime, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '#engine/simulation/clock.ts';
+import { formatCommandResult } from '#texts/describe/events/message.ts';
+import { listOperationPeriods, type OperationPeriod } from '#timeline/history/operation-periods.ts';
 import {
   type ClockSetting,
   dependsOnDurations,
   listLeaseOverlaps,
   listServerPeriods,
   type Period,
-} from '../../timeline/history/periods.ts';
+} from '#timeline/history/periods.ts';
 import { captionAt, type FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { type Box, boxesOverlap } from '../layout/point.ts';

@@ -1,8 +1,8 @@
-import { lowerBound } from '../../base/arrays.ts';
-import { at } from '../../base/assert.ts';
-import { createWeakCache } from '../../base/memoize.ts';
-import { findLastScriptedStep, findScriptLine, isScaffoldingStep } from '../../timeline/source-map.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { lowerBound } from '#base/arrays.ts';
+import { at } from '#base/assert.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import { findLastScriptedStep, findScriptLine, isScaffoldingStep } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** Maps virtual time to the axis of a diagram, and back. Both are in microseconds. */
 export interface TimeScale {

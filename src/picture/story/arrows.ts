@@ -1,12 +1,12 @@
-import { groupBy } from '../../base/arrays.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import { type Address, isClient } from '../../engine/simulation/types.ts';
-import { getRequestOutcome, isReply, type RequestOutcome } from '../../story/exchanges.ts';
-import { listUnexplainedLosses } from '../../story/network.ts';
-import { isRefusal } from '../../story/reasons.ts';
-import type { StoryRow } from '../../story/rows.ts';
-import { isSignificant } from '../../story/significance.ts';
-import { getReceived, getSenderChange, type StoryStep, startsElection, startsPreVote } from '../../story/story-step.ts';
+import { groupBy } from '#base/arrays.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
+import { getRequestOutcome, isReply, type RequestOutcome } from '#story/exchanges.ts';
+import { listUnexplainedLosses } from '#story/network.ts';
+import { isRefusal } from '#story/reasons.ts';
+import type { StoryRow } from '#story/rows.ts';
+import { isSignificant } from '#story/significance.ts';
+import { getReceived, getSenderChange, type StoryStep, startsElection, startsPreVote } from '#story/story-step.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box, Point } from '../layout/point.ts';
 import {

@@ -1,7 +1,7 @@
-import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { findPartition } from '../../story/network.ts';
-import { getLaneState, type LaneChange } from '../../timeline/changes.ts';
+import type { ClusterHost, World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { findPartition } from '#story/network.ts';
+import { getLaneState, type LaneChange } from '#timeline/changes.ts';
 import { verticalLine } from '../figure-input.ts';
 import { type ColourToken, type FigureMark, withMeaning } from '../marks/mark.ts';
 import { getLaneMeaning } from '../space-time/lane-meaning.ts';

@@ -1,8 +1,8 @@
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import { type Address, isClient } from '../../engine/simulation/types.ts';
-import type { Log } from '../../raft/log.ts';
-import { listRowsOf, type Story } from '../../story/story.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
+import type { Log } from '#raft/log.ts';
+import { listRowsOf, type Story } from '#story/story.ts';
 import type { Box } from '../layout/point.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
 import { MONO_LETTER_WIDTH } from '../logs/log-grid.ts';

@@ -1,9 +1,9 @@
-import { groupBy } from '../../base/arrays.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import { entriesOf } from '../../raft/log.ts';
-import type { Server } from '../../raft/server.ts';
-import { findCommittedPart } from '../../story/reasons.ts';
+import { groupBy } from '#base/arrays.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { entriesOf } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import { findCommittedPart } from '#story/reasons.ts';
 import {
   changesLog,
   compareLogs,
@@ -11,8 +11,8 @@ import {
   getLeaderCommit,
   isWrongStep,
   type StoryStep,
-} from '../../story/story-step.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+} from '#story/story-step.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { captionAt } from '../figure-input.ts';
 import type { Point } from '../layout/point.ts';
 import { drawEntryCell } from '../logs/entry-cell.ts';

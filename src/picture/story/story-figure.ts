@@ -1,4 +1,4 @@
-import type { Story } from '../../story/story.ts';
+import type { Story } from '#story/story.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { type Figure, groupAt } from '../marks/mark.ts';
 import { computeStoryLayout, MARGIN } from './layout.ts';

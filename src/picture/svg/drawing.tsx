@@ -1,5 +1,5 @@
 import { type ComponentProps, createElement, memo, type ReactNode } from 'react';
-import { isDeepEqual } from '../../base/deep-equal.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import {
   type ColourToken,
   type FigureMark,

@@ -1,4 +1,4 @@
-import { formatFixedMs } from '../../base/time.ts';
+import { formatFixedMs } from '#base/time.ts';
 import type { FigureInput } from '../figure-input.ts';
 
 /** Returns the title of a figure of one moment: its name, and the time or the script's line. */

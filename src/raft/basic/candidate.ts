@@ -1,4 +1,4 @@
-import { appended } from '../../base/arrays.ts';
+import { appended } from '#base/arrays.ts';
 import { type Configuration, countVotersAmong, isVoter, majority, type ServerId } from '../configuration.ts';
 import { refusalToVote } from '../extensions/disk.ts';
 import { nonVoterElectionValues } from '../extensions/latest-configuration.ts';

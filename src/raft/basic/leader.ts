@@ -1,5 +1,5 @@
-import { replacedAt } from '../../base/arrays.ts';
-import { clamp } from '../../base/clamp.ts';
+import { replacedAt } from '#base/arrays.ts';
+import { clamp } from '#base/clamp.ts';
 import { type Command, NO_OP, type RequestTag } from '../command.ts';
 import { type Configuration, membersOf, type ServerId } from '../configuration.ts';
 import {

@@ -1,4 +1,4 @@
-import { replacedAt } from '../../base/arrays.ts';
+import { replacedAt } from '#base/arrays.ts';
 import { becomeFollower } from '../basic/all-servers.ts';
 import { majorityOf, type ServerId } from '../configuration.ts';
 import type { AppendEntriesResponse, RequestVoteRequest } from '../messages.ts';

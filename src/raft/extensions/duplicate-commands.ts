@@ -1,4 +1,4 @@
-import { weakMemoize } from '../../base/memoize.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import type { Command, RequestTag } from '../command.ts';
 import type { Entry } from '../log.ts';
 import type { Leader } from '../server.ts';

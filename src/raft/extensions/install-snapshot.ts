@@ -1,4 +1,4 @@
-import { replacedAt } from '../../base/arrays.ts';
+import { replacedAt } from '#base/arrays.ts';
 import { adoptNewerTerm, isStaleRequest, isStaleResponse } from '../basic/all-servers.ts';
 import { followLeader } from '../basic/append-entries.ts';
 import { continueAfterAppendSuccess } from '../basic/leader.ts';

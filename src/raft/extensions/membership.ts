@@ -1,4 +1,4 @@
-import { replacedAt } from '../../base/arrays.ts';
+import { replacedAt } from '#base/arrays.ts';
 import { becomeFollower } from '../basic/all-servers.ts';
 import { replicateToAll, sendHeartbeats } from '../basic/leader.ts';
 import {

@@ -1,4 +1,4 @@
-import { replacedAt } from '../../base/arrays.ts';
+import { replacedAt } from '#base/arrays.ts';
 import { sendAppendEntries } from '../basic/append-entries.ts';
 import type { ServerId } from '../configuration.ts';
 import type { AppendEntriesResponse } from '../messages.ts';

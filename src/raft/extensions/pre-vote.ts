@@ -1,4 +1,4 @@
-import { appended } from '../../base/arrays.ts';
+import { appended } from '#base/arrays.ts';
 import { adoptNewerTerm, isStaleResponse } from '../basic/all-servers.ts';
 import { mayStartElection, startElection } from '../basic/candidate.ts';
 import { voteValues } from '../basic/request-vote.ts';

@@ -1,4 +1,4 @@
-import { List } from '../../base/list.ts';
+import { List } from '#base/list.ts';
 import { adoptNewerTerm, isStaleRequest, isStaleResponse } from '../basic/all-servers.ts';
 import { sendHeartbeats } from '../basic/leader.ts';
 import type { Command, DirectRead, RequestTag } from '../command.ts';

@@ -1,4 +1,4 @@
-import { replacedAt } from '../../base/arrays.ts';
+import { replacedAt } from '#base/arrays.ts';
 import type { Order } from '../command.ts';
 import type { ServerId } from '../configuration.ts';
 import { latestConfiguration } from '../log.ts';

@@ -1,4 +1,4 @@
-import { List } from '../../base/list.ts';
+import { List } from '#base/list.ts';
 import type { Command, DirectRead, RequestTag } from '../command.ts';
 import type { Configuration, ServerId } from '../configuration.ts';
 

@@ -1,4 +1,4 @@
-import { replacedAt } from '../../base/arrays.ts';
+import { replacedAt } from '#base/arrays.ts';
 import type { Order, RequestTag } from '../command.ts';
 import type { ServerId } from '../configuration.ts';
 import type { Note } from '../notes.ts';

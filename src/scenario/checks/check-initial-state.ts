@@ -1,4 +1,4 @@
-import { majorityOf } from '../../raft/configuration.ts';
+import { majorityOf } from '#raft/configuration.ts';
 
 import type { JsonPath, ProblemCollector } from '../problem.ts';
 import {

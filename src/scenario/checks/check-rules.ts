@@ -1,4 +1,4 @@
-import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../engine/custom-rules/definitions.ts';
+import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import { parseRule } from '../conditions/rule.ts';
 import type { QueryProblem } from '../conditions/syntax.ts';
 import { expectsFraction } from '../conditions/tokens.ts';

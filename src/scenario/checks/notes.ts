@@ -1,4 +1,4 @@
-import type { SwitchName } from '../../raft/switches.ts';
+import type { SwitchName } from '#raft/switches.ts';
 import { ProblemCollector, type ScenarioProblem } from '../problem.ts';
 import type { Scenario } from '../types.ts';
 import { isOn } from './warnings.ts';

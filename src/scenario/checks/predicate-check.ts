@@ -1,6 +1,6 @@
-import { FACT_FIELDS, type FieldKind, getFactFields } from '../../engine/cluster/fact-fields.ts';
-import { parseAddress } from '../../engine/cluster/names.ts';
-import { TIMER_NAMES } from '../../engine/cluster/types.ts';
+import { FACT_FIELDS, type FieldKind, getFactFields } from '#engine/cluster/fact-fields.ts';
+import { parseAddress } from '#engine/cluster/names.ts';
+import { TIMER_NAMES } from '#engine/cluster/types.ts';
 import type { ComparedValue } from '../json/predicate-json.ts';
 import type { JsonPath, ProblemCollector } from '../problem.ts';
 import { formatDidYouMean, formatValueForError } from '../schema/schema-builders.ts';

@@ -1,6 +1,6 @@
-import { msToUs } from '../../base/time.ts';
-import { parseAddress, parseMessageRef } from '../../engine/cluster/names.ts';
-import { pickFlags } from '../../raft/switches.ts';
+import { msToUs } from '#base/time.ts';
+import { parseAddress, parseMessageRef } from '#engine/cluster/names.ts';
+import { pickFlags } from '#raft/switches.ts';
 import { editsFromJson } from '../json/action-json.ts';
 import type { JsonPath, ProblemCollector } from '../problem.ts';
 import { scenarioSchema } from '../schema/schema.ts';

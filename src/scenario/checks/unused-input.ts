@@ -1,6 +1,6 @@
-import { findClosestName } from '../../base/closest-name.ts';
-import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
-import type { Switches } from '../../raft/switches.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { Switches } from '#raft/switches.ts';
 import type { LinkToolRequest } from '../links/handwritten-link.ts';
 import type { LinkViewOptions } from '../links/scene-link.ts';
 import type { Scenario } from '../types.ts';

@@ -1,5 +1,5 @@
-import { getFactFieldOptions } from '../../engine/cluster/fact-fields.ts';
-import { SWITCHES, type SwitchName } from '../../raft/switches.ts';
+import { getFactFieldOptions } from '#engine/cluster/fact-fields.ts';
+import { SWITCHES, type SwitchName } from '#raft/switches.ts';
 import { type JsonPath, ProblemCollector, type ScenarioProblem } from '../problem.ts';
 import { formatDidYouMean } from '../schema/schema-builders.ts';
 import type { Scenario, ScheduledActionJson, TriggerJson } from '../types.ts';

@@ -1,7 +1,7 @@
-import { assertNever } from '../../base/assert.ts';
-import { findClosestName } from '../../base/closest-name.ts';
-import { INVARIANTS } from '../../engine/safety/invariants.ts';
-import { CLIENT_ADDRESS_BASE } from '../../engine/simulation/types.ts';
+import { assertNever } from '#base/assert.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { INVARIANTS } from '#engine/safety/invariants.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import { findQueryField, listQueryFieldNames, SUBSCRIPT_ACCESSORS } from './fields.ts';
 import { deriveStepPrefilter, type StepPrefilter } from './narrow.ts';
 import type { QueryScope } from './scope.ts';

@@ -1,4 +1,4 @@
-import { INVARIANTS } from '../../engine/safety/invariants.ts';
+import { INVARIANTS } from '#engine/safety/invariants.ts';
 import { inferTrailingExpression, isQueryFunction, listGlobalQueryNames } from './compile.ts';
 import { listQueryFieldNames } from './fields.ts';
 import { listServerNames, type QueryServers } from './server-names.ts';

@@ -1,8 +1,8 @@
-import type { FieldKind } from '../../base/variants.ts';
-import { formatCommand } from '../../engine/cluster/command-text.ts';
-import { FACT_FIELDS, getFactFields } from '../../engine/cluster/fact-fields.ts';
-import { MESSAGE_FIELDS } from '../../engine/cluster/message-fields.ts';
-import { formatAddress } from '../../engine/cluster/names.ts';
+import type { FieldKind } from '#base/variants.ts';
+import { formatCommand } from '#engine/cluster/command-text.ts';
+import { FACT_FIELDS, getFactFields } from '#engine/cluster/fact-fields.ts';
+import { MESSAGE_FIELDS } from '#engine/cluster/message-fields.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
 import {
   type ClientMember,
   type ClusterEnvelope,
@@ -12,11 +12,11 @@ import {
   type ServerMember,
   TIMER_NAMES,
   type TraceEvent,
-} from '../../engine/cluster/types.ts';
-import { votersOf } from '../../raft/configuration.ts';
-import type { Entry, Log } from '../../raft/log.ts';
-import { findRuleByNameOrCode, RULE_NAMES } from '../../raft/rules/catalog.ts';
-import type { Role } from '../../raft/server.ts';
+} from '#engine/cluster/types.ts';
+import { votersOf } from '#raft/configuration.ts';
+import type { Entry, Log } from '#raft/log.ts';
+import { findRuleByNameOrCode, RULE_NAMES } from '#raft/rules/catalog.ts';
+import type { Role } from '#raft/server.ts';
 import type { QueryField, QueryKind, QueryScalar, QueryValue, ServerHost } from './values.ts';
 
 type QueryFields = { readonly [name: string]: QueryField };

@@ -1,5 +1,5 @@
-import type { ClusterRun, World } from '../../engine/cluster/types.ts';
-import type { InvariantName, Violation } from '../../engine/safety/invariants.ts';
+import type { ClusterRun, World } from '#engine/cluster/types.ts';
+import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
 import { parseClaim, type Query } from './compile.ts';
 import { getHostsBefore, type QueryScope } from './scope.ts';
 import type { QueryServers } from './server-names.ts';

@@ -1,5 +1,5 @@
-import { StepKind } from '../../engine/simulation/simulation-core.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { findServerAddress, type QueryServers } from './server-names.ts';
 import type { QueryNode } from './syntax.ts';
 

@@ -1,11 +1,11 @@
-import { fail, ok, type Result } from '../../base/result.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import {
   CUSTOM_RULE_NAMES,
   CUSTOM_RULES,
   type CustomRuleName,
   type CustomRules,
   type RuleInputs,
-} from '../../engine/custom-rules/definitions.ts';
+} from '#engine/custom-rules/definitions.ts';
 import { type InputTypes, QueryCompiler } from './compile.ts';
 import type { QueryCompletion } from './complete.ts';
 import { findQueryField } from './fields.ts';

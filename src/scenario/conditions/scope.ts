@@ -1,6 +1,6 @@
-import type { ClusterHost, ClusterRun, TraceEvent } from '../../engine/cluster/types.ts';
-import type { InvariantName } from '../../engine/safety/invariants.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import type { ClusterHost, ClusterRun, TraceEvent } from '#engine/cluster/types.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { QueryScalar } from './values.ts';
 
 export type LessonQueryFunction = 'order' | 'lamport' | 'vector' | 'remembers';

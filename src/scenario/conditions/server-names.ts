@@ -1,5 +1,5 @@
-import { formatAddress, parseAddress } from '../../engine/cluster/names.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import { formatAddress, parseAddress } from '#engine/cluster/names.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { QueryScalar } from './values.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { listRaftStates } from '../../engine/cluster/hosts.ts';
-import { formatAddress } from '../../engine/cluster/names.ts';
-import type { ClusterHost, ServerMember } from '../../engine/cluster/types.ts';
-import { Log } from '../../raft/log.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { ClusterHost, ServerMember } from '#engine/cluster/types.ts';
+import { Log } from '#raft/log.ts';
 
 /** The static type of a query expression. `any` is known only at evaluation time. */
 export type QueryKind =

@@ -1,22 +1,22 @@
-import { assertNever } from '../../base/assert.ts';
-import type { Mutable } from '../../base/mutable.ts';
-import { usToMs } from '../../base/time.ts';
-import { formatCommand, formatOperation } from '../../engine/cluster/command-text.ts';
-import type { ServerEdit } from '../../engine/cluster/edit.ts';
-import { formatAddress, formatMessageRef, parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
-import { parseCommand, parseOperation } from '../../engine/cluster/parse-command.ts';
+import { assertNever } from '#base/assert.ts';
+import type { Mutable } from '#base/mutable.ts';
+import { usToMs } from '#base/time.ts';
+import { formatCommand, formatOperation } from '#engine/cluster/command-text.ts';
+import type { ServerEdit } from '#engine/cluster/edit.ts';
+import { formatAddress, formatMessageRef, parseAddressOrThrow, parseMessageRef } from '#engine/cluster/names.ts';
+import { parseCommand, parseOperation } from '#engine/cluster/parse-command.ts';
 import {
   type ClusterAction,
   type ClusterOrder,
   type ClusterPlacedAction,
   isClientOrder,
   TIMER_NAMES,
-} from '../../engine/cluster/types.ts';
-import type { ActionTrigger, MessageRef, NetworkLink } from '../../engine/simulation/types.ts';
-import { type Command, NO_OP } from '../../raft/command.ts';
-import type { ConfigurationChange } from '../../raft/configuration.ts';
-import type { Entry } from '../../raft/log.ts';
-import { pickFlags } from '../../raft/switches.ts';
+} from '#engine/cluster/types.ts';
+import type { ActionTrigger, MessageRef, NetworkLink } from '#engine/simulation/types.ts';
+import { type Command, NO_OP } from '#raft/command.ts';
+import type { ConfigurationChange } from '#raft/configuration.ts';
+import type { Entry } from '#raft/log.ts';
+import { pickFlags } from '#raft/switches.ts';
 import type { ActionJsonOfKind, EntryJson, ScheduledActionJson, TriggerJson } from '../types.ts';
 import { predicateFromJson, predicateToJson } from './predicate-json.ts';
 import {

@@ -1,6 +1,6 @@
 import { createScanner, getNodeValue, type Node, type ParseError, parseTree } from 'jsonc-parser';
-import { lowerBound } from '../../base/arrays.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
+import { lowerBound } from '#base/arrays.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import { formatJsonPath, type JsonPath, MAX_PROBLEMS, type ScenarioProblem } from '../problem.ts';
 
 /** A parsed JSON text that can map paths back to source positions. */

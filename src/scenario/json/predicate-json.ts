@@ -1,7 +1,7 @@
-import { getFactFields } from '../../engine/cluster/fact-fields.ts';
-import { formatAddress, parseAddress, parseAddressOrThrow } from '../../engine/cluster/names.ts';
-import { TIMER_NAMES } from '../../engine/cluster/types.ts';
-import type { EventPredicate } from '../../engine/simulation/types.ts';
+import { getFactFields } from '#engine/cluster/fact-fields.ts';
+import { formatAddress, parseAddress, parseAddressOrThrow } from '#engine/cluster/names.ts';
+import { TIMER_NAMES } from '#engine/cluster/types.ts';
+import type { EventPredicate } from '#engine/simulation/types.ts';
 import type { PredicateJson } from '../types.ts';
 
 export type ComparedValue = EventPredicate['fields'][string];

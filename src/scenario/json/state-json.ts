@@ -1,12 +1,12 @@
-import type { Json, JsonRecord } from '../../base/canonical.ts';
-import { formatOperation } from '../../engine/cluster/command-text.ts';
-import { encodeEntry, encodeFinishedOperation, encodeMessage } from '../../engine/cluster/encode.ts';
-import { machineFromSnapshotData, type StateMachine } from '../../engine/cluster/machine.ts';
-import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
-import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import type { Configuration } from '../../raft/configuration.ts';
-import type { Durable, Server } from '../../raft/server.ts';
+import type { Json, JsonRecord } from '#base/canonical.ts';
+import { formatOperation } from '#engine/cluster/command-text.ts';
+import { encodeEntry, encodeFinishedOperation, encodeMessage } from '#engine/cluster/encode.ts';
+import { machineFromSnapshotData, type StateMachine } from '#engine/cluster/machine.ts';
+import { formatAddress, formatMessageRef } from '#engine/cluster/names.ts';
+import type { ClusterHost, World } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Configuration } from '#raft/configuration.ts';
+import type { Durable, Server } from '#raft/server.ts';
 
 /** Converts every server to JSON for other programs, with the field names of the Raft paper and no omitted defaults. */
 export function serversToJson(world: World): Json {

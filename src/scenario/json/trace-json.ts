@@ -1,10 +1,10 @@
-import type { Json, JsonRecord } from '../../base/canonical.ts';
-import type { FieldKind } from '../../base/variants.ts';
-import { formatCommand, formatConfiguration, formatOperation } from '../../engine/cluster/command-text.ts';
-import type { ServerEdit } from '../../engine/cluster/edit.ts';
-import { encodeEntry, encodeFinishedOperation, encodeMessage, encodeResult } from '../../engine/cluster/encode.ts';
-import { getFactFields } from '../../engine/cluster/fact-fields.ts';
-import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
+import type { Json, JsonRecord } from '#base/canonical.ts';
+import type { FieldKind } from '#base/variants.ts';
+import { formatCommand, formatConfiguration, formatOperation } from '#engine/cluster/command-text.ts';
+import type { ServerEdit } from '#engine/cluster/edit.ts';
+import { encodeEntry, encodeFinishedOperation, encodeMessage, encodeResult } from '#engine/cluster/encode.ts';
+import { getFactFields } from '#engine/cluster/fact-fields.ts';
+import { formatAddress, formatMessageRef } from '#engine/cluster/names.ts';
 import {
   type ClusterEnvelope,
   type ClusterOrder,
@@ -12,11 +12,11 @@ import {
   isClientOrder,
   TIMER_NAMES,
   type TraceEvent,
-} from '../../engine/cluster/types.ts';
-import type { NetworkLink } from '../../engine/simulation/types.ts';
-import { getRuleCode } from '../../raft/rules/catalog.ts';
-import type { Decision } from '../../raft/rules.ts';
-import { getValuesByName } from '../../raft/rules.ts';
+} from '#engine/cluster/types.ts';
+import type { NetworkLink } from '#engine/simulation/types.ts';
+import { getRuleCode } from '#raft/rules/catalog.ts';
+import type { Decision } from '#raft/rules.ts';
+import { getValuesByName } from '#raft/rules.ts';
 import { editToJson, orderToJson } from './action-json.ts';
 import { ppmToPercent, rangeToJson } from './units.ts';
 

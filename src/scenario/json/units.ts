@@ -1,5 +1,5 @@
-import { msToUs, usToMs } from '../../base/time.ts';
-import type { WriteLatency } from '../../engine/simulation/types.ts';
+import { msToUs, usToMs } from '#base/time.ts';
+import type { WriteLatency } from '#engine/simulation/types.ts';
 import { hasSlowWrites, type RangeJson, type WriteLatencyJson } from '../types.ts';
 
 /** Converts between the units of a scenario and those of the engine. The input must already be validated. */

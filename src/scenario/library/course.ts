@@ -1,4 +1,4 @@
-import type { CustomRuleName } from '../../engine/custom-rules/definitions.ts';
+import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
 
 /** The kinds of step, in the order in which a chapter has them. */
 export const COURSE_STEP_KINDS = ['article', 'scene', 'sequel', 'task', 'rule'] as const;

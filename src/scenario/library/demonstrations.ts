@@ -1,8 +1,8 @@
 import { DEMONSTRATION_TRANSLATIONS, DEMONSTRATIONS as FILES } from 'virtual:demonstrations';
-import { assert } from '../../base/assert.ts';
-import { findClosestName } from '../../base/closest-name.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import { assert } from '#base/assert.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { Scenario } from '../types.ts';
 
 /** The harm that a demonstration ends with, the worst first. Each is a folder of src/scenes/demonstrations. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { fail, ok, type Result } from '../../base/result.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import { canonicalScenario, prettyPrintJson } from '../format.ts';
 import { parseLenientJson } from '../json/json-text.ts';
 import { parseScenario } from '../parse.ts';

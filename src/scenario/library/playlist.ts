@@ -1,5 +1,5 @@
 import { SCENES, type SceneEntry } from 'virtual:scenes';
-import { fail, ok, type Result } from '../../base/result.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import type { Scenario } from '../types.ts';
 import { COURSE_PARTS, isCoursePlaylist } from './course.ts';
 

@@ -1,5 +1,5 @@
 import { SCENES, type SceneEntry } from 'virtual:scenes';
-import { fail } from '../../base/result.ts';
+import { fail } from '#base/result.ts';
 import { type ParsedScenario, parseScenario } from '../parse.ts';
 import { loadLesson } from '../protocols.ts';
 import { findSceneByName, resolveMergedScene, type SceneRef } from './playlist.ts';

@@ -1,6 +1,6 @@
-import { findClosestName } from '../../base/closest-name.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import { parseDurationMs, US_PER_MS } from '../../base/time.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { parseDurationMs, US_PER_MS } from '#base/time.ts';
 import type { ScheduledActionJson } from '../types.ts';
 
 /**

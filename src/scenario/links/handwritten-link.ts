@@ -1,7 +1,7 @@
-import { findClosestName } from '../../base/closest-name.ts';
-import { ok, type Result } from '../../base/result.ts';
-import { BROKEN_RULE_NAMES } from '../../engine/broken-rules/broken-rules.ts';
-import { SWITCH_NAMES, SWITCHES, type SwitchName } from '../../raft/switches.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { ok, type Result } from '#base/result.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
+import { SWITCH_NAMES, SWITCHES, type SwitchName } from '#raft/switches.ts';
 import { emptyClusterScenario } from '../defaults.ts';
 import { COURSE_PARTS } from '../library/course.ts';
 import { parseScenario } from '../parse.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { canonicalJson, type Json } from '../../base/canonical.ts';
-import { isClient } from '../../engine/simulation/types.ts';
+import { canonicalJson, type Json } from '#base/canonical.ts';
+import { isClient } from '#engine/simulation/types.ts';
 import { canonicalScenario } from '../format.ts';
 import { type ParsedScenario, parseScenario } from '../parse.ts';
 import {

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { canonicalJson, canonicalJsonChunks, type Json } from '../../base/canonical.ts';
-import type { Compression } from '../../base/compression.ts';
-import { hash64 } from '../../base/hash.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import { type AsyncWork, runToCompletionAsync, type Work } from '../../base/work.ts';
+import { canonicalJson, canonicalJsonChunks, type Json } from '#base/canonical.ts';
+import type { Compression } from '#base/compression.ts';
+import { hash64 } from '#base/hash.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { type AsyncWork, runToCompletionAsync, type Work } from '#base/work.ts';
 import { canonicalScenario } from '../format.ts';
 import { formatPlaylist, type Playlist, playlistToJson } from '../library/playlist.ts';
 import { validatePlaylist } from '../library/playlist-file.ts';

@@ -1,4 +1,4 @@
-import { fail, type Result } from '../../base/result.ts';
+import { fail, type Result } from '#base/result.ts';
 
 /**
  * Repairs links mangled by mail and chat programs, which append punctuation, break lines, re-encode characters and add

@@ -1,9 +1,9 @@
-import { fail, ok, type Result } from '../../base/result.ts';
-import type { Work } from '../../base/work.ts';
-import { createEngine, exceedsRunLimits } from '../../engine/cluster/cluster.ts';
-import { stateHash } from '../../engine/cluster/encode.ts';
-import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
-import { isSameChoice, isStepChoice, listStepChoices } from '../../engine/simulation/choice.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import type { Work } from '#base/work.ts';
+import { createEngine, exceedsRunLimits } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import { isSameChoice, isStepChoice, listStepChoices } from '#engine/simulation/choice.ts';
 import { scheduledActionsFromJson, scheduledActionToJson } from '../json/action-json.ts';
 import { scenarioToSpec } from '../spec.ts';
 import type { Scenario, ScheduledActionJson } from '../types.ts';

@@ -1,7 +1,7 @@
 import { SCENES } from 'virtual:scenes';
 import * as v from 'valibot';
-import { findClosestName } from '../../base/closest-name.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import {
   findSceneByName,
   formatPlaylist,

@@ -1,4 +1,4 @@
-import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 
 /** A duration in milliseconds, or a [low, high] range. */
 export type MsRange = number | readonly [number, number];

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { findClosestName } from '../../base/closest-name.ts';
-import { msToUs } from '../../base/time.ts';
-import { MESSAGE_NAME_PATTERN } from '../../engine/cluster/names.ts';
-import { isValidKey, isValidValue, parseCommand, parseOperation } from '../../engine/cluster/parse-command.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { msToUs } from '#base/time.ts';
+import { MESSAGE_NAME_PATTERN } from '#engine/cluster/names.ts';
+import { isValidKey, isValidValue, parseCommand, parseOperation } from '#engine/cluster/parse-command.ts';
 import type { MsRange } from './published.ts';
 
 /**

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { FACT_FIELDS } from '../../engine/cluster/fact-fields.ts';
-import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
-import { type RuleId, rules } from '../../raft/rules.ts';
-import { FLAG_NAMES, type FlagName, SWITCH_NAMES, SWITCHES, type Switch, type Switches } from '../../raft/switches.ts';
+import { FACT_FIELDS } from '#engine/cluster/fact-fields.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { type RuleId, rules } from '#raft/rules.ts';
+import { FLAG_NAMES, type FlagName, SWITCH_NAMES, SWITCHES, type Switch, type Switches } from '#raft/switches.ts';
 import { BROKEN_RULES_IN_CANONICAL_ORDER, SCENARIO_DEFAULTS } from './published.ts';
 import {
   booleanSchema,

@@ -1,10 +1,10 @@
-import type { Instruction, ScriptEdit } from '../../analysis/driver/instructions.ts';
-import type { ServerEdit } from '../../engine/cluster/edit.ts';
-import { isValidKey, parseCommand, parseValue } from '../../engine/cluster/parse-command.ts';
-import { type Command, NO_OP } from '../../raft/command.ts';
-import { type ServerId, union } from '../../raft/configuration.ts';
-import type { Role } from '../../raft/server.ts';
-import { LIMITS } from '../../scenario/schema/schema.ts';
+import type { Instruction, ScriptEdit } from '#analysis/driver/instructions.ts';
+import type { ServerEdit } from '#engine/cluster/edit.ts';
+import { isValidKey, parseCommand, parseValue } from '#engine/cluster/parse-command.ts';
+import { type Command, NO_OP } from '#raft/command.ts';
+import { type ServerId, union } from '#raft/configuration.ts';
+import type { Role } from '#raft/server.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
 import { ScriptError } from '../problems.ts';
 import type { SourceLine } from '../source-line.ts';
 import { findServer } from './vocabulary.ts';

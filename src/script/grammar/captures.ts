@@ -1,8 +1,8 @@
-import { type Clause, type EntryReference, EVERYONE_ELSE } from '../../analysis/driver/instructions.ts';
-import type { MessageFate } from '../../analysis/driver/message-fates.ts';
-import { LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Role } from '../../raft/server.ts';
+import { type Clause, type EntryReference, EVERYONE_ELSE } from '#analysis/driver/instructions.ts';
+import type { MessageFate } from '#analysis/driver/message-fates.ts';
+import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Role } from '#raft/server.ts';
 
 /** What the slots and markers of a spelling have captured. The table of lines turns it into instructions. */
 export interface Captures extends Pick<Clause, 'mood' | 'isAttempt'> {

@@ -1,6 +1,6 @@
-import type { InstructionKind } from '../../analysis/driver/instructions.ts';
-import { changesRun } from '../../analysis/driver/procedures/actions.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { InstructionKind } from '#analysis/driver/instructions.ts';
+import { changesRun } from '#analysis/driver/procedures/actions.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { Captures } from './captures.ts';
 import type { Reading } from './entry-syntax.ts';
 import type { Form } from './line-definition.ts';

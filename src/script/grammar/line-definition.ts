@@ -1,5 +1,5 @@
-import type { Instruction, InstructionKind } from '../../analysis/driver/instructions.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { Instruction, InstructionKind } from '#analysis/driver/instructions.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { Captures } from './captures.ts';
 import type { Adverb } from './tokens.ts';
 

@@ -1,9 +1,9 @@
-import type { EntryReference } from '../../analysis/driver/instructions.ts';
-import { assert } from '../../base/assert.ts';
-import { isValidKey } from '../../engine/cluster/parse-command.ts';
-import { LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import { LIMITS } from '../../scenario/schema/schema.ts';
+import type { EntryReference } from '#analysis/driver/instructions.ts';
+import { assert } from '#base/assert.ts';
+import { isValidKey } from '#engine/cluster/parse-command.ts';
+import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
 import type { Spelling, SpellingPart } from '../spelling.ts';
 import { type Captures, MARKERS, NO_CAPTURES } from './captures.ts';
 import { type Reading, readEntry } from './entry-syntax.ts';

@@ -1,6 +1,6 @@
-import { findQueryField, listQueryFieldNames } from '../../scenario/conditions/fields.ts';
-import { respell } from '../../scenario/conditions/spelling.ts';
-import type { QueryKind } from '../../scenario/conditions/values.ts';
+import { findQueryField, listQueryFieldNames } from '#scenario/conditions/fields.ts';
+import { respell } from '#scenario/conditions/spelling.ts';
+import type { QueryKind } from '#scenario/conditions/values.ts';
 import type { Reading } from './entry-syntax.ts';
 import type { Token } from './tokens.ts';
 

@@ -1,5 +1,5 @@
-import type { InstructionKind } from '../../analysis/driver/instructions.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { InstructionKind } from '#analysis/driver/instructions.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import { listWords, parseSpelling } from '../spelling.ts';
 import type { Form } from './line-definition.ts';
 import { LINES } from './lines.ts';

@@ -2,9 +2,9 @@ import {
   checkStateReachability,
   type DrawnClusterState,
   type ReachabilityResult,
-} from '../../analysis/reachability/reachability.ts';
-import { isDeepEqual } from '../../base/deep-equal.ts';
-import type { Work } from '../../base/work.ts';
+} from '#analysis/reachability/reachability.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import type { Work } from '#base/work.ts';
 
 /** Keeps the check fast enough for typing. */
 const MAX_ATTEMPTS = 20_000;

@@ -1,5 +1,5 @@
-import { isWithinEdits } from '../../base/closest-name.ts';
-import { SWITCH_NAMES } from '../../raft/switches.ts';
+import { isWithinEdits } from '#base/closest-name.ts';
+import { SWITCH_NAMES } from '#raft/switches.ts';
 import { listStems } from '../grammar/tokens.ts';
 import { type ProblemKey, ScriptError } from '../problems.ts';
 import type { SourceLine } from '../source-line.ts';

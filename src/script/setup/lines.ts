@@ -1,4 +1,4 @@
-import { SWITCH_NAMES } from '../../raft/switches.ts';
+import { SWITCH_NAMES } from '#raft/switches.ts';
 import type { SourceLine } from '../source-line.ts';
 
 /** The lines that describe the cluster before anything happens. The first pattern that matches decides. */

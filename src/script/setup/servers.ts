@@ -1,5 +1,5 @@
-import { formatAddress } from '../../engine/cluster/names.ts';
-import { LIMITS } from '../../scenario/schema/schema.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
 import { listAddedServers } from '../added-servers.ts';
 import { parseCount } from '../grammar/tokens.ts';
 import { expandNumber, findServer, isKeyword } from '../grammar/vocabulary.ts';

@@ -1,10 +1,10 @@
-import type { DrawnClusterState } from '../../analysis/reachability/reachability.ts';
-import { buildLogPrefixTree, type LogEntryTerms } from '../../analysis/reachability/tree.ts';
-import { at } from '../../base/assert.ts';
-import type { Mutable } from '../../base/mutable.ts';
-import { formatAddress } from '../../engine/cluster/names.ts';
-import { majorityOf, type ServerId } from '../../raft/configuration.ts';
-import type { ServerStateJson } from '../../scenario/types.ts';
+import type { DrawnClusterState } from '#analysis/reachability/reachability.ts';
+import { buildLogPrefixTree, type LogEntryTerms } from '#analysis/reachability/tree.ts';
+import { at } from '#base/assert.ts';
+import type { Mutable } from '#base/mutable.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { majorityOf, type ServerId } from '#raft/configuration.ts';
+import type { ServerStateJson } from '#scenario/types.ts';
 import { findServer } from '../grammar/vocabulary.ts';
 import { readEachLine } from '../parse.ts';
 import { ScriptError, type ScriptProblem } from '../problems.ts';

@@ -1,7 +1,7 @@
-import type { FinishedOperation, World } from '../../engine/cluster/types.ts';
-import { listClients } from '../../engine/safety/history.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import type { Operation } from '../../raft/command.ts';
+import type { FinishedOperation, World } from '#engine/cluster/types.ts';
+import { listClients } from '#engine/safety/history.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Operation } from '#raft/command.ts';
 import { toLabel } from './entry-namer.ts';
 
 type Cluster = Pick<World, 'hosts'>;

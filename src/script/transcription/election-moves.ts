@@ -1,7 +1,7 @@
-import type { PlannedInstruction } from '../../analysis/driver/instructions.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { StoryFact } from '../../story/facts/types.ts';
+import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { StoryFact } from '#story/facts/types.ts';
 import { createLocalMove, Detail, type Move } from './moves.ts';
 
 /** One server's candidacy in one term. */

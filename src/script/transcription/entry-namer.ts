@@ -1,9 +1,9 @@
-import type { EntryReference } from '../../analysis/driver/instructions.ts';
-import { assert } from '../../base/assert.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import type { Operation } from '../../raft/command.ts';
-import type { Log } from '../../raft/log.ts';
-import type { StoryFact } from '../../story/facts/types.ts';
+import type { EntryReference } from '#analysis/driver/instructions.ts';
+import { assert } from '#base/assert.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { Operation } from '#raft/command.ts';
+import type { Log } from '#raft/log.ts';
+import type { StoryFact } from '#story/facts/types.ts';
 
 /** Gives the command that a script appends in place of one of the run. */
 export type CommandMapper = (operation: Operation) => Operation;

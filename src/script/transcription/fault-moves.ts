@@ -1,9 +1,9 @@
-import type { PlannedInstruction } from '../../analysis/driver/instructions.ts';
-import { listServerHosts } from '../../engine/cluster/hosts.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { StatementOf, StoryFact } from '../../story/facts/types.ts';
-import { findPartition } from '../../story/network.ts';
+import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import { listServerHosts } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { StatementOf, StoryFact } from '#story/facts/types.ts';
+import { findPartition } from '#story/network.ts';
 import { createLocalMove, type Move } from './moves.ts';
 
 type Network = Pick<World, 'hosts' | 'links'>;

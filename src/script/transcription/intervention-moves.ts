@@ -1,10 +1,10 @@
-import type { PlannedInstruction } from '../../analysis/driver/instructions.ts';
-import { type MessageFate, toFate } from '../../analysis/driver/message-fates.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import { isSameMessage } from '../../engine/simulation/choice.ts';
-import { isClient, type MessageRef } from '../../engine/simulation/types.ts';
-import { findFact, getLeaderCommit, getReceived, type StoryStep, startsElection } from '../../story/story-step.ts';
+import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import { type MessageFate, toFate } from '#analysis/driver/message-fates.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { isClient, type MessageRef } from '#engine/simulation/types.ts';
+import { findFact, getLeaderCommit, getReceived, type StoryStep, startsElection } from '#story/story-step.ts';
 import { toVoteInstruction } from '../writing/message-fate.ts';
 import type { EntryNamer } from './entry-namer.ts';
 import { isTransfer, SEND_OFFSET, writeTransfer } from './log-moves.ts';

@@ -1,6 +1,6 @@
-import type { ScriptDriver } from '../../analysis/driver/driver.ts';
-import type { PlannedInstruction } from '../../analysis/driver/instructions.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { ScriptDriver } from '#analysis/driver/driver.ts';
+import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import type { ServerId } from '#raft/configuration.ts';
 
 /**
  * Something that happens in a run and that lines can say. In the run it may take several steps on several servers, and

@@ -1,8 +1,8 @@
-import type { MessageFate } from '../../analysis/driver/message-fates.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import type { ClusterEnvelope, ClusterHost, World } from '../../engine/cluster/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { getReceived, type StoryStep } from '../../story/story-step.ts';
+import type { MessageFate } from '#analysis/driver/message-fates.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterEnvelope, ClusterHost, World } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { getReceived, type StoryStep } from '#story/story-step.ts';
 
 /** Knows what has become of the reply to each of a leader's requests. */
 export class ReplyFates {

@@ -1,9 +1,9 @@
-import type { ScriptDriver } from '../../analysis/driver/driver.ts';
-import type { PlannedInstruction } from '../../analysis/driver/instructions.ts';
-import { findFault, getFate } from '../../analysis/driver/message-fates.ts';
-import type { Work } from '../../base/work.ts';
-import { listClients } from '../../engine/safety/history.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { ScriptDriver } from '#analysis/driver/driver.ts';
+import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import { findFault, getFate } from '#analysis/driver/message-fates.ts';
+import type { Work } from '#base/work.ts';
+import { listClients } from '#engine/safety/history.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import { tryPlaying } from './serialize.ts';
 
 /** Rewrites instructions as a person would write them. A rewrite is kept only if it leaves every server in the same state. */

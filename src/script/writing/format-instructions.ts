@@ -3,11 +3,11 @@ import type {
   InstructionArguments,
   PlannedInstruction,
   ScriptEdit,
-} from '../../analysis/driver/instructions.ts';
-import { getFate, type MessageFate } from '../../analysis/driver/message-fates.ts';
-import { formatCommand, formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import type { Command } from '../../raft/command.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+} from '#analysis/driver/instructions.ts';
+import { getFate, type MessageFate } from '#analysis/driver/message-fates.ts';
+import { formatCommand, formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { Command } from '#raft/command.ts';
+import type { ServerId } from '#raft/configuration.ts';
 
 /** Writes instructions as the text that the parser reads as the same instructions. */
 

@@ -1,5 +1,5 @@
-import type { Instruction } from '../../analysis/driver/instructions.ts';
-import { LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
+import type { Instruction } from '#analysis/driver/instructions.ts';
+import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import { formatEntryReference, formatTerm } from './format-instructions.ts';
 
 /** Writes the question that a check answers when it ends in a question mark. Null for any other instruction. */

@@ -1,9 +1,9 @@
-import type { PlannedInstruction } from '../../analysis/driver/instructions.ts';
-import { type MessageFate, type NetworkFault, toFate } from '../../analysis/driver/message-fates.ts';
-import type { ClusterEnvelope, ClusterSpec } from '../../engine/cluster/types.ts';
-import { isSameMessage } from '../../engine/simulation/choice.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
+import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import { type MessageFate, type NetworkFault, toFate } from '#analysis/driver/message-fates.ts';
+import type { ClusterEnvelope, ClusterSpec } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import type { CompiledScript, PlayedLine } from '../compile.ts';
 import type { LineEdit } from './edit-lines.ts';
 import {

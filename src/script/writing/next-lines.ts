@@ -1,11 +1,11 @@
-import { playLines } from '../../analysis/driver/play.ts';
-import type { Work } from '../../base/work.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { getRaftState, listRaftStates, listServerHosts } from '../../engine/cluster/hosts.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Server } from '../../raft/server.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
+import { playLines } from '#analysis/driver/play.ts';
+import type { Work } from '#base/work.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import type { CompiledScript } from '../compile.ts';
 import { parseLine, readEachLine } from '../parse.ts';
 

@@ -1,5 +1,5 @@
-import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import type { StepDecision } from '../../timeline/decisions.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import type { StepDecision } from '#timeline/decisions.ts';
 import type { CompiledScript } from '../compile.ts';
 import type { LineEdit } from './edit-lines.ts';
 import {

@@ -1,7 +1,7 @@
-import { formatAddress } from '../../engine/cluster/names.ts';
-import { DEFAULT_SWITCHES, pickSwitches, SWITCH_NAMES, type Switches, type SwitchName } from '../../raft/switches.ts';
-import { formatOnOneLine } from '../../scenario/conditions/tokens.ts';
-import type { Scenario } from '../../scenario/types.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { DEFAULT_SWITCHES, pickSwitches, SWITCH_NAMES, type Switches, type SwitchName } from '#raft/switches.ts';
+import { formatOnOneLine } from '#scenario/conditions/tokens.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { parseSetupLine, type SetupLine } from '../setup/lines.ts';
 import type { ScriptServers } from '../setup/servers.ts';
 import { splitLines } from '../source-lines.ts';

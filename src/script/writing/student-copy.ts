@@ -1,5 +1,5 @@
-import { stripMarkdownFence } from '../../scenario/parse.ts';
-import type { Scenario, StopJson } from '../../scenario/types.ts';
+import { stripMarkdownFence } from '#scenario/parse.ts';
+import type { Scenario, StopJson } from '#scenario/types.ts';
 import { splitLines } from '../source-lines.ts';
 
 export function hasNotes({ beats = [], script }: Scenario): boolean {

@@ -1,8 +1,8 @@
-import { isDeepEqual } from '../../base/deep-equal.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { votersOf } from '../../raft/configuration.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { votersOf } from '#raft/configuration.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { findProducingStep, findRecentStep } from '../origins.ts';
 import type { StoryRow } from '../rows.ts';
 import { type EntrySpan, findFact, getReceived, getServerStates, type StoryStep } from '../story-step.ts';

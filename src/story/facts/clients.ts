@@ -1,7 +1,7 @@
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import { findCurrentLeader } from '../../engine/cluster/leader.ts';
-import { type ClientResponse, type FinishedOperation, isClientOrder } from '../../engine/cluster/types.ts';
-import { type Address, isClient, LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { type ClientResponse, type FinishedOperation, isClientOrder } from '#engine/cluster/types.ts';
+import { type Address, isClient, LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import { findFact, getLogChange, getReceived, type StoryStep } from '../story-step.ts';
 import type { Statement } from './types.ts';
 

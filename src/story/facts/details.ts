@@ -1,4 +1,4 @@
-import { isAgainstRaft } from '../../timeline/decisions.ts';
+import { isAgainstRaft } from '#timeline/decisions.ts';
 import { getRequestOutcome } from '../exchanges.ts';
 import {
   getLeaderCommit,

@@ -1,8 +1,8 @@
-import { getRaftState, listRaftStates } from '../../engine/cluster/hosts.ts';
-import type { ClusterSpec } from '../../engine/cluster/types.ts';
-import { countVotersAmong, majority } from '../../raft/configuration.ts';
-import type { PreVoteRequest, RequestVoteRequest } from '../../raft/messages.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { countVotersAmong, majority } from '#raft/configuration.ts';
+import type { PreVoteRequest, RequestVoteRequest } from '#raft/messages.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
 import { findObjection, isRefusal, isSplitVote, listPossibleVoters, type Objection } from '../reasons.ts';
 import {

@@ -1,6 +1,6 @@
-import { groupBy } from '../../base/arrays.ts';
-import { type Address, isClient } from '../../engine/simulation/types.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { groupBy } from '#base/arrays.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { findPartition } from '../network.ts';
 import { getFirstStep, getLastStep, type StoryRow } from '../rows.ts';
 import { findFact, findFault, getLeaderCommit, getLogChange, type StoryStep } from '../story-step.ts';

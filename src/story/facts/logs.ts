@@ -1,10 +1,10 @@
-import { getRaftState, listRaftStates } from '../../engine/cluster/hosts.ts';
-import type { Operation } from '../../raft/command.ts';
-import { majority } from '../../raft/configuration.ts';
-import { entriesOf } from '../../raft/log.ts';
-import type { CommitValues } from '../../raft/rules/basic.ts';
-import { isCoveredByCommitPoint } from '../../timeline/commitments.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import type { Operation } from '#raft/command.ts';
+import { majority } from '#raft/configuration.ts';
+import { entriesOf } from '#raft/log.ts';
+import type { CommitValues } from '#raft/rules/basic.ts';
+import { isCoveredByCommitPoint } from '#timeline/commitments.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
 import { canExchange } from '../network.ts';
 import { findCommittedPart, findObjection } from '../reasons.ts';

@@ -1,4 +1,4 @@
-import type { WireMessage } from '../../engine/cluster/types.ts';
+import type { WireMessage } from '#engine/cluster/types.ts';
 import type { EntrySpan, StoryStep } from '../story-step.ts';
 import { isTurningFact } from './importance.ts';
 import type { Occurrence, Statement, StoryFact } from './types.ts';

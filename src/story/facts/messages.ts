@@ -1,6 +1,6 @@
-import { isClient } from '../../engine/simulation/types.ts';
-import type { AppendEntriesRequest } from '../../raft/messages.ts';
-import type { Server } from '../../raft/server.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import type { AppendEntriesRequest } from '#raft/messages.ts';
+import type { Server } from '#raft/server.ts';
 import { getRequestOutcome, isReply } from '../exchanges.ts';
 import {
   changesLog,

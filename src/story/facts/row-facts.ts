@@ -1,6 +1,6 @@
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import { findScriptLine } from '../../timeline/source-map.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
 import { canExchange, listUnexplainedLosses } from '../network.ts';
 import { isLogMismatch } from '../reasons.ts';

@@ -1,4 +1,4 @@
-import { getRaftState } from '../../engine/cluster/hosts.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { StoryRow } from '../rows.ts';
 import { changesServer, isSignificant } from '../significance.ts';
 import { getLeaderCommit, getReceived, isWrongStep, type StoryStep } from '../story-step.ts';

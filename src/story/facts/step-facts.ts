@@ -1,7 +1,7 @@
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import type { Fact } from '../../engine/cluster/types.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { Fact } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { isUserAction } from '../significance.ts';
 import { getReceived, type StoryStep } from '../story-step.ts';
 import { readAnswers, readRequests, readUnsentCommand } from './clients.ts';

@@ -1,8 +1,8 @@
-import type { TaggedUnion } from '../../base/variants.ts';
-import type { Fact, FinishedOperation, WireMessage } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import type { Operation } from '../../raft/command.ts';
-import type { Configuration } from '../../raft/configuration.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import type { Fact, FinishedOperation, WireMessage } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Operation } from '#raft/command.ts';
+import type { Configuration } from '#raft/configuration.ts';
 import type { Objection } from '../reasons.ts';
 import type { EntrySpan, FactOf, SenderChange, StoryStep } from '../story-step.ts';
 

@@ -1,6 +1,6 @@
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { findStoryStep, getFirstStep, type StoryRow } from '../rows.ts';
 import { findFact, getReceived, type StoryStep, startsElection, startsPreVote } from '../story-step.ts';
 import { getVoteRequest } from './elections.ts';

@@ -1,9 +1,9 @@
-import { findRaftState } from '../../engine/cluster/hosts.ts';
-import type { ClusterEnvelope, Fact } from '../../engine/cluster/types.ts';
-import { isVoter } from '../../raft/configuration.ts';
-import { isScaffoldingMessage } from '../../timeline/source-map.ts';
-import { isQuietStep } from '../../timeline/step-index.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { findRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterEnvelope, Fact } from '#engine/cluster/types.ts';
+import { isVoter } from '#raft/configuration.ts';
+import { isScaffoldingMessage } from '#timeline/source-map.ts';
+import { isQuietStep } from '#timeline/step-index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { Subject } from './subject.ts';
 
 /** The search for the other messages of a count happens during a render, so it goes no further than this. */

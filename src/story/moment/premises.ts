@@ -1,8 +1,8 @@
-import type { RunStop } from '../../analysis/questions/answer.ts';
-import type { HiddenValues } from '../../analysis/questions/hidden-values.ts';
-import { groupBy } from '../../base/arrays.ts';
-import type { Configuration, ServerId } from '../../raft/configuration.ts';
-import type { ClusterView } from '../../timeline/cluster-view.ts';
+import type { RunStop } from '#analysis/questions/answer.ts';
+import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
+import { groupBy } from '#base/arrays.ts';
+import type { Configuration, ServerId } from '#raft/configuration.ts';
+import type { ClusterView } from '#timeline/cluster-view.ts';
 import { findPartition } from '../network.ts';
 
 /** The faults and members on which a question rests. All lists are empty for a healthy cluster in which all vote. */

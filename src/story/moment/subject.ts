@@ -1,12 +1,12 @@
-import { createWeakCache } from '../../base/memoize.ts';
-import type { Fact } from '../../engine/cluster/types.ts';
-import { matchesPredicate } from '../../engine/simulation/plan.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { triggerFromJson } from '../../scenario/json/action-json.ts';
-import type { EmphasisJson, StopJson, TriggerJson } from '../../scenario/types.ts';
-import { isWithinScript } from '../../timeline/source-map.ts';
-import { StopFinder } from '../../timeline/stop-finder.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import type { Fact } from '#engine/cluster/types.ts';
+import { matchesPredicate } from '#engine/simulation/plan.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import type { EmphasisJson, StopJson, TriggerJson } from '#scenario/types.ts';
+import { isWithinScript } from '#timeline/source-map.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { StoryFact } from '../facts/types.ts';
 import { findNarratedFact } from '../narrated-fact.ts';
 

@@ -1,6 +1,6 @@
-import { isDeepEqual } from '../../base/deep-equal.ts';
-import { usToMs } from '../../base/time.ts';
-import { type ActionChanges, getRepeatIntervalUs, type TimedAction } from '../../timeline/editing/action-changes.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { usToMs } from '#base/time.ts';
+import { type ActionChanges, getRepeatIntervalUs, type TimedAction } from '#timeline/editing/action-changes.ts';
 import type { TextTemplates } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { describeUserAction } from './actions.ts';

@@ -1,9 +1,9 @@
-import { formatCommandLabel, formatOperation } from '../../engine/cluster/command-text.ts';
-import { type ClusterAction, isClientOrder, isEditOrder, type WireMessage } from '../../engine/cluster/types.ts';
-import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
-import { type Address, LEADER_PLACEHOLDER, type MessageRef } from '../../engine/simulation/types.ts';
-import type { Order } from '../../raft/command.ts';
-import type { LapsedAction } from '../../timeline/editing/lapsed-actions.ts';
+import { formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
+import { type ClusterAction, isClientOrder, isEditOrder, type WireMessage } from '#engine/cluster/types.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { type Address, LEADER_PLACEHOLDER, type MessageRef } from '#engine/simulation/types.ts';
+import type { Order } from '#raft/command.ts';
+import type { LapsedAction } from '#timeline/editing/lapsed-actions.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import type { HostNamer } from '../types.ts';

@@ -1,5 +1,5 @@
-import { formatCommand } from '../../engine/cluster/command-text.ts';
-import type { EditProblem, ServerEdit } from '../../engine/cluster/edit.ts';
+import { formatCommand } from '#engine/cluster/command-text.ts';
+import type { EditProblem, ServerEdit } from '#engine/cluster/edit.ts';
 import { fillTemplate } from '../text.ts';
 import { chooseEventText, type EventDescriberMap, type EventTextContext } from './events/event-context.ts';
 

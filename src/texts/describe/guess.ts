@@ -1,5 +1,5 @@
-import type { CorrectAnswer, QuestionGuess } from '../../analysis/questions/answer.ts';
-import { getChoiceText, type StopJson, type TranslatedTextJson } from '../../scenario/types.ts';
+import type { CorrectAnswer, QuestionGuess } from '#analysis/questions/answer.ts';
+import { getChoiceText, type StopJson, type TranslatedTextJson } from '#scenario/types.ts';
 import type { Messages } from '../table.ts';
 import type { HostNamer } from '../types.ts';
 

@@ -3,10 +3,10 @@ import type {
   StallCause,
   UnavailableVoters,
   VoterUnavailableReason,
-} from '../../analysis/preconditions/stall.ts';
-import { groupBy } from '../../base/arrays.ts';
-import { assertNever } from '../../base/assert.ts';
-import { majorityOf, type ServerId } from '../../raft/configuration.ts';
+} from '#analysis/preconditions/stall.ts';
+import { groupBy } from '#base/arrays.ts';
+import { assertNever } from '#base/assert.ts';
+import { majorityOf, type ServerId } from '#raft/configuration.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';
 

@@ -1,7 +1,7 @@
-import type { Pair, ShownTally } from '../../analysis/majorities/types.ts';
-import { meetsThreshold, type TallyHalf } from '../../analysis/tallies/tally.ts';
-import { at } from '../../base/assert.ts';
-import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import type { Pair, ShownTally } from '#analysis/majorities/types.ts';
+import { meetsThreshold, type TallyHalf } from '#analysis/tallies/tally.ts';
+import { at } from '#base/assert.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';

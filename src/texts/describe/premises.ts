@@ -1,5 +1,5 @@
-import type { Configuration, ServerId } from '../../raft/configuration.ts';
-import type { Premises } from '../../story/moment/premises.ts';
+import type { Configuration, ServerId } from '#raft/configuration.ts';
+import type { Premises } from '#story/moment/premises.ts';
 import type { Messages } from '../index.ts';
 import { fillTemplateUnchecked } from '../text.ts';
 import type { HostNamer } from '../types.ts';

@@ -1,8 +1,8 @@
-import type { SceneProblem } from '../../analysis/questions/check.ts';
-import type { UnusedInput } from '../../scenario/checks/unused-input.ts';
-import type { QueryProblem } from '../../scenario/conditions/syntax.ts';
-import type { LinkParamWarning } from '../../scenario/links/handwritten-link.ts';
-import type { ClaimVerdict } from '../../timeline/query-scan.ts';
+import type { SceneProblem } from '#analysis/questions/check.ts';
+import type { UnusedInput } from '#scenario/checks/unused-input.ts';
+import type { QueryProblem } from '#scenario/conditions/syntax.ts';
+import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
+import type { ClaimVerdict } from '#timeline/query-scan.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import { getActionLabelByName, translateIgnoredReason } from './phrases.ts';

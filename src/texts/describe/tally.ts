@@ -1,5 +1,5 @@
-import type { Tally, TallyHalf } from '../../analysis/tallies/tally.ts';
-import { at } from '../../base/assert.ts';
+import type { Tally, TallyHalf } from '#analysis/tallies/tally.ts';
+import { at } from '#base/assert.ts';
 import type { TemplateValues } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 

@@ -1,4 +1,4 @@
-import { formatMs } from '../../base/time.ts';
+import { formatMs } from '#base/time.ts';
 import type { TemplateValues } from '../text.ts';
 import type { HostNamer } from '../types.ts';
 

@@ -1,9 +1,9 @@
-import { getGuaranteeCaveatsAt } from '../../analysis/broken-rules/deviations.ts';
-import { tallyCommit } from '../../analysis/tallies/commit-tally.ts';
-import { listCounted } from '../../analysis/tallies/tally.ts';
-import type { FactType, TraceEvent } from '../../engine/cluster/types.ts';
-import type { EntryMilestone, HistoryField } from '../../timeline/history/value-history.ts';
-import type { Timeline } from '../../timeline/timeline.ts';
+import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
+import { tallyCommit } from '#analysis/tallies/commit-tally.ts';
+import { listCounted } from '#analysis/tallies/tally.ts';
+import type { FactType, TraceEvent } from '#engine/cluster/types.ts';
+import type { EntryMilestone, HistoryField } from '#timeline/history/value-history.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { Messages } from '../index.ts';
 import { pickPrincipalEvent } from '../principal.ts';
 import type { HostNamer } from '../types.ts';

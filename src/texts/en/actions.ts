@@ -1,4 +1,4 @@
-import type { ClusterAction } from '../../engine/cluster/types.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
 
 interface ActionNames {
   /** A word or two for a pin or a tag. The name of the server follows it if the action has one. */

@@ -1,5 +1,5 @@
-import type { ReadMode } from '../../raft/command.ts';
-import type { SwitchName } from '../../raft/switches.ts';
+import type { ReadMode } from '#raft/command.ts';
+import type { SwitchName } from '#raft/switches.ts';
 import { fillTemplate } from '../text.ts';
 import { eventWords } from './event-words.ts';
 

@@ -1,5 +1,5 @@
-import type { FlowState } from '../../raft/extensions/state.ts';
-import type { Role } from '../../raft/server.ts';
+import type { FlowState } from '#raft/extensions/state.ts';
+import type { Role } from '#raft/server.ts';
 import { fillTemplate } from '../text.ts';
 import { words } from './words.ts';
 

@@ -1,5 +1,5 @@
-import type { DirectRead } from '../../raft/command.ts';
-import type { QueryScalar } from '../../scenario/conditions/values.ts';
+import type { DirectRead } from '#raft/command.ts';
+import type { QueryScalar } from '#scenario/conditions/values.ts';
 import { fillTemplate } from '../text.ts';
 import { eventWords } from './event-words.ts';
 

@@ -1,5 +1,5 @@
-import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
-import { getPrimaryRuleSource, type RuleName } from '../../raft/rules/catalog.ts';
+import { INVARIANTS, type InvariantName } from '#engine/safety/invariants.ts';
+import { getPrimaryRuleSource, type RuleName } from '#raft/rules/catalog.ts';
 
 /** Terms that the literature spells differently from the identifiers in the code. */
 const TERMS: readonly (readonly [inName: RegExp, written: string])[] = [

@@ -1,4 +1,4 @@
-import type { TableColumn } from '../../scenario/types.ts';
+import type { TableColumn } from '#scenario/types.ts';
 
 /** Texts for the server table. */
 export const table = {

@@ -1,4 +1,4 @@
-import type { StaleReadExcuse } from '../../engine/safety/invariant.ts';
+import type { StaleReadExcuse } from '#engine/safety/invariant.ts';
 
 /** The consequence of each broken rule that violates no invariant. */
 export const brokenCosts = {

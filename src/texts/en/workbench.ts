@@ -1,4 +1,4 @@
-import type { RuleId } from '../../raft/rules.ts';
+import type { RuleId } from '#raft/rules.ts';
 import { fillTemplate } from '../text.ts';
 
 /** What a yes and a no of each rule mean. */

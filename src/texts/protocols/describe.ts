@@ -1,5 +1,5 @@
-import type { ProcessMessage, ProcessNote, ProcessValues as Remembered } from '../../engine/protocols/process.ts';
-import type { ProcessEventKind } from '../../engine/protocols/process-events.ts';
+import type { ProcessMessage, ProcessNote, ProcessValues as Remembered } from '#engine/protocols/process.ts';
+import type { ProcessEventKind } from '#engine/protocols/process-events.ts';
 import {
   type EventTextContext,
   type FactOfType,

@@ -1,4 +1,4 @@
-import { assert } from '../../base/assert.ts';
+import { assert } from '#base/assert.ts';
 import type * as Speech from './describe.ts';
 
 let loaded: typeof Speech | null = null;

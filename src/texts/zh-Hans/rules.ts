@@ -1,4 +1,4 @@
-import { getPrimaryRuleSource, type RuleName } from '../../raft/rules/catalog.ts';
+import { getPrimaryRuleSource, type RuleName } from '#raft/rules/catalog.ts';
 
 const TITLES: { readonly [R in RuleName]: string } = {
   persistentState: '持久状态',

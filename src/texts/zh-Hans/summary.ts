@@ -1,4 +1,4 @@
-import type { ClauseBoxId, ClauseId } from '../../engine/cluster/clauses.ts';
+import type { ClauseBoxId, ClauseId } from '#engine/cluster/clauses.ts';
 import type { Messages } from '../table.ts';
 
 const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: string] } = {

@@ -1,4 +1,4 @@
-import type { Address } from '../../engine/simulation/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { StepIndex } from '../step-index.ts';
 import type { Timeline } from '../timeline.ts';
 

@@ -1,5 +1,5 @@
-import type { Fact, TraceEvent } from '../../engine/cluster/types.ts';
-import type { EventRef } from '../../engine/simulation/types.ts';
+import type { Fact, TraceEvent } from '#engine/cluster/types.ts';
+import type { EventRef } from '#engine/simulation/types.ts';
 
 /** Returns whether an event is the one that a cause refers to by its `find` key. */
 function matchesCauseKey(event: TraceEvent, find: string): boolean {

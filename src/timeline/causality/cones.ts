@@ -1,4 +1,4 @@
-import type { Address } from '../../engine/simulation/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { StepIndex } from '../step-index.ts';
 
 /** The causal past of an event and its causal future so far (happens-before; see causality.ts). */

@@ -1,6 +1,6 @@
-import { findRaftState } from '../../engine/cluster/hosts.ts';
-import type { TraceEvent } from '../../engine/cluster/types.ts';
-import { type Address, isClient } from '../../engine/simulation/types.ts';
+import { findRaftState } from '#engine/cluster/hosts.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { Timeline } from '../timeline.ts';
 import { getLogicalClocks } from './causality.ts';
 

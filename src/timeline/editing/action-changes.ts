@@ -1,6 +1,6 @@
-import { canonicalJson, type Json } from '../../base/canonical.ts';
-import type { Work } from '../../base/work.ts';
-import type { ClusterAction, ClusterPlacedAction, WireMessage } from '../../engine/cluster/types.ts';
+import { canonicalJson, type Json } from '#base/canonical.ts';
+import type { Work } from '#base/work.ts';
+import type { ClusterAction, ClusterPlacedAction, WireMessage } from '#engine/cluster/types.ts';
 import type { Timeline } from '../timeline.ts';
 import { getActionTimeUs, listActionsInRunOrder } from './edit.ts';
 

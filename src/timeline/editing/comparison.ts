@@ -1,5 +1,5 @@
-import { diffWorlds, type WorldDifference } from '../../engine/cluster/differences.ts';
-import type { World } from '../../engine/cluster/types.ts';
+import { diffWorlds, type WorldDifference } from '#engine/cluster/differences.ts';
+import type { World } from '#engine/cluster/types.ts';
 import type { Timeline } from '../timeline.ts';
 import { isSameStep } from './edit.ts';
 

@@ -1,14 +1,14 @@
-import { assert } from '../../base/assert.ts';
-import { BROKEN_BY_FORCED_ANSWER, findDecideRefusal } from '../../engine/broken-rules/forced-answer.ts';
-import { advanceWorld, createEngine } from '../../engine/cluster/cluster.ts';
+import { assert } from '#base/assert.ts';
+import { BROKEN_BY_FORCED_ANSWER, findDecideRefusal } from '#engine/broken-rules/forced-answer.ts';
+import { advanceWorld, createEngine } from '#engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterPlacedAction,
   isDecideOrder,
   isEditOrder,
   type TraceEvent,
-} from '../../engine/cluster/types.ts';
-import { INITIAL_PLAN_PROGRESS } from '../../engine/simulation/world.ts';
+} from '#engine/cluster/types.ts';
+import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
 import type { AppliedAction, Timeline } from '../timeline.ts';
 
 /** An action of a run and the step in which it was applied, or null if it has not been. */

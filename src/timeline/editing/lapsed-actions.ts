@@ -1,5 +1,5 @@
-import type { Work } from '../../base/work.ts';
-import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage } from '../../engine/cluster/types.ts';
+import type { Work } from '#base/work.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage } from '#engine/cluster/types.ts';
 import type { Timeline } from '../timeline.ts';
 import { getFirstStepByAction } from './edit.ts';
 

@@ -1,7 +1,7 @@
-import type { ClusterAction, ClusterEnvelope, ClusterPlacedAction } from '../../engine/cluster/types.ts';
-import { isSameMessage } from '../../engine/simulation/choice.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import { messagesInFlight, toMessageRef } from '../../engine/simulation/world.ts';
+import type { ClusterAction, ClusterEnvelope, ClusterPlacedAction } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import type { Timeline } from '../timeline.ts';
 import { type ActionReplacements, canReplayAfter, moveActionTo } from './edit.ts';
 

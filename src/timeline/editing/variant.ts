@@ -1,11 +1,11 @@
-import { at } from '../../base/assert.ts';
-import { fail, ok, type Result } from '../../base/result.ts';
-import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
-import { scheduledActionsFromJson, scheduledActionToJson } from '../../scenario/json/action-json.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import type { ScenarioProblem } from '../../scenario/problem.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
-import { type Scenario, serverCount } from '../../scenario/types.ts';
+import { at } from '#base/assert.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import type { ScenarioProblem } from '#scenario/problem.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { type Scenario, serverCount } from '#scenario/types.ts';
 import { Timeline } from '../timeline.ts';
 import { anchorToTime, isSameStep } from './edit.ts';
 

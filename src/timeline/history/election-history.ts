@@ -1,9 +1,9 @@
-import { lowerBound } from '../../base/arrays.ts';
-import { at } from '../../base/assert.ts';
-import { getRaftState, listRaftStates } from '../../engine/cluster/hosts.ts';
-import type { ClusterStep, WireMessage, World } from '../../engine/cluster/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { Server } from '../../raft/server.ts';
+import { lowerBound } from '#base/arrays.ts';
+import { at } from '#base/assert.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import type { ClusterStep, WireMessage, World } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
 
 /** A voter's answer to a vote request, whether or not it has reached the candidate. */
 export interface Ballot {

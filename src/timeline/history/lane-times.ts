@@ -1,5 +1,5 @@
-import { lowerBound } from '../../base/arrays.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import { lowerBound } from '#base/arrays.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { StepIndex } from '../step-index.ts';
 import type { Timeline } from '../timeline.ts';
 

@@ -1,6 +1,6 @@
-import type { ClusterEnvelope, ClusterRun, ClusterStep } from '../../engine/cluster/types.ts';
-import { StepKind } from '../../engine/simulation/simulation-core.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
+import type { ClusterEnvelope, ClusterRun, ClusterStep } from '#engine/cluster/types.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isScaffoldingMessage } from '../source-map.ts';
 import type { Timeline } from '../timeline.ts';
 

@@ -1,7 +1,7 @@
-import type { ClientMember, FinishedOperation } from '../../engine/cluster/types.ts';
-import type { Violation } from '../../engine/safety/invariants.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import type { Operation } from '../../raft/command.ts';
+import type { ClientMember, FinishedOperation } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Operation } from '#raft/command.ts';
 import type { Timeline } from '../timeline.ts';
 
 /** A client's operation, from its call to its answer. */

@@ -1,19 +1,14 @@
-import { createWeakCache, weakMemoize } from '../../base/memoize.ts';
-import type { Mutable } from '../../base/mutable.ts';
-import { createServerBehaviour } from '../../engine/broken-rules/behaviour.ts';
-import { getServerRaftConfig } from '../../engine/cluster/cluster.ts';
-import { getRaftState, isServerHost, type ServerHost } from '../../engine/cluster/hosts.ts';
-import { type ClusterAction, type ClusterHost, type ClusterSpec, isClientOrder } from '../../engine/cluster/types.ts';
-import {
-  type HostClock,
-  localToVirtualTime,
-  NOMINAL_CLOCK_RATE_PPM,
-  readClockAt,
-} from '../../engine/simulation/clock.ts';
-import type { Address } from '../../engine/simulation/types.ts';
-import { sinceContactUs } from '../../raft/extensions/contact.ts';
-import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
-import { decideBy, Turn } from '../../raft/turn.ts';
+import { createWeakCache, weakMemoize } from '#base/memoize.ts';
+import type { Mutable } from '#base/mutable.ts';
+import { createServerBehaviour } from '#engine/broken-rules/behaviour.ts';
+import { getServerRaftConfig } from '#engine/cluster/cluster.ts';
+import { getRaftState, isServerHost, type ServerHost } from '#engine/cluster/hosts.ts';
+import { type ClusterAction, type ClusterHost, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
+import { type HostClock, localToVirtualTime, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '#engine/simulation/clock.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { sinceContactUs } from '#raft/extensions/contact.ts';
+import { mayBeReplacedByOrder } from '#raft/extensions/transfer.ts';
+import { decideBy, Turn } from '#raft/turn.ts';
 import { findLastScriptedStep } from '../source-map.ts';
 import { CHECKPOINT_INTERVAL_STEPS, type Timeline } from '../timeline.ts';
 

@@ -1,8 +1,8 @@
-import { weakMemoize } from '../../base/memoize.ts';
-import { isServerHost } from '../../engine/cluster/hosts.ts';
-import type { ClientSession } from '../../engine/cluster/sessions.ts';
-import type { ClusterRun, World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import { isServerHost } from '#engine/cluster/hosts.ts';
+import type { ClientSession } from '#engine/cluster/sessions.ts';
+import type { ClusterRun, World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { StepMark } from '../step-index.ts';
 import type { Timeline } from '../timeline.ts';
 

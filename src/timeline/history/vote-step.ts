@@ -1,8 +1,8 @@
-import type { TraceEvent } from '../../engine/cluster/types.ts';
-import { voteValues } from '../../raft/basic/request-vote.ts';
-import type { ServerId } from '../../raft/configuration.ts';
-import type { RequestVoteRequest } from '../../raft/messages.ts';
-import type { VoteValues } from '../../raft/rules/basic.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import { voteValues } from '#raft/basic/request-vote.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { RequestVoteRequest } from '#raft/messages.ts';
+import type { VoteValues } from '#raft/rules/basic.ts';
 import type { Timeline } from '../timeline.ts';
 
 /** A RequestVote that a server handled in a run, and its decision. */

@@ -1,7 +1,7 @@
-import type { Work } from '../../base/work.ts';
-import { openClusterRun } from '../../engine/cluster/cluster.ts';
-import { getRaftState } from '../../engine/cluster/hosts.ts';
-import type { ClusterRun, ClusterSpec } from '../../engine/cluster/types.ts';
+import type { Work } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
 
 /** How many steps beyond a link's moment are examined. That is about a minute of a quiet cluster. */
 const LOOKAHEAD_STEPS = 10_000;

@@ -1,9 +1,9 @@
 import type { SceneEntry } from 'virtual:scenes';
-import { stateHash } from '../../engine/cluster/encode.ts';
-import { findSceneByName } from '../../scenario/library/playlist.ts';
-import { loadSceneScenario } from '../../scenario/library/scene.ts';
-import type { SceneLink } from '../../scenario/links/scene-link.ts';
-import { scenarioToSpec } from '../../scenario/spec.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { findSceneByName } from '#scenario/library/playlist.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import type { SceneLink } from '#scenario/links/scene-link.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { Timeline } from '../timeline.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { type Address, isClient } from '../../engine/simulation/types.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { StepIndex } from '../step-index.ts';
 
 /**

@@ -1,6 +1,6 @@
-import { lowerBound } from '../../base/arrays.ts';
-import { at } from '../../base/assert.ts';
-import { clamp } from '../../base/clamp.ts';
+import { lowerBound } from '#base/arrays.ts';
+import { at } from '#base/assert.ts';
+import { clamp } from '#base/clamp.ts';
 import type { Timeline } from '../timeline.ts';
 import { type DrawnMoment, isInstantDelivery } from './message-progress.ts';
 import { getAllowedSpeed, listFlightLimits } from './speed-limits.ts';

@@ -1,4 +1,4 @@
-import { weakMemoize } from '../../base/memoize.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import type { Timeline } from '../timeline.ts';
 
 /** The consequences of an action have played out after this many of the longest election timeout. */

@@ -1,6 +1,6 @@
-import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
-import { isSameMessage } from '../../engine/simulation/choice.ts';
-import { messageProgressAt } from '../../engine/simulation/world.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { messageProgressAt } from '#engine/simulation/world.ts';
 import { isWithinScript } from '../source-map.ts';
 import type { Timeline } from '../timeline.ts';
 

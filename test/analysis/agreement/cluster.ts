@@ -1,5 +1,5 @@
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { getRaftState, listRaftStates } from '../../../src/engine/cluster/hosts.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -8,12 +8,12 @@ import {
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
   type World,
-} from '../../../src/engine/cluster/types.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { runActionNow } from '../../../src/engine/simulation/actions.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import { messagesInFlight, toMessageRef } from '../../../src/engine/simulation/world.ts';
-import type { Server } from '../../../src/raft/server.ts';
+} from '#engine/cluster/types.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
+import type { Server } from '#raft/server.ts';
 
 /** A moment of a script: its election timers are frozen, and its delayed messages are held. */
 export interface Moment {

@@ -1,4 +1,4 @@
-import type { Server } from '../../../src/raft/server.ts';
+import type { Server } from '#raft/server.ts';
 import type { Evidence } from './evidence.ts';
 
 /** Reads the counts out of a sentence, and counts again from the servers' state. Shares no code with the tallies. */

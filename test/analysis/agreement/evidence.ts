@@ -1,8 +1,8 @@
-import { formatCommandLabel } from '../../../src/engine/cluster/command-text.ts';
-import { getRaftState, listRaftStates } from '../../../src/engine/cluster/hosts.ts';
-import type { ClusterEnvelope, ClusterSpec, Fact, TraceEvent, World } from '../../../src/engine/cluster/types.ts';
-import type { Server } from '../../../src/raft/server.ts';
-import type { PlayedLine } from '../../../src/script/compile.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import type { ClusterEnvelope, ClusterSpec, Fact, TraceEvent, World } from '#engine/cluster/types.ts';
+import type { Server } from '#raft/server.ts';
+import type { PlayedLine } from '#script/compile.ts';
 
 interface Line {
   readonly spec: ClusterSpec;

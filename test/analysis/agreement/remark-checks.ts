@@ -1,13 +1,13 @@
-import type { Ending, EntryFate } from '../../../src/analysis/driver/fate-types.ts';
-import type { Remark } from '../../../src/analysis/driver/remarks.ts';
-import type { ConditionClaim } from '../../../src/analysis/preconditions/condition.ts';
-import { isDeepEqual } from '../../../src/base/deep-equal.ts';
-import { getBrokenRule } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { formatCommandLabel } from '../../../src/engine/cluster/command-text.ts';
-import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import type { Role } from '../../../src/raft/server.ts';
-import { formatLine } from '../../../src/script/writing/format-instructions.ts';
+import type { Ending, EntryFate } from '#analysis/driver/fate-types.ts';
+import type { Remark } from '#analysis/driver/remarks.ts';
+import type { ConditionClaim } from '#analysis/preconditions/condition.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import type { Role } from '#raft/server.ts';
+import { formatLine } from '#script/writing/format-instructions.ts';
 import { countsCopies, countsVotes } from './counts.ts';
 import { type Evidence, isMajority, listVoters } from './evidence.ts';
 

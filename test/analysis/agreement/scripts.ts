@@ -1,11 +1,11 @@
-import { BROKEN_RULE_NAMES, getBrokenRule } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { formatCommandLabel } from '../../../src/engine/cluster/command-text.ts';
-import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
-import type { World } from '../../../src/engine/cluster/types.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { FLAG_NAMES } from '../../../src/raft/switches.ts';
-import { PRESETS } from '../../../src/scenario/presets.ts';
-import { compileScript } from '../../../src/script/compile.ts';
+import { BROKEN_RULE_NAMES, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { FLAG_NAMES } from '#raft/switches.ts';
+import { PRESETS } from '#scenario/presets.ts';
+import { compileScript } from '#script/compile.ts';
 
 /** Draws random scripts under random settings. */
 

@@ -1,23 +1,18 @@
 import { expect, test } from 'vitest';
-import { findEntryFateAt } from '../../../src/analysis/driver/entry-fate.ts';
-import type { Ending } from '../../../src/analysis/driver/fate-types.ts';
-import type { EntryId } from '../../../src/analysis/logs/entry-copies.ts';
-import { observeMoment } from '../../../src/analysis/logs/observed-moment.ts';
-import { runToCompletion } from '../../../src/base/work.ts';
-import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
-import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import {
-  type ClusterAction,
-  type ClusterPlacedAction,
-  ELECTION_TIMER,
-  type World,
-} from '../../../src/engine/cluster/types.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { CLIENT_ADDRESS_BASE, LEADER_PLACEHOLDER } from '../../../src/engine/simulation/types.ts';
-import { createEndingTimeline } from '../../../src/features/why-not/model/ending-timeline.ts';
-import { parseLine } from '../../../src/script/parse.ts';
-import { formatEnding } from '../../../src/texts/describe/script/entry-fate.ts';
-import type { Timeline } from '../../../src/timeline/timeline.ts';
+import { findEntryFateAt } from '#analysis/driver/entry-fate.ts';
+import type { Ending } from '#analysis/driver/fate-types.ts';
+import type { EntryId } from '#analysis/logs/entry-copies.ts';
+import { observeMoment } from '#analysis/logs/observed-moment.ts';
+import { runToCompletion } from '#base/work.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { type ClusterAction, type ClusterPlacedAction, ELECTION_TIMER, type World } from '#engine/cluster/types.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { CLIENT_ADDRESS_BASE, LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
+import { createEndingTimeline } from '#features/why-not/model/ending-timeline.ts';
+import { parseLine } from '#script/parse.ts';
+import { formatEnding } from '#texts/describe/script/entry-fate.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

@@ -1,9 +1,9 @@
-import type { LogMoment } from '../../../src/analysis/logs/entry-copies.ts';
-import { judgeEntry, surveyLogs } from '../../../src/analysis/logs/entry-verdict.ts';
-import { runToCompletion } from '../../../src/base/work.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import type { LogMoment } from '#analysis/logs/entry-copies.ts';
+import { judgeEntry, surveyLogs } from '#analysis/logs/entry-verdict.ts';
+import { runToCompletion } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { judgeByWinners, type Terms } from './naive-model.ts';
 
 export function createMoment(logs: readonly Terms[]): LogMoment {

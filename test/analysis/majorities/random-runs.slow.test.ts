@@ -1,22 +1,17 @@
 import { assert, expect, it } from 'vitest';
+import { listOpenElections, toEndedElection } from '#analysis/majorities/elections.ts';
+import { findMajorities } from '#analysis/majorities/majorities.ts';
+import type { TallyMoment } from '#analysis/majorities/types.ts';
+import { tallyCommit } from '#analysis/tallies/commit-tally.ts';
+import { listRoundResponders, meetsThreshold, type Tally, tallyConfirmations } from '#analysis/tallies/tally.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import { SWITCH_NAMES } from '#raft/switches.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { ClusterView, isLeader } from '#timeline/cluster-view.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { sampleScenario } from '../../../scripts/compare/draw.ts';
-import { listOpenElections, toEndedElection } from '../../../src/analysis/majorities/elections.ts';
-import { findMajorities } from '../../../src/analysis/majorities/majorities.ts';
-import type { TallyMoment } from '../../../src/analysis/majorities/types.ts';
-import { tallyCommit } from '../../../src/analysis/tallies/commit-tally.ts';
-import {
-  listRoundResponders,
-  meetsThreshold,
-  type Tally,
-  tallyConfirmations,
-} from '../../../src/analysis/tallies/tally.ts';
-import { BROKEN_RULE_NAMES } from '../../../src/engine/broken-rules/broken-rules.ts';
-import type { TraceEvent } from '../../../src/engine/cluster/types.ts';
-import { SWITCH_NAMES } from '../../../src/raft/switches.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { ClusterView, isLeader } from '../../../src/timeline/cluster-view.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 
 const STEPS = 1000;

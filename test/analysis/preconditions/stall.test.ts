@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { detectStallAt } from '../../../src/analysis/preconditions/stall.ts';
+import { detectStallAt } from '#analysis/preconditions/stall.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 function atMs(ms: number, members: object) {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { evaluateQuestion, isGuessCorrect } from '../../../src/analysis/questions/answer.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { formatScenarioProblem } from '../../../src/scenario/problem.ts';
-import { listQuestionParseErrors, parseQuestionOfStop } from '../../../src/scenario/question.ts';
-import type { Scenario, StopJson } from '../../../src/scenario/types.ts';
+import { evaluateQuestion, isGuessCorrect } from '#analysis/questions/answer.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { listQuestionParseErrors, parseQuestionOfStop } from '#scenario/question.ts';
+import type { Scenario, StopJson } from '#scenario/types.ts';
 import { parseOrThrow, runTimeline } from '../../run-timeline.ts';
 
 const at0 = { at: 0, text: { en: 'Look.' }, question: { en: 'Who?' } } as const;

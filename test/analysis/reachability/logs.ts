@@ -1,4 +1,4 @@
-import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
+import type { ClusterRun } from '#engine/cluster/types.ts';
 
 /** Each digit is the term of an entry. */
 export const termsOf = (text: string): number[] => text.split('').map(Number);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { checkStateReachability } from '../../../src/analysis/reachability/reachability.ts';
-import { buildLogPrefixTree } from '../../../src/analysis/reachability/tree.ts';
-import { runToCompletion } from '../../../src/base/work.ts';
-import { ExhaustiveSearch } from '../../../src/features/find-run/model/exhaustive/exhaustive.ts';
+import { checkStateReachability } from '#analysis/reachability/reachability.ts';
+import { buildLogPrefixTree } from '#analysis/reachability/tree.ts';
+import { runToCompletion } from '#base/work.ts';
+import { ExhaustiveSearch } from '#features/find-run/model/exhaustive/exhaustive.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { atLevel } from '../../level.ts';
 import { logsOf, termsOf } from './logs.ts';

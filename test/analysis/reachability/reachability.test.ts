@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { checkStateReachability, type DrawnClusterState } from '../../../src/analysis/reachability/reachability.ts';
-import { runToCompletion } from '../../../src/base/work.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterRun, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { buildRunFromTermPlans } from '../../../src/script/writing/from-plan.ts';
+import { checkStateReachability, type DrawnClusterState } from '#analysis/reachability/reachability.ts';
+import { runToCompletion } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { buildRunFromTermPlans } from '#script/writing/from-plan.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { logsOf, termsOf } from './logs.ts';
 

@@ -1,4 +1,4 @@
-import { distance, type Point } from '../../../src/picture/layout/point.ts';
+import { distance, type Point } from '#picture/layout/point.ts';
 
 /** Finds the flaws in a sequence of frames. The frames can come from a browser or from the layout alone. */
 

@@ -1,4 +1,4 @@
-import { en } from '../../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { atLevel } from '../../level.ts';
 import { expect, test } from '../fixture.ts';
 import { createMomentLink, defaultScenarioWith } from '../moments.ts';

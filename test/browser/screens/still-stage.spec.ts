@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { at } from '../../../src/base/assert.ts';
-import { COURSE_CHAPTERS } from '../../../src/scenario/library/course.ts';
-import { NAMED_PLAYLISTS } from '../../../src/scenario/library/playlist.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
+import { at } from '#base/assert.ts';
+import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
+import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { atLevel, sampleCases } from '../../level.ts';
 import { expect, test } from '../fixture.ts';
 import { waitUntilIdle } from '../idle.ts';

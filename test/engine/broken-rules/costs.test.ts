@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { configurationOfVoters } from '../../../src/raft/configuration.ts';
+import { configurationOfVoters } from '#raft/configuration.ts';
 import { ledByS1WithVoters, manualWithVoters, withVoters } from '../../raft/extensions/membership-support.ts';
 import {
   baseSettings,

@@ -1,18 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { createServerBehaviour } from '../../../src/engine/broken-rules/behaviour.ts';
-import {
-  BROKEN_RULE_NAMES,
-  type BrokenRuleName,
-  getBrokenRule,
-} from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { INVARIANTS, type InvariantName, type Violation } from '../../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { configurationOfVoters } from '../../../src/raft/configuration.ts';
-import { Log } from '../../../src/raft/log.ts';
-import { createDurableState } from '../../../src/raft/server.ts';
+import { createServerBehaviour } from '#engine/broken-rules/behaviour.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { INVARIANTS, type InvariantName, type Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { configurationOfVoters } from '#raft/configuration.ts';
+import { Log } from '#raft/log.ts';
+import { createDurableState } from '#raft/server.ts';
 import { withBrokenRules } from '../safety/spec.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { ClusterOptions, TestCluster } from '../../raft/test-cluster.ts';
 
 /** Runs the same test scenario twice: with the rule broken, and with it intact. */

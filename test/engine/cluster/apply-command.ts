@@ -1,6 +1,6 @@
-import { EMPTY_STATE_MACHINE, type StateMachine, StateMachineDraft } from '../../../src/engine/cluster/machine.ts';
-import { type CommandResult, DEFAULT_SESSION_RULES, type SessionRules } from '../../../src/engine/cluster/sessions.ts';
-import type { Command } from '../../../src/raft/command.ts';
+import { EMPTY_STATE_MACHINE, type StateMachine, StateMachineDraft } from '#engine/cluster/machine.ts';
+import { type CommandResult, DEFAULT_SESSION_RULES, type SessionRules } from '#engine/cluster/sessions.ts';
+import type { Command } from '#raft/command.ts';
 import { deepFreeze } from '../../raft/support.ts';
 
 export function applyCommand(

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { advanceWorld, createEngine, openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterPlacedAction, ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
+import { advanceWorld, createEngine, openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec, World } from '#engine/cluster/types.ts';
 import { sampleSize } from '../../level.ts';
 import { deepFreeze, logTerms, set } from '../../raft/support.ts';
 import { buildSpec, CLIENT, type ClusterOptions } from '../../raft/test-cluster.ts';

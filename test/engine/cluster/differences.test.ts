@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { diffWorlds, type WorldDifference } from '../../../src/engine/cluster/differences.ts';
-import { findDivergenceStep } from '../../../src/timeline/editing/edit.ts';
+import { diffWorlds, type WorldDifference } from '#engine/cluster/differences.ts';
+import { findDivergenceStep } from '#timeline/editing/edit.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 const scenario = { raftlight: 1, seed: 1, servers: 3, clients: 1, raft: { noOpOnElection: true } };

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { canonicalJson } from '../../../src/base/canonical.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { encodeWorld, stateHash } from '../../../src/engine/cluster/encode.ts';
-import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { canonicalJson } from '#base/canonical.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { encodeWorld, stateHash } from '#engine/cluster/encode.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { parseOrThrow } from '../../run-timeline.ts';
 import { hashInternalState, haveSameInternalState } from './internal-hash.ts';
 

@@ -1,10 +1,10 @@
-import { canonicalJson, type Json } from '../../../src/base/canonical.ts';
-import { isDeepEqual } from '../../../src/base/deep-equal.ts';
-import { hash64 } from '../../../src/base/hash.ts';
-import { encodeWorld } from '../../../src/engine/cluster/encode.ts';
-import type { World } from '../../../src/engine/cluster/types.ts';
-import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import type { Server } from '../../../src/raft/server.ts';
+import { canonicalJson, type Json } from '#base/canonical.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { hash64 } from '#base/hash.ts';
+import { encodeWorld } from '#engine/cluster/encode.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Server } from '#raft/server.ts';
 
 /**
  * Hashes the world including the internal values that `stateHash` omits but that the rest of the run or its trace

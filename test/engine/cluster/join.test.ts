@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
 import { TestCluster } from '../../raft/test-cluster.ts';
 
 const raft = { membership: 'single', commitBeforeChange: true } as const;

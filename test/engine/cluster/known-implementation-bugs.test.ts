@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Scenario, ScheduledActionJson } from '../../../src/scenario/types.ts';
+import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 /** Bugs of real implementations, each staged from empty servers by actions alone. */

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatCommand, formatCommandLabel, formatOperation } from '../../../src/engine/cluster/command-text.ts';
-import { EMPTY_STATE_MACHINE } from '../../../src/engine/cluster/machine.ts';
-import { parseOperation } from '../../../src/engine/cluster/parse-command.ts';
-import { NO_OP, type Operation } from '../../../src/raft/command.ts';
+import { formatCommand, formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
+import { EMPTY_STATE_MACHINE } from '#engine/cluster/machine.ts';
+import { parseOperation } from '#engine/cluster/parse-command.ts';
+import { NO_OP, type Operation } from '#raft/command.ts';
 import { applyCommand, applyCommands } from './apply-command.ts';
 
 function run(...texts: readonly string[]) {

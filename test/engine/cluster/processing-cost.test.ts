@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterEnvelope } from '../../../src/engine/cluster/types.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { RaftJson, Scenario } from '../../../src/scenario/types.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { RaftJson, Scenario } from '#scenario/types.ts';
 
 /** S1 leads S2 and S3, which both miss a part of its log. */
 function cluster(raft: RaftJson, actions: Scenario['actions']): Scenario {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { getRaftState } from '../../../src/engine/cluster/hosts.ts';
-import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { Scenario, ScheduledActionJson } from '../../../src/scenario/types.ts';
-import { buildStory } from '../../../src/story/story.ts';
-import { formatTranscript } from '../../../src/texts/describe/story/transcript.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
+import { buildStory } from '#story/story.ts';
+import { formatTranscript } from '#texts/describe/story/transcript.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 const log = [1, 2, 3].map((value) => ({ term: 1, command: `set x ${value}` }));
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../../src/engine/custom-rules/definitions.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { compileRules } from '../../../src/scenario/conditions/rule.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { compileRules } from '#scenario/conditions/rule.ts';
 import { sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { sampleRun } from './random-run.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { parseRule } from '../../../src/scenario/conditions/rule.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { formatScenarioProblem } from '../../../src/scenario/problem.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { parseRule } from '#scenario/conditions/rule.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

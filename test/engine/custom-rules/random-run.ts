@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { sampleReachableState } from '../../features/why-not/model/brute-force.ts';
 
 /** Returns a run with random settings, faults and commands as a list of actions, and its length in steps. */

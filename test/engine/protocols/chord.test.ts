@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ChordNode } from '../../../src/engine/protocols/chord-ring.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
+import type { ChordNode } from '#engine/protocols/chord-ring.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { SimulatedLesson, simulateLesson } from './support.ts';
 
 /** Nodes 0, 1, 4 and 6 on a ring of 8, with changes. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { readClockAt } from '../../../src/engine/simulation/clock.ts';
-import { getLogicalClocks } from '../../../src/timeline/causality/causality.ts';
+import { readClockAt } from '#engine/simulation/clock.ts';
+import { getLogicalClocks } from '#timeline/causality/causality.ts';
 import { type SimulatedLesson, simulateLesson } from './support.ts';
 
 /** How far the clocks of p1 and p2 are apart at a time. */

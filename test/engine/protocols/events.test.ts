@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { evaluateLessonQuery } from '../../../src/analysis/questions/answer.ts';
-import { getLogicalClocks } from '../../../src/timeline/causality/causality.ts';
+import { evaluateLessonQuery } from '#analysis/questions/answer.ts';
+import { getLogicalClocks } from '#timeline/causality/causality.ts';
 import { simulateLesson } from './support.ts';
 
 const EVENTS = ['a', 'b', 'c', 'd', 'e', 'f'];

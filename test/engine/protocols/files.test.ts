@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
-import { bitTorrentProtocol } from '../../../src/engine/protocols/file-parts.ts';
-import { fileSearchProtocol } from '../../../src/engine/protocols/file-search.ts';
-import type { LessonProtocol, LessonSetting } from '../../../src/engine/protocols/process.ts';
-import { measureFileSharingCosts } from '../../../src/engine/safety/file-costs.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { runActionNow } from '../../../src/engine/simulation/actions.ts';
-import type { Address } from '../../../src/engine/simulation/types.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterRun } from '#engine/cluster/types.ts';
+import { bitTorrentProtocol } from '#engine/protocols/file-parts.ts';
+import { fileSearchProtocol } from '#engine/protocols/file-search.ts';
+import type { LessonProtocol, LessonSetting } from '#engine/protocols/process.ts';
+import { measureFileSharingCosts } from '#engine/safety/file-costs.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { createTestSpec } from '../safety/spec.ts';
 

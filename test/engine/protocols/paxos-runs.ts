@@ -1,12 +1,12 @@
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterRun, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { resolveLessonSetting } from '../../../src/engine/protocols/index.ts';
-import { paxosProtocol } from '../../../src/engine/protocols/paxos.ts';
-import { listPaxosChosenValues } from '../../../src/engine/protocols/process-state.ts';
-import { sampleFault } from '../../../src/engine/safety/swarm/faults.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { runActionNow } from '../../../src/engine/simulation/actions.ts';
-import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import { resolveLessonSetting } from '#engine/protocols/index.ts';
+import { paxosProtocol } from '#engine/protocols/paxos.ts';
+import { listPaxosChosenValues } from '#engine/protocols/process-state.ts';
+import { sampleFault } from '#engine/safety/swarm/faults.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import type { NetworkLink } from '#engine/simulation/types.ts';
 import { createTestSpec } from '../safety/spec.ts';
 
 export type LessonParameters = { readonly [name: string]: number };

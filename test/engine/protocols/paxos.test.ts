@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
 import { actionAtMs } from '../safety/spec.ts';
 import { listChosenValues, paxosSpec, processOrder } from './paxos-runs.ts';
 import { simulateLesson } from './support.ts';

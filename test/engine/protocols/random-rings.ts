@@ -1,11 +1,11 @@
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
-import { chordProtocol } from '../../../src/engine/protocols/chord.ts';
-import type { ChordNode } from '../../../src/engine/protocols/chord-ring.ts';
-import type { LessonSetting } from '../../../src/engine/protocols/process.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { runActionNow } from '../../../src/engine/simulation/actions.ts';
-import type { Address } from '../../../src/engine/simulation/types.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterRun } from '#engine/cluster/types.ts';
+import { chordProtocol } from '#engine/protocols/chord.ts';
+import type { ChordNode } from '#engine/protocols/chord-ring.ts';
+import type { LessonSetting } from '#engine/protocols/process.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { createTestSpec } from '../safety/spec.ts';
 
 /** The result of simulating a random Chord ring. */

@@ -1,10 +1,10 @@
-import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import type { TraceEvent } from '../../../src/engine/cluster/types.ts';
-import type { ProcessMember, ProcessNote } from '../../../src/engine/protocols/process.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { formatVectorClock, getLogicalClocks } from '../../../src/timeline/causality/causality.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import type { ProcessMember, ProcessNote } from '#engine/protocols/process.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causality.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { loadScene } from '../../scenes/support.ts';
 
 /** A lesson simulated up to a given time, with query helpers for tests. */

@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { runToCompletion } from '../../../src/base/work.ts';
-import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
+import { runToCompletion } from '#base/work.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
 import {
   computeElectionStats,
   ELECTION_SAMPLE_COUNT,
   ElectionSeries,
   type ElectionTrialResult,
   electionTimeLimitUs,
-} from '../../../src/engine/safety/elections.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+} from '#engine/safety/elections.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { loadScene } from '../../scenes/support.ts';
 
 let spec: ClusterSpec;

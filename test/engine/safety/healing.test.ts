@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { healAndCheckRecovery } from '../../../src/engine/safety/healing.ts';
-import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { healAndCheckRecovery } from '#engine/safety/healing.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
 import { actionAtMs, createTestSpec, submitAtMs, withBrokenRules } from './spec.ts';
 
 function healedAfter(spec: ClusterSpec, ms: number) {

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { EMPTY_STATE_MACHINE } from '../../../src/engine/cluster/machine.ts';
-import { parseOperation } from '../../../src/engine/cluster/parse-command.ts';
-import type { CommandResult } from '../../../src/engine/cluster/sessions.ts';
-import { buildClientHistory, type HistoryCall } from '../../../src/engine/safety/history.ts';
-import { applyToKeyValue, checkLinearizable, isAcceptableResult } from '../../../src/engine/safety/linearizability.ts';
-import type { Operation, Value } from '../../../src/raft/command.ts';
+import { EMPTY_STATE_MACHINE } from '#engine/cluster/machine.ts';
+import { parseOperation } from '#engine/cluster/parse-command.ts';
+import type { CommandResult } from '#engine/cluster/sessions.ts';
+import { buildClientHistory, type HistoryCall } from '#engine/safety/history.ts';
+import { applyToKeyValue, checkLinearizable, isAcceptableResult } from '#engine/safety/linearizability.ts';
+import type { Operation, Value } from '#raft/command.ts';
 import { CLIENT, TestCluster } from '../../raft/test-cluster.ts';
 import { applyCommand } from '../cluster/apply-command.ts';
 

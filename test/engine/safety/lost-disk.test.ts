@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterPlacedAction, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 
 /** The invariants that a lost disk violates later if the server votes again immediately. */
 const FATAL: readonly InvariantName[] = ['electionSafety', 'leaderCompleteness', 'stateMachineSafety'];

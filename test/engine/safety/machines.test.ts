@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { EMPTY_STATE_MACHINE, type StateMachine } from '../../../src/engine/cluster/machine.ts';
-import { createSessionRules } from '../../../src/engine/cluster/sessions.ts';
-import { ReferenceMachines } from '../../../src/engine/safety/facts/replay.ts';
-import type { Command } from '../../../src/raft/command.ts';
+import { EMPTY_STATE_MACHINE, type StateMachine } from '#engine/cluster/machine.ts';
+import { createSessionRules } from '#engine/cluster/sessions.ts';
+import { ReferenceMachines } from '#engine/safety/facts/replay.ts';
+import type { Command } from '#raft/command.ts';
 import { applyCommands } from '../cluster/apply-command.ts';
 import { createTestSpec } from './spec.ts';
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec, InitialServer, World } from '../../../src/engine/cluster/types.ts';
-import type { Violation } from '../../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../../../src/engine/safety/monitor.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import { Log } from '../../../src/raft/log.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec, InitialServer, World } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '#engine/safety/monitor.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { Log } from '#raft/log.ts';
 import { sampleSize } from '../../level.ts';
 import { actionAtMs, createTestSpec, submitAtMs, violationsUntil, withBrokenRules } from './spec.ts';
 

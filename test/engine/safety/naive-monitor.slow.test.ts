@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { sampleSeeds } from '../../level.ts';
 import { NaiveMonitor } from './naive-monitor.ts';
 import { withBrokenRules } from './spec.ts';

@@ -1,8 +1,8 @@
-import { formatCommand } from '../../../src/engine/cluster/command-text.ts';
-import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
-import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
-import type { Entry } from '../../../src/raft/log.ts';
-import { isReplicationTarget, type Server } from '../../../src/raft/server.ts';
+import { formatCommand } from '#engine/cluster/command-text.ts';
+import type { ClusterRun } from '#engine/cluster/types.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import type { Entry } from '#raft/log.ts';
+import { isReplicationTarget, type Server } from '#raft/server.ts';
 
 /**
  * A brute-force version of some invariants that checks every entry of every log after every step. It shares no code

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
 import { actionAtMs, createTestSpec } from './spec.ts';
 
 // Found by swarm seed 299: a write that completed while its server was paused was not taken off the list of writes

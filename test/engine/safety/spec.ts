@@ -1,11 +1,11 @@
-import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { parseOperation } from '../../../src/engine/cluster/parse-command.ts';
-import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import type { Violation } from '../../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
-import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { parseOperation } from '#engine/cluster/parse-command.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import type { NetworkLink } from '#engine/simulation/types.ts';
+import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 
 /** Creates a spec with RaftScope's constants: latency 10-15 ms, election timeout 100-200 ms, heartbeat 50 ms. */
 export function createTestSpec(change: Partial<ClusterSpec> = {}): ClusterSpec {

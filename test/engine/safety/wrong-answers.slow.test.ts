@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest';
-import { BROKEN_RULE_NAMES } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type {
   ClusterAction,
   ClusterPlacedAction,
   ClusterRun,
   ClusterSpec,
   FinishedOperation,
-} from '../../../src/engine/cluster/types.ts';
+} from '#engine/cluster/types.ts';
 import {
   buildClientHistory,
   formatCallId,
   initialStateHistory,
   listClients,
   withUnknownOutcome,
-} from '../../../src/engine/safety/history.ts';
-import { checkLinearizable } from '../../../src/engine/safety/linearizability.ts';
-import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
+} from '#engine/safety/history.ts';
+import { checkLinearizable } from '#engine/safety/linearizability.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import { sampleSize } from '../../level.ts';
 import { actionAtMs, createTestSpec, submitAtMs } from './spec.ts';
 

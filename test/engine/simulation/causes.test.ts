@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../src/base/assert.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import type { TraceEvent } from '../../../src/engine/cluster/types.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { at } from '#base/assert.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 
 describe('causes of a majority', () => {
   const run = openClusterRun(

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
-import type { ActionTrigger } from '../../../src/engine/simulation/types.ts';
+import { listStepChoices } from '#engine/simulation/choice.ts';
+import type { ActionTrigger } from '#engine/simulation/types.ts';
 import {
   atTime,
   createToySimulation,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Fact, World } from '../../../src/engine/cluster/types.ts';
-import { toScenarioWithActions } from '../../../src/page/store/branches/scenario-actions.ts';
-import type { Server } from '../../../src/raft/server.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import type { Timeline } from '../../../src/timeline/timeline.ts';
+import type { Fact, World } from '#engine/cluster/types.ts';
+import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import type { Server } from '#raft/server.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 /** Actions with a lasting effect: disks, clocks, switches, the leader placeholder, and a steady load. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
-import { messageProgressAt } from '../../../src/engine/simulation/world.ts';
+import type { NetworkLink } from '#engine/simulation/types.ts';
+import { messageProgressAt } from '#engine/simulation/world.ts';
 import {
   atTime,
   createToySimulation,

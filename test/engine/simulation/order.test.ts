@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { EventQueue, type QueueItem } from '../../../src/engine/simulation/queue.ts';
+import { EventQueue, type QueueItem } from '#engine/simulation/queue.ts';
 import {
   atTime,
   createToySimulation,

@@ -1,5 +1,5 @@
-import { getActionPlan } from '../../../src/engine/simulation/plan.ts';
-import { Simulation } from '../../../src/engine/simulation/simulation.ts';
+import { getActionPlan } from '#engine/simulation/plan.ts';
+import { Simulation } from '#engine/simulation/simulation.ts';
 import type {
   ActionTrigger,
   Envelope,
@@ -10,8 +10,8 @@ import type {
   SimEffect,
   SimProtocol,
   SimSettings,
-} from '../../../src/engine/simulation/types.ts';
-import { INITIAL_PLAN_PROGRESS, messagesInFlight, type SimWorld } from '../../../src/engine/simulation/world.ts';
+} from '#engine/simulation/types.ts';
+import { INITIAL_PLAN_PROGRESS, messagesInFlight, type SimWorld } from '#engine/simulation/world.ts';
 
 /**
  * A minimal protocol that performs the effects it is ordered to and records its inputs, so that tests see only the

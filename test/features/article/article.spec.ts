@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
-import { labels } from '../../../src/features/article/texts/en/labels.ts';
-import { messages as learnTexts } from '../../../src/features/learn/texts/en/index.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { labels } from '#features/article/texts/en/labels.ts';
+import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';

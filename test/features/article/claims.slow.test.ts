@@ -1,12 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadFigure } from '../../../src/features/article/figure-run.ts';
-import {
-  evaluate,
-  type FigureRun,
-  getCaption,
-  runFigure,
-  toggleServer,
-} from '../../../src/features/article/model/figure.ts';
+import { loadFigure } from '#features/article/figure-run.ts';
+import { evaluate, type FigureRun, getCaption, runFigure, toggleServer } from '#features/article/model/figure.ts';
 
 test('the opening cluster keeps x=7 whichever servers crash, and serves it while a majority runs', async () => {
   const file = await loadFigure('toy');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { getMoment } from '../../../src/features/article/figure-run.ts';
-import { evaluate, runFigure } from '../../../src/features/article/model/figure.ts';
+import { getMoment } from '#features/article/figure-run.ts';
+import { evaluate, runFigure } from '#features/article/model/figure.ts';
 import { ARTICLE, FIGURE_NAMES, listRuns } from './figures.ts';
 
 /** Which values of a control a claim is about: one by its label, or the numbers in a closed range. All by default. */

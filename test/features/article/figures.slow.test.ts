@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { loadFigure } from '../../../src/features/article/figure-run.ts';
-import { findDrag, getCaption } from '../../../src/features/article/model/figure.ts';
-import { drawPanels } from '../../../src/features/article/pictures/draw.ts';
-import { tellStory } from '../../../src/features/article/pictures/story.ts';
-import { figureToSvg } from '../../../src/picture/svg/svg.ts';
-import { listRowFacts } from '../../../src/story/facts/row-facts.ts';
+import { loadFigure } from '#features/article/figure-run.ts';
+import { findDrag, getCaption } from '#features/article/model/figure.ts';
+import { drawPanels } from '#features/article/pictures/draw.ts';
+import { tellStory } from '#features/article/pictures/story.ts';
+import { figureToSvg } from '#picture/svg/svg.ts';
+import { listRowFacts } from '#story/facts/row-facts.ts';
 import { FIGURE_NAMES, listRuns } from './figures.ts';
 
 /** The words by which each mark gives itself away in a picture. */

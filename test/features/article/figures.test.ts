@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { loadFigure } from '../../../src/features/article/figure-run.ts';
-import { evaluate, runFigure, tryRunFigure } from '../../../src/features/article/model/figure.ts';
-import { drawPanels } from '../../../src/features/article/pictures/draw.ts';
+import { loadFigure } from '#features/article/figure-run.ts';
+import { evaluate, runFigure, tryRunFigure } from '#features/article/model/figure.ts';
+import { drawPanels } from '#features/article/pictures/draw.ts';
 import { FIGURE_NAMES } from './figures.ts';
 
 test('the text shows each figure file once', () => {

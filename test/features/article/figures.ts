@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { loadFigure } from '../../../src/features/article/figure-run.ts';
-import { type FigureRun, listSettings, runFigure } from '../../../src/features/article/model/figure.ts';
+import { loadFigure } from '#features/article/figure-run.ts';
+import { type FigureRun, listSettings, runFigure } from '#features/article/model/figure.ts';
 import { atLevel } from '../../level.ts';
 
 export const ARTICLE_PARTS = ['article', 'article-2'].map((name) =>

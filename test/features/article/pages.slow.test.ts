@@ -1,11 +1,11 @@
 import { LIBRARY, type ListedScene } from 'virtual:library';
 import { assert, describe, expect, test } from 'vitest';
+import { renderArticlePages } from '#features/article/build/article-page.tsx';
+import { renderScenePage } from '#features/article/build/scene-page.tsx';
+import { parseLink } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { createRasterizer } from '../../../scripts/vite/rasterize.ts';
 import { renderDocument, renderSitemap } from '../../../scripts/vite/static-pages.ts';
-import { renderArticlePages } from '../../../src/features/article/build/article-page.tsx';
-import { renderScenePage } from '../../../src/features/article/build/scene-page.tsx';
-import { parseLink } from '../../../src/scenario/links/link.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
 import { sampleCases } from '../../level.ts';
 import { ARTICLE, ARTICLE_PARTS } from './figures.ts';
 

@@ -1,9 +1,9 @@
 import { act, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { editActions } from '../../../src/page/store/branches/action-edit.ts';
-import { currentBranch } from '../../../src/page/store/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { editActions } from '#page/store/branches/action-edit.ts';
+import { currentBranch } from '#page/store/store.ts';
+import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, renderDialog, seekToMs, timeline } from '../../page/page.tsx';
 
 /** Sets up a run of half a second in which S1 and S2 crash, and a what-if without the second crash. */

@@ -1,16 +1,16 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
-import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
-import StoryPane from '../../../src/features/debugger/story/story-pane.tsx';
-import { startManualScheduling, stopManualScheduling } from '../../../src/page/layout/panes.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { listStepChoices } from '#engine/simulation/choice.ts';
+import StoryPane from '#features/debugger/story/story-pane.tsx';
+import { startManualScheduling, stopManualScheduling } from '#page/layout/panes.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { ANY, consecutive, inOrder, patternOf } from '../../message-patterns.ts';
 import { app, openDefaultRun, select, timeline } from '../../page/page.tsx';
 
 // Preload the lazy panel, so that a slow import on a busy machine cannot time out the tests.
-beforeAll(() => import('../../../src/features/debugger/event/choices-panel.tsx'));
+beforeAll(() => import('#features/debugger/event/choices-panel.tsx'));
 
 beforeEach(() => {
   act(stopManualScheduling);

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import { formatComparedValues, formatComparison } from '../../../src/features/debugger/event/compared-values.ts';
-import { listHandlerLines } from '../../../src/features/debugger/event/handler-steps.ts';
-import { explainComparisons } from '../../../src/raft/rules/explain.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { listDecisionsAt } from '../../../src/timeline/decisions.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { formatComparedValues, formatComparison } from '#features/debugger/event/compared-values.ts';
+import { listHandlerLines } from '#features/debugger/event/handler-steps.ts';
+import { explainComparisons } from '#raft/rules/explain.ts';
+import { en } from '#texts/en/index.ts';
+import { listDecisionsAt } from '#timeline/decisions.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 
 const SCENES = ['repairing-logs', 'snapshot', 'joint-consensus', 'one-at-a-time', 'split-vote', 'lease', 'transfer'];

@@ -1,22 +1,22 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import ComparisonView from '../../../src/features/debugger/what-ifs/comparison-view.tsx';
-import WhatIfsPane from '../../../src/features/debugger/what-ifs/what-ifs-pane.tsx';
-import { HeadlineActions, WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
-import { askWhyNot, openPane } from '../../../src/page/layout/panes.ts';
-import { getLayout } from '../../../src/page/layout/use-layout.ts';
-import { getScreen } from '../../../src/page/sharing/link-screen.ts';
-import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { compareWith, getComparedBranches } from '../../../src/page/store/branches/comparison.ts';
-import { openBesideVariant, openVariant, withRaftRules } from '../../../src/page/store/branches/variants.ts';
-import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
-import { appStore, currentBranch } from '../../../src/page/store/store.ts';
-import { appendLinkScreen } from '../../../src/scenario/links/link.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import ComparisonView from '#features/debugger/what-ifs/comparison-view.tsx';
+import WhatIfsPane from '#features/debugger/what-ifs/what-ifs-pane.tsx';
+import { HeadlineActions, WhatIfActions } from '#page/headline/headline-actions.tsx';
+import { askWhyNot, openPane } from '#page/layout/panes.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
+import { getScreen } from '#page/sharing/link-screen.ts';
+import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { compareWith, getComparedBranches } from '#page/store/branches/comparison.ts';
+import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branches/variants.ts';
+import { restoreSession, serializeSession } from '#page/store/session.ts';
+import { appStore, currentBranch } from '#page/store/store.ts';
+import { appendLinkScreen } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { ANY, exactly, patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,

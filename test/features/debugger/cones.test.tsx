@@ -1,9 +1,9 @@
 import { act, render } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
-import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { toggleCurrentEventSelection } from '../../../src/page/commands/page-commands.ts';
-import { LogsView } from '../../../src/page/logs/logs-view.tsx';
-import { computeCausalCones } from '../../../src/timeline/causality/cones.ts';
+import { ClusterView } from '#page/cluster/cluster-view.tsx';
+import { toggleCurrentEventSelection } from '#page/commands/page-commands.ts';
+import { LogsView } from '#page/logs/logs-view.tsx';
+import { computeCausalCones } from '#timeline/causality/cones.ts';
 import { app, openDefaultRun, seekStep, select, timeline } from '../../page/page.tsx';
 import { stubElementSize } from '../../page/stub-element-size.ts';
 

@@ -1,15 +1,15 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
-import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
-import { DialogHost } from '../../../src/page/shell/dialog-host.tsx';
-import { NotRaftWarning } from '../../../src/page/shell/not-raft.tsx';
-import { openDialog } from '../../../src/page/store/view/open-dialog.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import Inspector from '#features/debugger/inspector/inspector.tsx';
+import { DialogHost } from '#page/shell/dialog-host.tsx';
+import { NotRaftWarning } from '#page/shell/not-raft.tsx';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
 import { app, applyActions, currentLeaderId, getRaftState, openDefaultRun, select } from '../../page/page.tsx';
 
-beforeAll(() => import('../../../src/features/debugger/inspector/edit-form.tsx'));
+beforeAll(() => import('#features/debugger/inspector/edit-form.tsx'));
 
 const other = (): number => (currentLeaderId() % 5) + 1;
 

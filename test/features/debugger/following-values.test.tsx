@@ -1,13 +1,13 @@
 import { act, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import BreakpointsPane from '../../../src/features/debugger/breakpoints/breakpoints-pane.tsx';
-import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
-import { goToStep } from '../../../src/features/debugger/story/story-controls.tsx';
-import { HistoryList } from '../../../src/page/cards/history-list.tsx';
-import { stepOut } from '../../../src/page/commands/stepping.ts';
-import { openText } from '../../../src/page/script/editing.ts';
-import { scriptRuntime } from '../../../src/page/script/open.ts';
+import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
+import Inspector from '#features/debugger/inspector/inspector.tsx';
+import { goToStep } from '#features/debugger/story/story-controls.tsx';
+import { HistoryList } from '#page/cards/history-list.tsx';
+import { stepOut } from '#page/commands/stepping.ts';
+import { openText } from '#page/script/editing.ts';
+import { scriptRuntime } from '#page/script/open.ts';
 import {
   app,
   factTypesAtCursor,

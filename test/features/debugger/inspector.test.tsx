@@ -1,13 +1,13 @@
 import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
-import { describeMenuTarget } from '../../../src/page/commands/commands.ts';
-import { createCommandContext } from '../../../src/page/store/command.ts';
-import { getElectionTimerRemainingUs } from '../../../src/picture/cluster/hosts.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import Inspector from '#features/debugger/inspector/inspector.tsx';
+import { describeMenuTarget } from '#page/commands/commands.ts';
+import { createCommandContext } from '#page/store/command.ts';
+import { getElectionTimerRemainingUs } from '#picture/cluster/hosts.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { ANY, anyOf, consecutive, exactly, inOrder, patternOf } from '../../message-patterns.ts';
 import { app, applyActions, openDefaultRun, seekToFirstEvent, seekToMs, select, world } from '../../page/page.tsx';
 

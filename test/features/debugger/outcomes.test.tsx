@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { describeOutcome } from '../../../src/page/commands/edit-commands.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { describeOutcome } from '#page/commands/edit-commands.ts';
+import { en } from '#texts/en/index.ts';
 
 it.each([
   ['configurationChangeRule', false],

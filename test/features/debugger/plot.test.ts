@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildStepPlotPath, timeToPlotX } from '../../../src/features/debugger/breakpoints/plot.ts';
+import { buildStepPlotPath, timeToPlotX } from '#features/debugger/breakpoints/plot.ts';
 
 const SIZE = { width: 100, height: 20 };
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { getPrincipalEvents } from '../../../src/features/debugger/story/principal-events.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { pickPrincipalEvent } from '../../../src/texts/principal.ts';
-import type { Timeline } from '../../../src/timeline/timeline.ts';
+import { getPrincipalEvents } from '#features/debugger/story/principal-events.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 const run = () => runTimeline(defaultScenario, { steps: 400 });

@@ -1,18 +1,18 @@
 import { act, render, screen } from '@testing-library/react';
 import { assert, beforeEach, expect, it } from 'vitest';
-import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
-import { answerWhyNotAt } from '../../../src/features/why-not/model/why-not.ts';
-import { runToBreakpointHit } from '../../../src/page/commands/stepping.ts';
-import { describeSituation } from '../../../src/page/headline/situation.ts';
-import { createBreakpoint } from '../../../src/page/store/breakpoints/breakpoints.ts';
-import { getQueryServers } from '../../../src/page/store/breakpoints/query-servers.ts';
-import { getCurrentNamer } from '../../../src/page/store/text.ts';
-import { showEveryEvent } from '../../../src/page/store/view/view-actions.ts';
-import { getScriptScale } from '../../../src/picture/space-time/time-scale.ts';
-import { parseCondition } from '../../../src/scenario/conditions/compile.ts';
-import { compileScript } from '../../../src/script/compile.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { findScriptLine, isScaffoldingStep } from '../../../src/timeline/source-map.ts';
+import Inspector from '#features/debugger/inspector/inspector.tsx';
+import { answerWhyNotAt } from '#features/why-not/model/why-not.ts';
+import { runToBreakpointHit } from '#page/commands/stepping.ts';
+import { describeSituation } from '#page/headline/situation.ts';
+import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
+import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
+import { getCurrentNamer } from '#page/store/text.ts';
+import { showEveryEvent } from '#page/store/view/view-actions.ts';
+import { getScriptScale } from '#picture/space-time/time-scale.ts';
+import { parseCondition } from '#scenario/conditions/compile.ts';
+import { compileScript } from '#script/compile.ts';
+import { en } from '#texts/en/index.ts';
+import { findScriptLine, isScaffoldingStep } from '#timeline/source-map.ts';
 import { app, seekStep, timeline } from '../../page/page.tsx';
 
 const STALE =

@@ -1,13 +1,13 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
-import StoryPane from '../../../src/features/debugger/story/story-pane.tsx';
-import { showStoryAbout } from '../../../src/page/layout/panes.ts';
-import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
-import { appStore, currentBranch } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import StoryPane from '#features/debugger/story/story-pane.tsx';
+import { showStoryAbout } from '#page/layout/panes.ts';
+import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { appStore, currentBranch } from '#page/store/store.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { getOutcomeLabel } from '../../decision-outcome.ts';
 import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
 import {

@@ -1,9 +1,9 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import WatchesPane from '../../../src/features/debugger/breakpoints/watches-pane.tsx';
-import { setWatches } from '../../../src/page/store/breakpoints/debug-queries.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import WatchesPane from '#features/debugger/breakpoints/watches-pane.tsx';
+import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, exactly } from '../../message-patterns.ts';
 import { app, openDefaultRun, seekStep } from '../../page/page.tsx';
 

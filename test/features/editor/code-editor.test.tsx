@@ -1,10 +1,10 @@
 import { EditorView } from '@codemirror/view';
 import { act, render } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { CodeEditor, EDITING_KEYS } from '../../../src/features/editor/code-editor.tsx';
-import { appStore } from '../../../src/page/store/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { loadMessages } from '../../../src/texts/index.ts';
+import { CodeEditor, EDITING_KEYS } from '#features/editor/code-editor.tsx';
+import { appStore } from '#page/store/store.ts';
+import { en } from '#texts/en/index.ts';
+import { loadMessages } from '#texts/index.ts';
 
 it('leaves Control-K to the palette on macOS', () => {
   const macKeys = EDITING_KEYS.map(({ key, mac = key }) => mac);

@@ -1,12 +1,12 @@
 import { EditorView } from '@codemirror/view';
 import { act, render, renderHook } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
-import { CodeEditor } from '../../../src/features/editor/code-editor.tsx';
-import { useNotes } from '../../../src/features/editor/use-notes.ts';
-import { openText } from '../../../src/page/script/editing.ts';
-import { scriptRuntime } from '../../../src/page/script/open.ts';
-import { finishPendingEdit } from '../../../src/page/script/typing.ts';
-import { getDraft } from '../../../src/page/store/script/script-drafts.ts';
+import { CodeEditor } from '#features/editor/code-editor.tsx';
+import { useNotes } from '#features/editor/use-notes.ts';
+import { openText } from '#page/script/editing.ts';
+import { scriptRuntime } from '#page/script/open.ts';
+import { finishPendingEdit } from '#page/script/typing.ts';
+import { getDraft } from '#page/store/script/script-drafts.ts';
 import { app } from '../../page/page.tsx';
 
 beforeEach(async () => {

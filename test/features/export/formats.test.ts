@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { FIGURE_EXPORTERS } from '../../../src/features/export/formats/picture.ts';
-import { resolveColour, TERM_COLOURS } from '../../../src/picture/svg/svg.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
+import { resolveColour, TERM_COLOURS } from '#picture/svg/svg.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { en } from '#texts/en/index.ts';
 import { patternOf } from '../../message-patterns.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/moments.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { computeAnimationLayout, renderAnimationFrame } from '../../../src/features/export/recorder.ts';
-import type { FigureMark } from '../../../src/picture/marks/mark.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
+import { computeAnimationLayout, renderAnimationFrame } from '#features/export/recorder.ts';
+import type { FigureMark } from '#picture/marks/mark.ts';
+import { parseScenario } from '#scenario/parse.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/moments.ts';
 
 const ungrouped = (mark: FigureMark): FigureMark[] => (mark.kind === 'group' ? mark.marks.flatMap(ungrouped) : [mark]);

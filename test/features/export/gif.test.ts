@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { quantizePixels } from '../../../src/features/export/gif.ts';
+import { quantizePixels } from '#features/export/gif.ts';
 
 it('restores the exact background colour where a message was, even beside edges of a similar colour', () => {
   const paper = [251, 251, 249];

@@ -1,12 +1,8 @@
 import { expect, it } from 'vitest';
-import {
-  buildPrintedStops,
-  type PrintedStop,
-  splitQuestionsIntoSheets,
-} from '../../../src/features/export/printed-stops.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { getHostNamer } from '../../../src/texts/host-namer.ts';
-import { loadLessonTexts } from '../../../src/texts/protocols/load.ts';
+import { buildPrintedStops, type PrintedStop, splitQuestionsIntoSheets } from '#features/export/printed-stops.ts';
+import { en } from '#texts/en/index.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
+import { loadLessonTexts } from '#texts/protocols/load.ts';
 import { anyOf } from '../../message-patterns.ts';
 import { app, openSceneAt } from '../../page/page.tsx';
 

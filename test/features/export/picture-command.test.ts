@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { en } from '../../../src/texts/en/index.ts';
-import { listLanguages } from '../../../src/texts/languages.ts';
+import { en } from '#texts/en/index.ts';
+import { listLanguages } from '#texts/languages.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 describe('picture', () => {

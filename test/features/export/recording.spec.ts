@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { computeAnimationLayout, renderAnimationFrame } from '../../../src/features/export/recorder.ts';
-import { figureToSvg } from '../../../src/picture/svg/svg.ts';
+import { computeAnimationLayout, renderAnimationFrame } from '#features/export/recorder.ts';
+import { figureToSvg } from '#picture/svg/svg.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { ANY, exactly, patternOf } from '../../message-patterns.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/moments.ts';

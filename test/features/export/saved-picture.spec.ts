@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { FIGURE_EXPORTERS } from '../../../src/features/export/formats/picture.ts';
-import { playlistCards } from '../../../src/features/learn/texts/en/playlist-cards.ts';
+import { FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
+import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { runPaletteCommand } from '../../browser/palette.ts';

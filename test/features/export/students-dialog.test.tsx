@@ -1,12 +1,12 @@
 import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import { figures } from '../../../src/features/export/texts/en/figures.ts';
-import { labels } from '../../../src/features/export/texts/en/labels.ts';
-import { loadScriptStops } from '../../../src/page/script/open.ts';
-import { openUrlHash } from '../../../src/page/sharing/share.ts';
-import { getRunStops } from '../../../src/page/store/scene/scene-stops.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { figures } from '#features/export/texts/en/figures.ts';
+import { labels } from '#features/export/texts/en/labels.ts';
+import { loadScriptStops } from '#page/script/open.ts';
+import { openUrlHash } from '#page/sharing/share.ts';
+import { getRunStops } from '#page/store/scene/scene-stops.ts';
+import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, renderDialog } from '../../page/page.tsx';
 
 const SCRIPT = '# Week 4\nservers: A B C\nA wins\nnote: Ask Kim.\nA appends k=1\nis k=1 committed?\nwho can win?';

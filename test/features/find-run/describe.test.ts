@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { buildNarrationStops, type NarratedFoundRun } from '../../../src/features/find-run/describe/narration.ts';
-import { describeExhaustiveCoverage } from '../../../src/features/find-run/describe/search.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { buildNarrationStops, type NarratedFoundRun } from '#features/find-run/describe/narration.ts';
+import { describeExhaustiveCoverage } from '#features/find-run/describe/search.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { consecutive, patternOf, startingWith } from '../../message-patterns.ts';
 import { en, zhHans } from './texts.ts';
 

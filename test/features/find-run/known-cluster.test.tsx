@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { searchJob } from '../../../src/features/find-run/state/search-job.ts';
-import type { SearchProgressReport, SearchTask } from '../../../src/features/find-run/state/task.ts';
-import { emptyClusterScenario } from '../../../src/scenario/defaults.ts';
-import { startJob } from '../../../src/scheduler/background-job.ts';
+import { searchJob } from '#features/find-run/state/search-job.ts';
+import type { SearchProgressReport, SearchTask } from '#features/find-run/state/task.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { startJob } from '#scheduler/background-job.ts';
 
 it('finds the loss of figure 3.7 quickly after the same broken rule has caused another violation', async () => {
   const scenario = emptyClusterScenario(3);

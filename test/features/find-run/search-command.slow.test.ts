@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findRun } from '../../../src/features/find-run/texts/en/find-run.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
+import { findRun } from '#features/find-run/texts/en/find-run.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { ANY, anyOf, consecutive, inOrder, startingWith } from '../../message-patterns.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { en } from './texts.ts';

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { searchJob } from '../../../src/features/find-run/state/search-job.ts';
-import { emptyClusterScenario } from '../../../src/scenario/defaults.ts';
-import { startJob } from '../../../src/scheduler/background-job.ts';
+import { searchJob } from '#features/find-run/state/search-job.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { startJob } from '#scheduler/background-job.ts';
 
 it('ends when a progress listener stops it', async () => {
   vi.useFakeTimers();

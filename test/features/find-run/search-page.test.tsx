@@ -1,20 +1,20 @@
 import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
 import {
   clearSearch,
   openSearchPage,
   type SearchPageRequest,
   stopSearch,
-} from '../../../src/features/find-run/state/search-store.ts';
-import { labels as searchLabels } from '../../../src/features/find-run/texts/en/labels.ts';
-import { labels as lectureLabels } from '../../../src/features/lecture/texts/en/labels.ts';
-import { persistedUserPlaylist } from '../../../src/page/scene/playlist.ts';
-import { openUrlHash } from '../../../src/page/sharing/share.ts';
-import { hasStops } from '../../../src/page/store/current-run.ts';
-import { currentBranch } from '../../../src/page/store/store.ts';
-import { getKeptToolFields, restoreToolFields } from '../../../src/page/store/view/view-actions.ts';
+} from '#features/find-run/state/search-store.ts';
+import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
+import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
+import { persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { openUrlHash } from '#page/sharing/share.ts';
+import { hasStops } from '#page/store/current-run.ts';
+import { currentBranch } from '#page/store/store.ts';
+import { getKeptToolFields, restoreToolFields } from '#page/store/view/view-actions.ts';
 import { patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,

@@ -1,5 +1,5 @@
-import { labels as searchLabels } from '../../../src/features/find-run/texts/en/labels.ts';
-import { emptyClusterScenario } from '../../../src/scenario/defaults.ts';
+import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from '../../browser/moments.ts';

@@ -1,7 +1,7 @@
 import { render } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { CAUSES } from '../../../src/features/learn/causes/catalog.ts';
-import CodeCheck from '../../../src/features/learn/causes/code-check.tsx';
+import { CAUSES } from '#features/learn/causes/catalog.ts';
+import CodeCheck from '#features/learn/causes/code-check.tsx';
 import '../../page/page.tsx';
 
 it('names the extensions that the demonstration of a mistake in basic Raft runs with', () => {

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
-import { labels as learnLabels } from '../../../src/features/learn/texts/en/labels.ts';
-import { messages as ruleTexts } from '../../../src/features/rules/texts/en/index.ts';
-import { COURSE_CHAPTERS, COURSE_PARTS } from '../../../src/scenario/library/course.ts';
+import { labels as learnLabels } from '#features/learn/texts/en/labels.ts';
+import { messages as ruleTexts } from '#features/rules/texts/en/index.ts';
+import { COURSE_CHAPTERS, COURSE_PARTS } from '#scenario/library/course.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { pressUntil } from '../../browser/idle.ts';
 import { ANY, startingWith } from '../../message-patterns.ts';

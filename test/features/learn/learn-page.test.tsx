@@ -2,11 +2,11 @@ import { LIBRARY, MYTHS } from 'virtual:library';
 import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { labels } from '../../../src/features/learn/texts/en/labels.ts';
-import { persistedAnswers, saveAnswerResult } from '../../../src/page/scene/answers.ts';
-import { buildPlaylistSchedule } from '../../../src/page/scene/playlist-schedule.ts';
-import { NAMED_PLAYLISTS } from '../../../src/scenario/library/playlist.ts';
-import { whenIdle } from '../../../src/scheduler/busy.ts';
+import { labels } from '#features/learn/texts/en/labels.ts';
+import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
+import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
+import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
+import { whenIdle } from '#scheduler/busy.ts';
 import { app, getFirstPaletteResult, renderDialog, renderRoute } from '../../page/page.tsx';
 import { en } from './texts.ts';
 

@@ -1,12 +1,12 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { CLAUSES, type ClauseId } from '../../../src/engine/cluster/clauses.ts';
-import { RECAP_MOMENTS } from '../../../src/features/learn/recap-moments.ts';
-import { getStopAtCursor } from '../../../src/page/store/scene/scene-stops.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { triggerFromJson } from '../../../src/scenario/json/action-json.ts';
-import { StopFinder } from '../../../src/timeline/stop-finder.ts';
+import { CLAUSES, type ClauseId } from '#engine/cluster/clauses.ts';
+import { RECAP_MOMENTS } from '#features/learn/recap-moments.ts';
+import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
+import { appStore } from '#page/store/store.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
 import { app, renderRoute } from '../../page/page.tsx';
 import { simulateScene } from '../../scenes/support.ts';
 import { en } from './texts.ts';

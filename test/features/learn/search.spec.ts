@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { en } from '../../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { expect, test } from '../../browser/fixture.ts';
 
 test.use({ serviceWorkers: 'block' });

@@ -1,9 +1,9 @@
 import { LIBRARY } from 'virtual:library';
 import { expect, it } from 'vitest';
-import { listArticleEntries } from '../../../src/features/article/search-entries.ts';
-import { learnTool } from '../../../src/features/learn/tool.tsx';
-import { loadLibrarySearch } from '../../../src/page/search/library-search.ts';
-import { getMessages } from '../../../src/texts/index.ts';
+import { listArticleEntries } from '#features/article/search-entries.ts';
+import { learnTool } from '#features/learn/tool.tsx';
+import { loadLibrarySearch } from '#page/search/library-search.ts';
+import { getMessages } from '#texts/index.ts';
 
 const tools = [learnTool, { loadSearchEntries: () => Promise.resolve(listArticleEntries('/')) }];
 const english = await loadLibrarySearch('en', tools);

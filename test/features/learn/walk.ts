@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { en } from '../../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 
 type Screen = 'course' | 'article' | 'stop' | 'question' | 'task' | 'rule' | 'recap';
 

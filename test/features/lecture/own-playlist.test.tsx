@@ -1,20 +1,15 @@
 import { act, render, screen } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
-import { at } from '../../../src/base/assert.ts';
-import {
-  changeScene,
-  editPlaylistScene,
-  saveScriptToPlaylist,
-  saveToPlaylist,
-} from '../../../src/features/lecture/editing.ts';
-import { labels } from '../../../src/features/lecture/texts/en/labels.ts';
-import { findUnsavedEdit } from '../../../src/features/lecture/unsaved-edits.ts';
-import { ToolSlot } from '../../../src/page/loading/tool-slot.tsx';
-import { persistedUserPlaylist } from '../../../src/page/scene/playlist.ts';
-import { editScript, openText } from '../../../src/page/script/editing.ts';
-import { scriptRuntime } from '../../../src/page/script/open.ts';
-import { buildPlaylistHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { at } from '#base/assert.ts';
+import { changeScene, editPlaylistScene, saveScriptToPlaylist, saveToPlaylist } from '#features/lecture/editing.ts';
+import { labels } from '#features/lecture/texts/en/labels.ts';
+import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
+import { ToolSlot } from '#page/loading/tool-slot.tsx';
+import { persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { editScript, openText } from '#page/script/editing.ts';
+import { scriptRuntime } from '#page/script/open.ts';
+import { buildPlaylistHash, openUrlHash } from '#page/sharing/share.ts';
+import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, timeline } from '../../page/page.tsx';
 
 const SAVED = 'S1 wins\nS1 commits k=1';

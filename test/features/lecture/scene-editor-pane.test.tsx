@@ -1,32 +1,32 @@
 import { act, render, renderHook, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { addStopAtCursor, startOwnRun } from '../../../src/features/lecture/editing.ts';
-import { closeSceneEditor, updateSceneEditor } from '../../../src/features/lecture/editor-state.ts';
-import SceneEditorPane from '../../../src/features/lecture/scene-editor-pane.tsx';
-import { messages as lectureTexts } from '../../../src/features/lecture/texts/en/index.ts';
-import { getCrashCommand } from '../../../src/page/commands/bar-commands.ts';
+import { addStopAtCursor, startOwnRun } from '#features/lecture/editing.ts';
+import { closeSceneEditor, updateSceneEditor } from '#features/lecture/editor-state.ts';
+import SceneEditorPane from '#features/lecture/scene-editor-pane.tsx';
+import { messages as lectureTexts } from '#features/lecture/texts/en/index.ts';
+import { getCrashCommand } from '#page/commands/bar-commands.ts';
 import {
   getAdjacentScene,
   getPlaylistPosition,
   openPlaylist,
   openSceneByRef,
   persistedUserPlaylist,
-} from '../../../src/page/scene/playlist.ts';
-import { buildPlaylistSchedule } from '../../../src/page/scene/playlist-schedule.ts';
-import { computeCorrectAnswer, getDisplayedQuestion } from '../../../src/page/scene/quiz.ts';
-import { startScriptFromLogs } from '../../../src/page/script/open.ts';
-import { buildLinkHash, buildScenarioFile, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { createCommandContext } from '../../../src/page/store/command.ts';
-import { getWorldAtCursor } from '../../../src/page/store/hooks.ts';
-import { closeScriptEditor } from '../../../src/page/store/script/script.ts';
-import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
-import { leavePlaylist } from '../../../src/page/store/view/page-actions.ts';
-import { usePins } from '../../../src/page/timeline/pin-list.ts';
-import { NAMED_PLAYLISTS, type SceneRef } from '../../../src/scenario/library/playlist.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+} from '#page/scene/playlist.ts';
+import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
+import { computeCorrectAnswer, getDisplayedQuestion } from '#page/scene/quiz.ts';
+import { startScriptFromLogs } from '#page/script/open.ts';
+import { buildLinkHash, buildScenarioFile, openUrlHash } from '#page/sharing/share.ts';
+import { createCommandContext } from '#page/store/command.ts';
+import { getWorldAtCursor } from '#page/store/hooks.ts';
+import { closeScriptEditor } from '#page/store/script/script.ts';
+import { restoreSession, serializeSession } from '#page/store/session.ts';
+import { leavePlaylist } from '#page/store/view/page-actions.ts';
+import { usePins } from '#page/timeline/pin-list.ts';
+import { NAMED_PLAYLISTS, type SceneRef } from '#scenario/library/playlist.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { ANY, patternOf, startingWith } from '../../message-patterns.ts';
 import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs } from '../../page/page.tsx';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { author } from '../../../src/features/lecture/texts/zh-Hans/author.ts';
+import { author } from '#features/lecture/texts/zh-Hans/author.ts';
 
 it('joins nested Chinese phrases without a space between Chinese characters', () => {
   expect(author.revealAt(author.after(3))).not.toMatch(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { PRACTISE_TASKS } from '../../../src/features/practise/model/tasks.ts';
-import { buildScenarioHash } from '../../../src/package/cli/page.ts';
+import { PRACTISE_TASKS } from '#features/practise/model/tasks.ts';
+import { buildScenarioHash } from '#package/cli/page.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 it.each(PRACTISE_TASKS.filter(({ number }) => number % 9 === 0))(

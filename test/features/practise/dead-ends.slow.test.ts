@@ -1,17 +1,9 @@
 import { assert, expect, it } from 'vitest';
-import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
-import {
-  createTaskScenarioWithMoves,
-  findDeadEndStep,
-  judgeTaskAttempt,
-} from '../../../src/features/practise/model/judge.ts';
-import {
-  findTaskByNameOrNumber,
-  PRACTISE_TASKS,
-  type PractiseTask,
-} from '../../../src/features/practise/model/tasks.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
+import { createTaskScenarioWithMoves, findDeadEndStep, judgeTaskAttempt } from '#features/practise/model/judge.ts';
+import { findTaskByNameOrNumber, PRACTISE_TASKS, type PractiseTask } from '#features/practise/model/tasks.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { sampleSize } from '../../level.ts';
 
 function play(task: PractiseTask, moves: string) {

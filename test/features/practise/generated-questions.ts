@@ -1,9 +1,5 @@
-import { generateRandomQuestion } from '../../../src/features/practise/model/random/generate.ts';
-import type {
-  DifficultyLevel,
-  RandomQuestion,
-  RandomQuestionKind,
-} from '../../../src/features/practise/model/random/question.ts';
+import { generateRandomQuestion } from '#features/practise/model/random/generate.ts';
+import type { DifficultyLevel, RandomQuestion, RandomQuestionKind } from '#features/practise/model/random/question.ts';
 import { sampleSize } from '../../level.ts';
 
 const SEEDS = Array.from({ length: sampleSize(2, 40) }, (_, place) => place + 1);

@@ -1,16 +1,12 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import {
-  createFailingLabScenario,
-  createLabScenario,
-  LAB_BROKEN_RULES,
-} from '../../../src/features/practise/model/lab.ts';
-import LabCard, { labRulesFoundByUser, openNextLabExercise } from '../../../src/features/practise/view/lab-card.tsx';
-import { NotRaftWarning } from '../../../src/page/shell/not-raft.tsx';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { getVisibleBrokenRules, type Scenario } from '../../../src/scenario/types.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { createFailingLabScenario, createLabScenario, LAB_BROKEN_RULES } from '#features/practise/model/lab.ts';
+import LabCard, { labRulesFoundByUser, openNextLabExercise } from '#features/practise/view/lab-card.tsx';
+import { NotRaftWarning } from '#page/shell/not-raft.tsx';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getVisibleBrokenRules, type Scenario } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { app, openDefaultRun, playUntilPaused, timeline } from '../../page/page.tsx';
 import { en } from './texts.ts';
 

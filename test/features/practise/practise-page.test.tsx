@@ -1,7 +1,7 @@
 import { LIBRARY } from 'virtual:library';
 import { screen } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { persistedAnswers, saveAnswerResult } from '../../../src/page/scene/answers.ts';
+import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
 import { renderRoute } from '../../page/page.tsx';
 import { en } from './texts.ts';
 

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { checkStateReachability } from '../../../src/analysis/reachability/reachability.ts';
-import type { LogEntryTerms } from '../../../src/analysis/reachability/tree.ts';
-import { runToCompletion } from '../../../src/base/work.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { buildRandomQuestionTexts } from '../../../src/features/practise/describe.ts';
-import { commonLogPrefixLength, listPossibleWinners } from '../../../src/features/practise/model/random/election.ts';
+import { checkStateReachability } from '#analysis/reachability/reachability.ts';
+import type { LogEntryTerms } from '#analysis/reachability/tree.ts';
+import { runToCompletion } from '#base/work.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { buildRandomQuestionTexts } from '#features/practise/describe.ts';
+import { commonLogPrefixLength, listPossibleWinners } from '#features/practise/model/random/election.ts';
 import {
   buildRandomQuestionScenario,
   DIFFICULTY_LEVELS,
   RANDOM_QUESTION_KINDS,
   type RandomQuestion,
-} from '../../../src/features/practise/model/random/question.ts';
-import { encodeRunLink, isLinkTooLong } from '../../../src/scenario/links/link.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+} from '#features/practise/model/random/question.ts';
+import { encodeRunLink, isLinkTooLong } from '#scenario/links/link.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { computeAnswer } from '../../scenes/answer-keys.ts';
 import { questionsOf } from './generated-questions.ts';
 import { en, zhHans } from './texts.ts';

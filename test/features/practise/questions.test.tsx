@@ -1,11 +1,11 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import BreakpointsPane from '../../../src/features/debugger/breakpoints/breakpoints-pane.tsx';
-import WatchesPane from '../../../src/features/debugger/breakpoints/watches-pane.tsx';
-import { setClaims } from '../../../src/page/store/breakpoints/debug-queries.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
+import WatchesPane from '#features/debugger/breakpoints/watches-pane.tsx';
+import { setClaims } from '#page/store/breakpoints/debug-queries.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { ANY, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
 import { app, factTypesAt, openDefaultRun, replaceFieldText, seekStep, timeline } from '../../page/page.tsx';
 

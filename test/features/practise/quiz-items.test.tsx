@@ -1,18 +1,18 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { QuizItem } from '../../../src/analysis/questions/quiz-item.ts';
-import { QuestionSheet } from '../../../src/features/practise/view/question-sheet.tsx';
-import { SceneQuestionList } from '../../../src/features/practise/view/questions.tsx';
-import { getActiveQuestion } from '../../../src/page/scene/quiz.ts';
-import { buildQuizItems } from '../../../src/page/sharing/quiz-items.ts';
-import { downloadFile } from '../../../src/page/sharing/save-file.ts';
-import { openUrlHash } from '../../../src/page/sharing/share.ts';
-import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { getHostNamer } from '../../../src/texts/host-namer.ts';
-import { getMessages } from '../../../src/texts/index.ts';
+import type { QuizItem } from '#analysis/questions/quiz-item.ts';
+import { QuestionSheet } from '#features/practise/view/question-sheet.tsx';
+import { SceneQuestionList } from '#features/practise/view/questions.tsx';
+import { getActiveQuestion } from '#page/scene/quiz.ts';
+import { buildQuizItems } from '#page/sharing/quiz-items.ts';
+import { downloadFile } from '#page/sharing/save-file.ts';
+import { openUrlHash } from '#page/sharing/share.ts';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { parseScenario } from '#scenario/parse.ts';
+import { en } from '#texts/en/index.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
+import { getMessages } from '#texts/index.ts';
 import { app, applyActions, goToNextStop, openSceneAt, timeline } from '../../page/page.tsx';
 
 function items() {

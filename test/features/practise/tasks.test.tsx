@@ -1,28 +1,28 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { isClient } from '../../../src/engine/simulation/types.ts';
-import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '../../../src/features/practise/model/judge.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '#features/practise/model/judge.ts';
 import {
   createTaskStartScenario,
   findTaskByNameOrNumber,
   PRACTISE_TASKS,
   type PractiseTask,
   TASK_DIFFICULTIES,
-} from '../../../src/features/practise/model/tasks.ts';
-import { bestMoveCountByTask } from '../../../src/features/practise/state/solved-tasks.ts';
-import { getCurrentTaskAttempt, openTask, openTaskLink } from '../../../src/features/practise/state/task-attempt.ts';
-import { createTaskLocalizer, getPractiseTexts } from '../../../src/features/practise/texts/index.ts';
-import { practiseTool } from '../../../src/features/practise/tool.tsx';
-import { performActions } from '../../../src/page/commands/action-command.ts';
-import { Headline } from '../../../src/page/headline/headline.tsx';
-import { ActionBar } from '../../../src/page/menus/action-bar.tsx';
-import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { countStoredEntries } from '../../../src/picture/logs/log-counts.ts';
-import type { LinkParamWarning } from '../../../src/scenario/links/handwritten-link.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { listLanguages } from '../../../src/texts/languages.ts';
+} from '#features/practise/model/tasks.ts';
+import { bestMoveCountByTask } from '#features/practise/state/solved-tasks.ts';
+import { getCurrentTaskAttempt, openTask, openTaskLink } from '#features/practise/state/task-attempt.ts';
+import { createTaskLocalizer, getPractiseTexts } from '#features/practise/texts/index.ts';
+import { practiseTool } from '#features/practise/tool.tsx';
+import { performActions } from '#page/commands/action-command.ts';
+import { Headline } from '#page/headline/headline.tsx';
+import { ActionBar } from '#page/menus/action-bar.tsx';
+import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { countStoredEntries } from '#picture/logs/log-counts.ts';
+import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { listLanguages } from '#texts/languages.ts';
 import { app, applyActions, playUntilPaused, seekStep, seekToMs, timeline, world } from '../../page/page.tsx';
 import { en } from './texts.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { getPractiseTexts, type PractiseTexts } from '../../../src/features/practise/texts/index.ts';
-import { getMessages, listLanguages, loadMessages } from '../../../src/texts/index.ts';
+import { getPractiseTexts, type PractiseTexts } from '#features/practise/texts/index.ts';
+import { getMessages, listLanguages, loadMessages } from '#texts/index.ts';
 
 const listTitles = ({ lab, randomQuestions: { legalLog, followerLog, safeIndex, winners } }: PractiseTexts): string[] =>
   [lab, legalLog, followerLog, safeIndex, winners].map(({ title }) => title);

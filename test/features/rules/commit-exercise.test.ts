@@ -1,12 +1,12 @@
 import { assert, expect, test } from 'vitest';
-import { runToCompletion } from '../../../src/base/work.ts';
-import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
-import { explainCounterexample } from '../../../src/features/find-run/describe/scripted-counterexample.ts';
-import { playCounterexample } from '../../../src/features/find-run/model/played-counterexample.ts';
-import { tryStoredScripts } from '../../../src/features/find-run/model/stored-scripts.ts';
-import { writeVerdictScript } from '../../../src/features/find-run/model/verdict-script.ts';
-import { NAIVE_RULES } from '../../../src/features/rules/model/exercises.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { runToCompletion } from '#base/work.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { explainCounterexample } from '#features/find-run/describe/scripted-counterexample.ts';
+import { playCounterexample } from '#features/find-run/model/played-counterexample.ts';
+import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
+import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
+import { NAIVE_RULES } from '#features/rules/model/exercises.ts';
+import { en } from '#texts/en/index.ts';
 
 test('the commit exercise fails without starting logs or switches, and counts the copies that are shown', () => {
   const verdict = runToCompletion(tryStoredScripts({ commit: NAIVE_RULES.commit }));

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { EXERCISES, NAIVE_RULES } from '../../../src/features/rules/model/exercises.ts';
-import { messages } from '../../../src/features/rules/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { EXERCISES, NAIVE_RULES } from '#features/rules/model/exercises.ts';
+import { messages } from '#features/rules/texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { getPageScenario } from '../../browser/raftlight.ts';

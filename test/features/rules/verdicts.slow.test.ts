@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { sampleCases } from '../../level.ts';
 import { inOrder } from '../../message-patterns.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';

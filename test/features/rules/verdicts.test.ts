@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { tellCounterexample } from '../../../src/features/find-run/model/counterexample-stories.ts';
-import { countFoundSteps } from '../../../src/features/find-run/model/played-counterexample.ts';
-import { judgeRules } from '../../../src/features/find-run/model/rule-verdict.ts';
-import { EXERCISES, listDecidingInputs, NAIVE_RULES } from '../../../src/features/rules/model/exercises.ts';
-import { findCustomDeviation } from '../../../src/story/custom-rules.ts';
+import { tellCounterexample } from '#features/find-run/model/counterexample-stories.ts';
+import { countFoundSteps } from '#features/find-run/model/played-counterexample.ts';
+import { judgeRules } from '#features/find-run/model/rule-verdict.ts';
+import { EXERCISES, listDecidingInputs, NAIVE_RULES } from '#features/rules/model/exercises.ts';
+import { findCustomDeviation } from '#story/custom-rules.ts';
 import { atLevel } from '../../level.ts';
 import { findCounterexample, replayCounterexample } from '../find-run/model/find-counterexample.ts';
 

@@ -1,17 +1,17 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { at } from '../../../src/base/assert.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import Inspector from '../../../src/features/debugger/inspector/inspector.tsx';
-import { listCommands } from '../../../src/page/commands/commands.ts';
-import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
-import { closeWhyNotPanel } from '../../../src/page/layout/panes.ts';
-import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
-import { createCommandContext } from '../../../src/page/store/command.ts';
-import type { MenuTarget } from '../../../src/page/store/view/view-types.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { at } from '#base/assert.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import Inspector from '#features/debugger/inspector/inspector.tsx';
+import { listCommands } from '#page/commands/commands.ts';
+import { installKeyboardShortcuts } from '#page/commands/keyboard-shortcuts.ts';
+import { closeWhyNotPanel } from '#page/layout/panes.ts';
+import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { createCommandContext } from '#page/store/command.ts';
+import type { MenuTarget } from '#page/store/view/view-types.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { ANY, consecutive, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,

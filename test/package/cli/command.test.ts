@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { consecutive, patternOf } from '../../message-patterns.ts';
 import { runCliInMemory } from './memory-io.ts';
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { TOOL_CLI_COMMANDS } from '../../../src/features/commands.ts';
-import { launchPage } from '../../../src/package/cli/launch-page.ts';
-import { buildScenarioHash } from '../../../src/package/cli/page.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { TOOL_CLI_COMMANDS } from '#features/commands.ts';
+import { launchPage } from '#package/cli/launch-page.ts';
+import { buildScenarioHash } from '#package/cli/page.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { patternOf } from '../../message-patterns.ts';
 import { runCliInMemory } from './memory-io.ts';
 

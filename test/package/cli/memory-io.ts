@@ -1,7 +1,7 @@
-import { TOOL_CLI_COMMANDS, TOOL_TASK_LOADERS } from '../../../src/features/commands.ts';
-import { runCommandLine } from '../../../src/package/cli/command.ts';
-import type { CliIo } from '../../../src/package/cli/io.ts';
-import { createTerminal } from '../../../src/package/cli/terminal.ts';
+import { TOOL_CLI_COMMANDS, TOOL_TASK_LOADERS } from '#features/commands.ts';
+import { runCommandLine } from '#package/cli/command.ts';
+import type { CliIo } from '#package/cli/io.ts';
+import { createTerminal } from '#package/cli/terminal.ts';
 
 /** An in-memory terminal and file system. */
 class MemoryIo implements CliIo {

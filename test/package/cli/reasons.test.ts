@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { en } from '../../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { patternOf } from '../../message-patterns.ts';
 import { runCliInMemory } from './memory-io.ts';
 

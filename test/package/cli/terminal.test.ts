@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createTerminal } from '../../../src/package/cli/terminal.ts';
+import { createTerminal } from '#package/cli/terminal.ts';
 import { runCliInMemory } from './memory-io.ts';
 
 function fakeTerminal(isTTY: boolean) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { buildScenarioHash } from '../../../src/package/cli/page.ts';
-import { appendLinkScreen, encodeListLink, encodeRunLink } from '../../../src/scenario/links/link.ts';
-import { createScenarioPatch, type LinkScreen } from '../../../src/scenario/links/link-screen.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { buildScenarioHash } from '#package/cli/page.ts';
+import { appendLinkScreen, encodeListLink, encodeRunLink } from '#scenario/links/link.ts';
+import { createScenarioPatch, type LinkScreen } from '#scenario/links/link-screen.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { consecutive } from '../../message-patterns.ts';
 import { runCliInMemory as cli } from './memory-io.ts';
 

@@ -1,13 +1,13 @@
 import { act, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { messagesInFlight, toMessageRef } from '../../../src/engine/simulation/world.ts';
-import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import Roles from '../../../src/page/diagrams/roles.tsx';
-import { appStore } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
+import { ClusterView } from '#page/cluster/cluster-view.tsx';
+import Roles from '#page/diagrams/roles.tsx';
+import { appStore } from '#page/store/store.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { ANY, anyOf, startingWith } from '../../message-patterns.ts';
 import {
   app,

@@ -1,8 +1,8 @@
 import { render, screen, waitFor } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
-import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { ClusterView } from '#page/cluster/cluster-view.tsx';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { drawFrame, openDefaultRun, seekToMs, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

@@ -1,9 +1,9 @@
 import { render } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { LogsView } from '../../../src/page/logs/logs-view.tsx';
-import { isAwaitingAnswer } from '../../../src/page/scene/quiz.ts';
-import { appStore } from '../../../src/page/store/store.ts';
+import { ClusterView } from '#page/cluster/cluster-view.tsx';
+import { LogsView } from '#page/logs/logs-view.tsx';
+import { isAwaitingAnswer } from '#page/scene/quiz.ts';
+import { appStore } from '#page/store/store.ts';
 import {
   app,
   applyActions,

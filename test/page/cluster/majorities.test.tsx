@@ -1,8 +1,8 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { narrator } from '../../../src/page/scene/narration.ts';
-import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { en } from '../../../src/texts/en/index.ts';
+import { narrator } from '#page/scene/narration.ts';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { en } from '#texts/en/index.ts';
 import { goToNextStop, openDefaultRun, openSceneAt } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

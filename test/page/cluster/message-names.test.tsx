@@ -1,11 +1,11 @@
 import { act, render } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import type { ClusterEnvelope } from '../../../src/engine/cluster/types.ts';
-import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { appStore } from '../../../src/page/store/store.ts';
-import { getMessageName } from '../../../src/picture/messages/message-appearance.ts';
-import { type Headline, listHeadlines } from '../../../src/story/headlines.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import { ClusterView } from '#page/cluster/cluster-view.tsx';
+import { appStore } from '#page/store/store.ts';
+import { getMessageName } from '#picture/messages/message-appearance.ts';
+import { type Headline, listHeadlines } from '#story/headlines.ts';
+import { en } from '#texts/en/index.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { app, openDefaultRun, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

@@ -1,8 +1,8 @@
 import { act, render } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { appStore } from '../../../src/page/store/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { ClusterView } from '#page/cluster/cluster-view.tsx';
+import { appStore } from '#page/store/store.ts';
+import { en } from '#texts/en/index.ts';
 import { openDefaultRun, seekToMs } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

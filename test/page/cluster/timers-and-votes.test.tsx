@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { getElectionTimerRemainingUs } from '../../../src/picture/cluster/hosts.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { getElectionTimerRemainingUs } from '#picture/cluster/hosts.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 /** Returns the world after the last step at or before a time. */
 function worldAt(atUs: number, actions: Parameters<Timeline['branch']>[1] = []) {

@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { encodeWorld } from '../../../src/engine/cluster/encode.ts';
-import type { FactType } from '../../../src/engine/cluster/types.ts';
-import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { describeMenuTarget, listCommands } from '../../../src/page/commands/commands.ts';
-import { copyStateToClipboard } from '../../../src/page/commands/page-commands.ts';
-import type { UiCommand } from '../../../src/page/store/command.ts';
-import { createCommandContext, isEnabled } from '../../../src/page/store/command.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { closeDialog } from '../../../src/page/store/view/open-dialog.ts';
-import type { MenuTarget } from '../../../src/page/store/view/view-types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { encodeWorld } from '#engine/cluster/encode.ts';
+import type { FactType } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { describeMenuTarget, listCommands } from '#page/commands/commands.ts';
+import { copyStateToClipboard } from '#page/commands/page-commands.ts';
+import type { UiCommand } from '#page/store/command.ts';
+import { createCommandContext, isEnabled } from '#page/store/command.ts';
+import { appStore } from '#page/store/store.ts';
+import { closeDialog } from '#page/store/view/open-dialog.ts';
+import type { MenuTarget } from '#page/store/view/view-types.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, exactly } from '../../message-patterns.ts';
 import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToMs, world } from '../page.tsx';
 

@@ -1,16 +1,16 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished } from 'vitest';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
-import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
-import { listServerAddresses } from '../../../src/page/commands/topology.ts';
-import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
-import { serializeActions } from '../../../src/page/store/branches/scenario-actions.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { listHeadlines } from '../../../src/story/headlines.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { installKeyboardShortcuts } from '#page/commands/keyboard-shortcuts.ts';
+import { listServerAddresses } from '#page/commands/topology.ts';
+import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { serializeActions } from '#page/store/branches/scenario-actions.ts';
+import { appStore } from '#page/store/store.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { listHeadlines } from '#story/headlines.ts';
+import { en } from '#texts/en/index.ts';
 import { startingWith } from '../../message-patterns.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import {

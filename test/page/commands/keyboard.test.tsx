@@ -1,17 +1,17 @@
 import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import BreakpointsPane from '../../../src/features/debugger/breakpoints/breakpoints-pane.tsx';
-import { TOOLS } from '../../../src/features/list.ts';
-import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
-import { listPageCommands } from '../../../src/page/commands/page-commands.ts';
-import { buildMenuEntries } from '../../../src/page/menus/menu-entries.ts';
-import { createCommand, createCommandContext } from '../../../src/page/store/command.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { registerTools } from '../../../src/page/store/tool.ts';
-import { closeDialog } from '../../../src/page/store/view/open-dialog.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
+import { TOOLS } from '#features/list.ts';
+import { ClusterView } from '#page/cluster/cluster-view.tsx';
+import { installKeyboardShortcuts } from '#page/commands/keyboard-shortcuts.ts';
+import { listPageCommands } from '#page/commands/page-commands.ts';
+import { buildMenuEntries } from '#page/menus/menu-entries.ts';
+import { createCommand, createCommandContext } from '#page/store/command.ts';
+import { appStore } from '#page/store/store.ts';
+import { registerTools } from '#page/store/tool.ts';
+import { closeDialog } from '#page/store/view/open-dialog.ts';
+import { en } from '#texts/en/index.ts';
 import {
   app,
   currentLeaderId,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { getScenarioSettings, withSettings } from '../../../src/page/commands/settings-form.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
+import { getScenarioSettings, withSettings } from '#page/commands/settings-form.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 const PLAIN: Scenario = { raftlight: 1, servers: 3 };

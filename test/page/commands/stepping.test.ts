@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
-import { stepOut, stepOver } from '../../../src/page/commands/stepping.ts';
-import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { stepOut, stepOver } from '#page/commands/stepping.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const SCENARIO: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { listWhyNotQuestions } from '../../../src/page/commands/why-not.ts';
-import { openText } from '../../../src/page/script/editing.ts';
-import { createCommandContext } from '../../../src/page/store/command.ts';
-import { getWorldAtCursor } from '../../../src/page/store/hooks.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { listWhyNotQuestions } from '#page/commands/why-not.ts';
+import { openText } from '#page/script/editing.ts';
+import { createCommandContext } from '#page/store/command.ts';
+import { getWorldAtCursor } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { en } from '#texts/en/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const { questions } = en.whyNot;

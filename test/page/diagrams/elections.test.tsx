@@ -1,9 +1,9 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import PicturePanel from '../../../src/page/diagrams/picture-panel.tsx';
-import { showSceneDiagram } from '../../../src/page/layout/panes.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import PicturePanel from '#page/diagrams/picture-panel.tsx';
+import { showSceneDiagram } from '#page/layout/panes.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
 import { goToNextStop, openSceneAt } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

@@ -1,9 +1,9 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
-import SpaceTimeView from '../../../src/page/diagrams/space-time-view.tsx';
-import { appStore } from '../../../src/page/store/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import SpaceTimeView from '#page/diagrams/space-time-view.tsx';
+import { appStore } from '#page/store/store.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, anyOf, startingWith } from '../../message-patterns.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

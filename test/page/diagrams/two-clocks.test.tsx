@@ -1,9 +1,9 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import PicturePanel from '../../../src/page/diagrams/picture-panel.tsx';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import PicturePanel from '#page/diagrams/picture-panel.tsx';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { patternOf } from '../../message-patterns.ts';
 import { app, openSceneAt, seekToMs } from '../page.tsx';
 

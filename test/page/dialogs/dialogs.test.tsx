@@ -1,11 +1,11 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { COMMAND_FORMS } from '../../../src/engine/cluster/parse-command.ts';
-import { createPaletteSearch } from '../../../src/page/dialogs/palette-dialog.tsx';
-import { createCommand } from '../../../src/page/store/command.ts';
-import { openDialog } from '../../../src/page/store/view/open-dialog.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { COMMAND_FORMS } from '#engine/cluster/parse-command.ts';
+import { createPaletteSearch } from '#page/dialogs/palette-dialog.tsx';
+import { createCommand } from '#page/store/command.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,

@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { en } from '../../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { openDefaultRun, renderDialog } from '../page.tsx';
 
 it('names the differences from real etcd when its preset is chosen', async () => {

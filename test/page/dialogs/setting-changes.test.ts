@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { describeSettingChanges } from '../../../src/page/dialogs/setting-changes.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { describeSettingChanges } from '#page/dialogs/setting-changes.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 
 it('gives each changed setting with its unit', () => {
   const before: Scenario = { raftlight: 1, servers: 3 };

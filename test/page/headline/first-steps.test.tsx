@@ -1,14 +1,14 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { Headline } from '../../../src/page/headline/headline.tsx';
-import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { persistedPanes } from '../../../src/page/store/view/pane-choice.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { Headline } from '#page/headline/headline.tsx';
+import { openFirstVisitRun } from '#page/scene/first-run.ts';
+import { appStore } from '#page/store/store.ts';
+import { persistedPanes } from '#page/store/view/pane-choice.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { consecutive, exactly, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
 import { app, currentLeaderId, factTypesAtCursor, getRaftState, timeline, world } from '../page.tsx';
 

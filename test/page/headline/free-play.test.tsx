@@ -1,14 +1,14 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { Headline } from '../../../src/page/headline/headline.tsx';
-import { LogsView } from '../../../src/page/logs/logs-view.tsx';
-import { getFixedSpeed } from '../../../src/page/store/playback/playback-speed.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { Headline } from '#page/headline/headline.tsx';
+import { LogsView } from '#page/logs/logs-view.tsx';
+import { getFixedSpeed } from '#page/store/playback/playback-speed.ts';
+import { appStore } from '#page/store/store.ts';
+import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,

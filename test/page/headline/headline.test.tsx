@@ -1,12 +1,12 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { InvariantStatus } from '../../../src/page/headline/safety-rules.tsx';
-import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { AppShell } from '../../../src/page/shell/shell.tsx';
-import { appStore } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { InvariantStatus } from '#page/headline/safety-rules.tsx';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { AppShell } from '#page/shell/shell.tsx';
+import { appStore } from '#page/store/store.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, consecutive, exactly, patternOf, startingWith } from '../../message-patterns.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
 

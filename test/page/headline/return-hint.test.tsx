@@ -1,13 +1,13 @@
 import { act, render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { performActions } from '../../../src/page/commands/action-command.ts';
-import { navigateByArrowKey } from '../../../src/page/commands/arrow-keys.ts';
-import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
-import { openText } from '../../../src/page/script/editing.ts';
-import { scriptRuntime } from '../../../src/page/script/open.ts';
-import { getCurrentRun } from '../../../src/page/store/current-run.ts';
-import { enterViewMode } from '../../../src/page/store/view/page-actions.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { navigateByArrowKey } from '#page/commands/arrow-keys.ts';
+import { WhatIfActions } from '#page/headline/headline-actions.tsx';
+import { openText } from '#page/script/editing.ts';
+import { scriptRuntime } from '#page/script/open.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import { enterViewMode } from '#page/store/view/page-actions.ts';
+import { en } from '#texts/en/index.ts';
 import { app, mountLazyComponents } from '../page.tsx';
 
 it('says that → returns at the last row of a presented what-if, and only there', async () => {

@@ -1,11 +1,11 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { Headline } from '../../../src/page/headline/headline.tsx';
-import { Sentence } from '../../../src/page/headline/sentence.tsx';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { Headline } from '#page/headline/headline.tsx';
+import { Sentence } from '#page/headline/sentence.tsx';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { app, applyActions, openDefaultRun, seekToMs, world } from '../page.tsx';
 
 const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' }] as const;

@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { useDisplayedStep } from '../../../src/page/hooks/displayed-step.ts';
-import { appStore } from '../../../src/page/store/store.ts';
+import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { appStore } from '#page/store/store.ts';
 import { app, applyActions, openDefaultRun, seekStep, timeline } from '../page.tsx';
 
 const KINDS = ['picture', 'text', 'speech'] as const;

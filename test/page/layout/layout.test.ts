@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { computeLayout, type Layout, type PaneSlot, type SceneFacts } from '../../../src/page/layout/layout.ts';
-import type { PaneId } from '../../../src/page/store/view/pane-choice.ts';
-import { createViewState, type ViewState } from '../../../src/page/store/view/view.ts';
-import type { ScreenSize } from '../../../src/page/store/view/view-types.ts';
+import { computeLayout, type Layout, type PaneSlot, type SceneFacts } from '#page/layout/layout.ts';
+import type { PaneId } from '#page/store/view/pane-choice.ts';
+import { createViewState, type ViewState } from '#page/store/view/view.ts';
+import type { ScreenSize } from '#page/store/view/view-types.ts';
 
 const SCENE: SceneFacts = {
   needs: null,

@@ -1,12 +1,12 @@
 import { render } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { getLayout } from '../../../src/page/layout/use-layout.ts';
-import { loadScriptStops } from '../../../src/page/script/open.ts';
-import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { getRunStops } from '../../../src/page/store/scene/scene-stops.ts';
-import { getDraft } from '../../../src/page/store/script/script-drafts.ts';
-import { resizeViewport } from '../../../src/page/store/view/page-actions.ts';
-import type { ScreenSize } from '../../../src/page/store/view/view-types.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
+import { loadScriptStops } from '#page/script/open.ts';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { getRunStops } from '#page/store/scene/scene-stops.ts';
+import { getDraft } from '#page/store/script/script-drafts.ts';
+import { resizeViewport } from '#page/store/view/page-actions.ts';
+import type { ScreenSize } from '#page/store/view/view-types.ts';
 import { app, goToNextStop, mountLazyComponents } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

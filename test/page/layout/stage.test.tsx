@@ -1,12 +1,12 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { arrangeStage } from '../../../src/page/layout/stage.ts';
-import { getLayout } from '../../../src/page/layout/use-layout.ts';
-import { loadScriptStops } from '../../../src/page/script/open.ts';
-import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { getDraft } from '../../../src/page/store/script/script-drafts.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { arrangeStage } from '#page/layout/stage.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
+import { loadScriptStops } from '#page/script/open.ts';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { getDraft } from '#page/store/script/script-drafts.ts';
+import { en } from '#texts/en/index.ts';
 import { app, applyActions, goToNextStop, mountLazyComponents, openSceneAt, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

@@ -1,11 +1,11 @@
 import { render, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import Legend from '../../../src/page/legend/legend.tsx';
-import { LogsView } from '../../../src/page/logs/logs-view.tsx';
-import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
-import { en } from '../../../src/texts/en/index.ts';
+import { ClusterView } from '#page/cluster/cluster-view.tsx';
+import Legend from '#page/legend/legend.tsx';
+import { LogsView } from '#page/logs/logs-view.tsx';
+import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { en } from '#texts/en/index.ts';
 import { applyActions, openDefaultRun, seekToMs } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

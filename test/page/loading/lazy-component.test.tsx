@@ -1,9 +1,9 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ErrorBoundary } from '../../../src/page/loading/error-boundary.tsx';
-import { lazyComponent } from '../../../src/page/loading/lazy-component.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { ErrorBoundary } from '#page/loading/error-boundary.tsx';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { en } from '#texts/en/index.ts';
 import { startingWith } from '../../message-patterns.ts';
 
 /** The test's lazy components load only while this is true. */

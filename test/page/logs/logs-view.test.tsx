@@ -1,11 +1,11 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { runToFirstLogDivergence } from '../../../src/page/commands/stepping.ts';
-import { LogsView } from '../../../src/page/logs/logs-view.tsx';
-import { appStore } from '../../../src/page/store/store.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { runToFirstLogDivergence } from '#page/commands/stepping.ts';
+import { LogsView } from '#page/logs/logs-view.tsx';
+import { appStore } from '#page/store/store.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { ANY, startingWith } from '../../message-patterns.ts';
 import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

@@ -1,12 +1,12 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { listCommands } from '../../../src/page/commands/commands.ts';
-import { selectAndOpenMenu } from '../../../src/page/input/pointing.ts';
-import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
-import { createCommandContext } from '../../../src/page/store/command.ts';
-import { openMenu } from '../../../src/page/store/view/open-menu.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { listCommands } from '#page/commands/commands.ts';
+import { selectAndOpenMenu } from '#page/input/pointing.ts';
+import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { createCommandContext } from '#page/store/command.ts';
+import { openMenu } from '#page/store/view/open-menu.ts';
+import { en } from '#texts/en/index.ts';
 import { app, factTypesAtCursor, openDefaultRun, serverUpStates, world } from '../page.tsx';
 
 beforeEach(() => openDefaultRun({}, 300));

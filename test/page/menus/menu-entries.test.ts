@@ -1,14 +1,14 @@
 import { LIBRARY } from 'virtual:library';
 import { expect, it } from 'vitest';
-import { isClient } from '../../../src/engine/simulation/types.ts';
-import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { listCommands } from '../../../src/page/commands/commands.ts';
-import { listServerAddresses } from '../../../src/page/commands/topology.ts';
-import { buildMenuEntries, type MenuEntry } from '../../../src/page/menus/menu-entries.ts';
-import { createCommandContext } from '../../../src/page/store/command.ts';
-import { isSelection } from '../../../src/page/store/view/open-menu.ts';
-import type { MenuTarget } from '../../../src/page/store/view/view-types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { listCommands } from '#page/commands/commands.ts';
+import { listServerAddresses } from '#page/commands/topology.ts';
+import { buildMenuEntries, type MenuEntry } from '#page/menus/menu-entries.ts';
+import { createCommandContext } from '#page/store/command.ts';
+import { isSelection } from '#page/store/view/open-menu.ts';
+import type { MenuTarget } from '#page/store/view/view-types.ts';
+import { en } from '#texts/en/index.ts';
 import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekToMs, world } from '../page.tsx';
 
 const { menus } = en;

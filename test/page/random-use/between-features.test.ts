@@ -1,13 +1,13 @@
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { performActions } from '../../../src/page/commands/action-command.ts';
-import { seekToStop } from '../../../src/page/scene/presenting.ts';
-import { applyEdit } from '../../../src/page/script/editing.ts';
-import { scriptRuntime } from '../../../src/page/script/open.ts';
-import { getCurrentRun } from '../../../src/page/store/current-run.ts';
-import { getStepAfterLine } from '../../../src/page/store/script/script.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { getStops } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
+import { applyEdit } from '#page/script/editing.ts';
+import { scriptRuntime } from '#page/script/open.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import { getStepAfterLine } from '#page/store/script/script.ts';
+import { appStore } from '#page/store/store.ts';
+import { getStops } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { app, timeline } from '../page.tsx';
 import type { Input } from './inputs.ts';
 import { playInput, pressKey } from './play-input.ts';
@@ -28,7 +28,7 @@ async function play(...inputs: readonly Input[]): Promise<void> {
 }
 
 beforeAll(async () => {
-  await Promise.all([scriptRuntime.load(), import('../../../src/features/practise/state/task-attempt.ts')]);
+  await Promise.all([scriptRuntime.load(), import('#features/practise/state/task-attempt.ts')]);
 });
 beforeEach(() => {
   tab = new Tab();

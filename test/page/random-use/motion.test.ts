@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { scriptRuntime } from '../../../src/page/script/open.ts';
-import { appStore } from '../../../src/page/store/store.ts';
+import { scriptRuntime } from '#page/script/open.ts';
+import { appStore } from '#page/store/store.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { app } from '../page.tsx';
 import { FIRST_ADDRESS, INPUTS, type Input, STEPS } from './inputs.ts';
@@ -20,7 +20,7 @@ interface TimedInput {
 
 beforeAll(async () => {
   // A module that subscribes to the store as it loads must not count as a listener of one page.
-  await Promise.all([scriptRuntime.load(), import('../../../src/features/practise/state/task-attempt.ts')]);
+  await Promise.all([scriptRuntime.load(), import('#features/practise/state/task-attempt.ts')]);
 });
 
 it('reaches the same moments and links whether or not its steps have time to finish', { timeout: 0 }, async () => {

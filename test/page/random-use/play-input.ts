@@ -1,27 +1,22 @@
-import { messagesInFlight, toMessageRef } from '../../../src/engine/simulation/world.ts';
-import { addStopAtCursor } from '../../../src/features/lecture/editing.ts';
-import { applySettings } from '../../../src/page/commands/apply-settings.ts';
-import { listCommands } from '../../../src/page/commands/commands.ts';
-import { flipDecision, moveScriptLine } from '../../../src/page/commands/edit-commands.ts';
-import { listPageCommands } from '../../../src/page/commands/page-commands.ts';
-import { getScenarioSettings, withSettings } from '../../../src/page/commands/settings-form.ts';
-import { exitPresentationMode, startPresenting } from '../../../src/page/scene/presenting.ts';
-import { getAnswerKeyHandler } from '../../../src/page/scene/quiz.ts';
-import { applyEdit, endTypedEdit } from '../../../src/page/script/editing.ts';
-import { followCaret } from '../../../src/page/script/typing.ts';
-import { ActionEdit } from '../../../src/page/store/branches/action-edit.ts';
-import {
-  type CommandContext,
-  createCommandContext,
-  isEnabled,
-  type UiCommand,
-} from '../../../src/page/store/command.ts';
-import { findMovableLine, isEditorShown } from '../../../src/page/store/script/script.ts';
-import { appStore, isPresentationMode } from '../../../src/page/store/store.ts';
-import { closeRoute, openRoute, parseRouteHash } from '../../../src/page/store/view/route.ts';
-import { serverCount } from '../../../src/scenario/types.ts';
-import { listDecisionsAt } from '../../../src/timeline/decisions.ts';
-import { findMovable, planMove } from '../../../src/timeline/editing/move.ts';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
+import { addStopAtCursor } from '#features/lecture/editing.ts';
+import { applySettings } from '#page/commands/apply-settings.ts';
+import { listCommands } from '#page/commands/commands.ts';
+import { flipDecision, moveScriptLine } from '#page/commands/edit-commands.ts';
+import { listPageCommands } from '#page/commands/page-commands.ts';
+import { getScenarioSettings, withSettings } from '#page/commands/settings-form.ts';
+import { exitPresentationMode, startPresenting } from '#page/scene/presenting.ts';
+import { getAnswerKeyHandler } from '#page/scene/quiz.ts';
+import { applyEdit, endTypedEdit } from '#page/script/editing.ts';
+import { followCaret } from '#page/script/typing.ts';
+import { ActionEdit } from '#page/store/branches/action-edit.ts';
+import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '#page/store/command.ts';
+import { findMovableLine, isEditorShown } from '#page/store/script/script.ts';
+import { appStore, isPresentationMode } from '#page/store/store.ts';
+import { closeRoute, openRoute, parseRouteHash } from '#page/store/view/route.ts';
+import { serverCount } from '#scenario/types.ts';
+import { listDecisionsAt } from '#timeline/decisions.ts';
+import { findMovable, planMove } from '#timeline/editing/move.ts';
 import { app, timeline, world } from '../page.tsx';
 import { choose, type Input } from './inputs.ts';
 import type { Tab } from './tab.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { narrator } from '../../../src/page/scene/narration.ts';
-import { scriptRuntime } from '../../../src/page/script/open.ts';
+import { narrator } from '#page/scene/narration.ts';
+import { scriptRuntime } from '#page/script/open.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { FIRST_ADDRESS, INPUTS, type Input } from './inputs.ts';
 import { playInput } from './play-input.ts';
@@ -77,7 +77,7 @@ class InputCommand implements fc.AsyncCommand<Model, Tab> {
 
 beforeAll(async () => {
   // A module that subscribes to the store as it loads must not count as a listener of one page.
-  await Promise.all([scriptRuntime.load(), import('../../../src/features/practise/state/task-attempt.ts')]);
+  await Promise.all([scriptRuntime.load(), import('#features/practise/state/task-attempt.ts')]);
 });
 
 it(`keeps its five rules through ${SEQUENCES} random sequences of inputs`, { timeout: 0 }, async () => {

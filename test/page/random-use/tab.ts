@@ -1,12 +1,12 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { assert, vi } from 'vitest';
-import { ok } from '../../../src/base/result.ts';
-import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
-import { startUrlSync } from '../../../src/page/sharing/url-sync.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { followUrlRoute } from '../../../src/page/store/view/page-actions.ts';
-import { parseRouteHash } from '../../../src/page/store/view/route.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
+import { ok } from '#base/result.ts';
+import { openFirstVisitRun } from '#page/scene/first-run.ts';
+import { startUrlSync } from '#page/sharing/url-sync.ts';
+import { appStore } from '#page/store/store.ts';
+import { followUrlRoute } from '#page/store/view/page-actions.ts';
+import { parseRouteHash } from '#page/store/view/route.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 
 interface Entry {
   readonly url: string;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { describeCurrentFact } from '../../../src/page/scene/narrator.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { describeCurrentFact } from '#page/scene/narrator.ts';
+import { en } from '#texts/en/index.ts';
 import { app, openDefaultRun, timeline } from '../page.tsx';
 
 it('tells the same moment anew when the servers have other names', () => {

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { getNextSceneForReader, openPlaylist, openSceneByRef } from '../../../src/page/scene/playlist.ts';
-import { advanceScene, rewindToPreviousStop } from '../../../src/page/scene/presenting.ts';
-import { getActiveQuestion } from '../../../src/page/scene/quiz.ts';
-import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { getLastReachedStop, getStopFinder } from '../../../src/page/store/scene/scene-stops.ts';
-import { loadSessionDependencies, restoreSession, serializeSession } from '../../../src/page/store/session.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { leavePlaylist } from '../../../src/page/store/view/page-actions.ts';
-import { LECTURE_PLAYLIST } from '../../../src/scenario/library/playlist.ts';
+import { getNextSceneForReader, openPlaylist, openSceneByRef } from '#page/scene/playlist.ts';
+import { advanceScene, rewindToPreviousStop } from '#page/scene/presenting.ts';
+import { getActiveQuestion } from '#page/scene/quiz.ts';
+import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { getLastReachedStop, getStopFinder } from '#page/store/scene/scene-stops.ts';
+import { loadSessionDependencies, restoreSession, serializeSession } from '#page/store/session.ts';
+import { appStore } from '#page/store/store.ts';
+import { leavePlaylist } from '#page/store/view/page-actions.ts';
+import { LECTURE_PLAYLIST } from '#scenario/library/playlist.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { resetAppStore } from '../reset-store.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { getStopAtCursor } from '../../../src/page/store/scene/scene-stops.ts';
-import { appStore } from '../../../src/page/store/store.ts';
+import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
+import { appStore } from '#page/store/store.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 it('detects whether the moment of a scene matches the one that was shared', async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getTableLayers } from '../../../src/page/scene/moment-view.ts';
+import { getTableLayers } from '#page/scene/moment-view.ts';
 import { app, openDefaultRun, openSceneAt } from '../page.tsx';
 
 const countColumns = () => getTableLayers(app(), { kind: 'story' }, null).tallies?.shown;

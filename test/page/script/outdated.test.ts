@@ -1,13 +1,13 @@
 import { beforeEach, expect, it } from 'vitest';
-import { moveToLine, openText } from '../../../src/page/script/editing.ts';
-import { scriptRuntime } from '../../../src/page/script/open.ts';
-import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { getRunStops } from '../../../src/page/store/scene/scene-stops.ts';
-import { getDraft } from '../../../src/page/store/script/script-drafts.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { formatScriptLink } from '../../../src/scenario/links/handwritten-link.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { moveToLine, openText } from '#page/script/editing.ts';
+import { scriptRuntime } from '#page/script/open.ts';
+import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { getRunStops } from '#page/store/scene/scene-stops.ts';
+import { getDraft } from '#page/store/script/script-drafts.ts';
+import { appStore } from '#page/store/store.ts';
+import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const { getState } = appStore;

@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
-import { startUrlSync } from '../../../src/page/sharing/url-sync.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { whenIdle } from '../../../src/scheduler/busy.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { startUrlSync } from '#page/sharing/url-sync.ts';
+import { appStore } from '#page/store/store.ts';
+import { whenIdle } from '#scheduler/busy.ts';
+import { en } from '#texts/en/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 beforeEach(() => {

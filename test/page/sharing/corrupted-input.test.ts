@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { buildLinkHash, type OpenLinkResult, openScenarioFile, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
+import { buildLinkHash, type OpenLinkResult, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
 import { sampleSize } from '../../level.ts';
 import { resetAppStore } from '../reset-store.ts';
 import { createMutatedInput, type FuzzInput } from './mutations.ts';

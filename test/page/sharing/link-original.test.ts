@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { runToCompletionAsync } from '../../../src/base/work.ts';
-import { loadOriginal } from '../../../src/page/sharing/link-original.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { runToCompletionAsync } from '#base/work.ts';
+import { loadOriginal } from '#page/sharing/link-original.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 it('does not simulate an original beyond the time of its cursor', async () => {
   const createTimeline = vi.spyOn(Timeline, 'of');

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { SCENES } from 'virtual:scenes';
-import { hash64 } from '../../../src/base/hash.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { toBase64url } from '../../../src/scenario/links/link.ts';
+import { hash64 } from '#base/hash.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { toBase64url } from '#scenario/links/link.ts';
 import { GOLDEN_LINK_SOURCES } from '../../golden/links.ts';
 
 /** An input to open: a URL hash or the bytes of a file. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { openPlaylist } from '../../../src/page/scene/playlist.ts';
-import { openUrlHash } from '../../../src/page/sharing/share.ts';
-import { appStore } from '../../../src/page/store/store.ts';
+import { openPlaylist } from '#page/scene/playlist.ts';
+import { openUrlHash } from '#page/sharing/share.ts';
+import { appStore } from '#page/store/store.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 /** These have to load a scene, so they finish after those below. */

@@ -1,12 +1,12 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished } from 'vitest';
-import { hash64 } from '../../../src/base/hash.ts';
-import { getCurrentAndNextStep, listCourseSteps, openCourseStep } from '../../../src/features/learn/course.ts';
-import { buildShareUrl, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { offerResultLink, openRoute, parseRouteHash, setRouteQuery } from '../../../src/page/store/view/route.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { hash64 } from '#base/hash.ts';
+import { getCurrentAndNextStep, listCourseSteps, openCourseStep } from '#features/learn/course.ts';
+import { buildShareUrl, openUrlHash } from '#page/sharing/share.ts';
+import { offerResultLink, openRoute, parseRouteHash, setRouteQuery } from '#page/store/view/route.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { en } from '#texts/en/index.ts';
 import { app, openSceneAt, renderDialog, renderRoute } from '../page.tsx';
 import { Tab } from '../random-use/tab.ts';
 

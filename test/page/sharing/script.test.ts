@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { buildLinkHash, openScenarioFile, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
-import { findScriptEnd } from '../../../src/timeline/source-map.ts';
+import { buildLinkHash, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const TEXT = '# <b>100% & more</b>\nS1 wins\nS1 commits x=1\nS2 appends x=2';

@@ -1,14 +1,14 @@
 import { render, screen } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
-import { getBrokenRule } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { changeScene } from '../../../src/features/lecture/editing.ts';
-import { Headline } from '../../../src/page/headline/headline.tsx';
-import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { getBranchScenario } from '../../../src/page/store/branches/branching.ts';
-import { compareWith } from '../../../src/page/store/branches/comparison.ts';
-import { openVariant } from '../../../src/page/store/branches/variants.ts';
-import { getVisibleBrokenRules } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { changeScene } from '#features/lecture/editing.ts';
+import { Headline } from '#page/headline/headline.tsx';
+import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { getBranchScenario } from '#page/store/branches/branching.ts';
+import { compareWith } from '#page/store/branches/comparison.ts';
+import { openVariant } from '#page/store/branches/variants.ts';
+import { getVisibleBrokenRules } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { app, openDefaultRun } from '../page.tsx';
 
 const RULE = 'commitOldTerm';

@@ -1,9 +1,9 @@
 import { deflateRawSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { hash64 } from '../../../src/base/hash.ts';
-import { buildLinkHash, type OpenLinkResult, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
-import { toBase64url } from '../../../src/scenario/links/link.ts';
+import { hash64 } from '#base/hash.ts';
+import { buildLinkHash, type OpenLinkResult, openUrlHash } from '#page/sharing/share.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { toBase64url } from '#scenario/links/link.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 beforeEach(() => {

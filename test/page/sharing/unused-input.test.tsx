@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
-import { openScenarioFile } from '../../../src/page/sharing/share.ts';
-import { startUrlSync } from '../../../src/page/sharing/url-sync.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { openScenarioFile } from '#page/sharing/share.ts';
+import { startUrlSync } from '#page/sharing/url-sync.ts';
+import { appStore } from '#page/store/store.ts';
+import { en } from '#texts/en/index.ts';
 import { consecutive, exactly, patternOf, startingWith } from '../../message-patterns.ts';
 import { resetAppStore } from '../reset-store.ts';
 

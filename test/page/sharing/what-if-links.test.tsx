@@ -1,16 +1,16 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { returnToOriginal } from '../../../src/page/commands/arrow-keys.ts';
-import { Headline } from '../../../src/page/headline/headline.tsx';
-import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { editActions } from '../../../src/page/store/branches/action-edit.ts';
-import { openVariant } from '../../../src/page/store/branches/variants.ts';
-import { findReceivedOriginal, getCurrentRun } from '../../../src/page/store/current-run.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { appendLinkOriginal, parseLink, withoutLinkOriginal } from '../../../src/scenario/links/link.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { returnToOriginal } from '#page/commands/arrow-keys.ts';
+import { Headline } from '#page/headline/headline.tsx';
+import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { editActions } from '#page/store/branches/action-edit.ts';
+import { openVariant } from '#page/store/branches/variants.ts';
+import { findReceivedOriginal, getCurrentRun } from '#page/store/current-run.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { appendLinkOriginal, parseLink, withoutLinkOriginal } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, renderDialog, seekToMs, timeline, world } from '../page.tsx';
 import { Tab } from '../random-use/tab.ts';
 

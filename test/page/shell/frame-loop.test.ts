@@ -1,6 +1,6 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { startFrameLoop } from '../../../src/page/shell/frame-loop.ts';
-import { appStore } from '../../../src/page/store/store.ts';
+import { startFrameLoop } from '#page/shell/frame-loop.ts';
+import { appStore } from '#page/store/store.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 afterEach(() => {

@@ -1,8 +1,8 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { syncStoredViewAcrossTabs } from '../../../src/page/shell/deferred.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { loadMessages } from '../../../src/texts/index.ts';
+import { syncStoredViewAcrossTabs } from '#page/shell/deferred.ts';
+import { appStore } from '#page/store/store.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { loadMessages } from '#texts/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 beforeEach(() => {

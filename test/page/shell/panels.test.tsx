@@ -1,12 +1,12 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { openPane } from '../../../src/page/layout/panes.ts';
-import { showScreen } from '../../../src/page/sharing/link-screen.ts';
-import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { appStore } from '../../../src/page/store/store.ts';
-import { readStoredView } from '../../../src/page/store/view/view.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { openPane } from '#page/layout/panes.ts';
+import { showScreen } from '#page/sharing/link-screen.ts';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { appStore } from '#page/store/store.ts';
+import { readStoredView } from '#page/store/view/view.ts';
+import { en } from '#texts/en/index.ts';
 import { openDefaultRun, openSceneAt } from '../page.tsx';
 
 const { cluster, logs, spaceTime, story, details } = en.shell;

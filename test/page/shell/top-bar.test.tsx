@@ -1,9 +1,9 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { TopBar } from '../../../src/page/shell/top-bar.tsx';
-import { appStore } from '../../../src/page/store/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { TopBar } from '#page/shell/top-bar.tsx';
+import { appStore } from '#page/store/store.ts';
+import { en } from '#texts/en/index.ts';
 import { app, openDefaultRun } from '../page.tsx';
 
 beforeEach(() => openDefaultRun({}, 300));

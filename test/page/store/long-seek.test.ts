@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
-import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
-import type { Branch } from '../../../src/page/store/types.ts';
+import { restoreSession, serializeSession } from '#page/store/session.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { Branch } from '#page/store/types.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const state = () => appStore.getState();

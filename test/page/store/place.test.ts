@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseRouteHash } from '../../../src/page/store/view/route.ts';
+import { parseRouteHash } from '#page/store/view/route.ts';
 
 it.each([
   '#%2Fpractise%2Fdrawn-logs',

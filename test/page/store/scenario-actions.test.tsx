@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { serializeActions } from '../../../src/page/store/branches/scenario-actions.ts';
+import { serializeActions } from '#page/store/branches/scenario-actions.ts';
 import { applyActions, openDefaultRun, seekToMs, timeline } from '../page.tsx';
 
 it('keeps one serialized copy of each action while a run grows', () => {

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
-import { createSceneTextLocalizer } from '../../../src/page/store/text.ts';
-import { listLanguages } from '../../../src/texts/languages.ts';
-import { loadLessonTexts } from '../../../src/texts/protocols/load.ts';
+import { createSceneTextLocalizer } from '#page/store/text.ts';
+import { listLanguages } from '#texts/languages.ts';
+import { loadLessonTexts } from '#texts/protocols/load.ts';
 
 interface SceneFile {
   readonly about?: string;

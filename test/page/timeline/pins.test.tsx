@@ -1,17 +1,17 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { WhatIfActions } from '../../../src/page/headline/headline-actions.tsx';
-import { toggleDebugger } from '../../../src/page/layout/panes.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { ScheduledActionJson } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { WhatIfActions } from '#page/headline/headline-actions.tsx';
+import { toggleDebugger } from '#page/layout/panes.ts';
+import { appStore } from '#page/store/store.ts';
+import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { ScheduledActionJson } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { patternOf } from '../../message-patterns.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, serverUpStates, world } from '../page.tsx';
 

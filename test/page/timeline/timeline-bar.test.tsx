@@ -1,11 +1,11 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { at } from '../../../src/base/assert.ts';
-import { getStopAtCursor } from '../../../src/page/store/scene/scene-stops.ts';
-import { appStore } from '../../../src/page/store/store.ts';
-import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
-import { en } from '../../../src/texts/en/index.ts';
+import { at } from '#base/assert.ts';
+import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
+import { appStore } from '#page/store/store.ts';
+import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
+import { en } from '#texts/en/index.ts';
 import { ANY, exactly, patternOf } from '../../message-patterns.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, seekToMs, timeline } from '../page.tsx';
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
-import { isClient } from '../../../src/engine/simulation/types.ts';
-import { buildClusterFigure } from '../../../src/picture/cluster/cluster.ts';
-import { getHostPosition, layOutCluster } from '../../../src/picture/cluster/cluster-layout.ts';
-import { clientBox, OUTER_RADIUS } from '../../../src/picture/cluster/ring.ts';
-import { boxAround, boxesOverlap, distance, expandBox, type Size } from '../../../src/picture/layout/point.ts';
-import type { FigureMark } from '../../../src/picture/marks/mark.ts';
-import { listClientTagPositions } from '../../../src/picture/marks/tags.ts';
-import { layOutMessages } from '../../../src/picture/messages/message-layout.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import type { Scenario, ScheduledActionJson } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { getHostPosition, layOutCluster } from '#picture/cluster/cluster-layout.ts';
+import { clientBox, OUTER_RADIUS } from '#picture/cluster/ring.ts';
+import { boxAround, boxesOverlap, distance, expandBox, type Size } from '#picture/layout/point.ts';
+import type { FigureMark } from '#picture/marks/mark.ts';
+import { listClientTagPositions } from '#picture/marks/tags.ts';
+import { layOutMessages } from '#picture/messages/message-layout.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { createFigureInputAt, loadTestScene } from '../moments.ts';
 
 const LAPTOP = { width: 620, height: 480 };

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
-import { buildClusterAnnotations } from '../../../src/picture/cluster/cluster.ts';
-import { layOutCluster } from '../../../src/picture/cluster/cluster-layout.ts';
-import { buildNetworkFigure } from '../../../src/picture/cluster/connections.ts';
-import { buildHostFigure } from '../../../src/picture/cluster/hosts.ts';
-import { layOutRing } from '../../../src/picture/cluster/ring.ts';
-import type { Size } from '../../../src/picture/layout/point.ts';
-import type { FigureMark } from '../../../src/picture/marks/mark.ts';
-import { layOutMessages, type MessageMoment } from '../../../src/picture/messages/message-layout.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { buildClusterAnnotations } from '#picture/cluster/cluster.ts';
+import { layOutCluster } from '#picture/cluster/cluster-layout.ts';
+import { buildNetworkFigure } from '#picture/cluster/connections.ts';
+import { buildHostFigure } from '#picture/cluster/hosts.ts';
+import { layOutRing } from '#picture/cluster/ring.ts';
+import type { Size } from '#picture/layout/point.ts';
+import type { FigureMark } from '#picture/marks/mark.ts';
+import { layOutMessages, type MessageMoment } from '#picture/messages/message-layout.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
 import { anyOf } from '../../message-patterns.ts';
 import { createFigureInputAt } from '../moments.ts';
 

@@ -1,15 +1,11 @@
 import { expect, it } from 'vitest';
-import { at } from '../../../src/base/assert.ts';
-import { findConnectedGroups, layOutCluster, orderServersOnRing } from '../../../src/picture/cluster/cluster-layout.ts';
-import {
-  buildPartitionLines,
-  buildPartitionRegionPath,
-  findGroupAtPoint,
-} from '../../../src/picture/cluster/partition-shapes.ts';
-import { OUTER_RADIUS } from '../../../src/picture/cluster/ring.ts';
-import { distance } from '../../../src/picture/layout/point.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { at } from '#base/assert.ts';
+import { findConnectedGroups, layOutCluster, orderServersOnRing } from '#picture/cluster/cluster-layout.ts';
+import { buildPartitionLines, buildPartitionRegionPath, findGroupAtPoint } from '#picture/cluster/partition-shapes.ts';
+import { OUTER_RADIUS } from '#picture/cluster/ring.ts';
+import { distance } from '#picture/layout/point.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
 const apart = (groups: readonly (readonly number[])[]) => (from: number, to: number) =>

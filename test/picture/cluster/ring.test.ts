@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getHostPosition, getPathBetweenHosts, layOutCluster } from '../../../src/picture/cluster/cluster-layout.ts';
-import { fitsBelowServerName } from '../../../src/picture/cluster/hosts.ts';
+import { getHostPosition, getPathBetweenHosts, layOutCluster } from '#picture/cluster/cluster-layout.ts';
+import { fitsBelowServerName } from '#picture/cluster/hosts.ts';
 import {
   clientBox,
   layOutRing,
@@ -8,9 +8,9 @@ import {
   positionClients,
   type RingLayout,
   SERVER_RADIUS,
-} from '../../../src/picture/cluster/ring.ts';
-import { distance, distanceToBox, isBoxInside } from '../../../src/picture/layout/point.ts';
-import { getPointOnPath } from '../../../src/picture/messages/message-path.ts';
+} from '#picture/cluster/ring.ts';
+import { distance, distanceToBox, isBoxInside } from '#picture/layout/point.ts';
+import { getPointOnPath } from '#picture/messages/message-path.ts';
 
 const SIZES = [
   { width: 620, height: 460 },

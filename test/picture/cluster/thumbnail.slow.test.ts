@@ -1,8 +1,8 @@
 import { assert, expect, it } from 'vitest';
-import { drawThumbnail } from '../../../src/picture/cluster/thumbnail.ts';
-import { COURSE_CHAPTERS } from '../../../src/scenario/library/course.ts';
-import { loadSceneScenario } from '../../../src/scenario/library/scene.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { drawThumbnail } from '#picture/cluster/thumbnail.ts';
+import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { en } from '#texts/en/index.ts';
 
 async function draw(id: string): Promise<string> {
   const scene = await loadSceneScenario(id);

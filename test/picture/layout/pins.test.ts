@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { layOutPins } from '../../../src/picture/layout/pins.ts';
+import { layOutPins } from '#picture/layout/pins.ts';
 
 const pinsAt = (...xs: number[]) => xs.map((x) => ({ x, width: 50 }));
 

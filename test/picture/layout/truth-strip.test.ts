@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getTruthIntervals } from '../../../src/picture/layout/truth-strip.ts';
+import { getTruthIntervals } from '#picture/layout/truth-strip.ts';
 
 const x = (step: number): number => step * 2;
 const truths = [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { drawEntryCell } from '../../../src/picture/logs/entry-cell.ts';
+import { drawEntryCell } from '#picture/logs/entry-cell.ts';
 
 function listLabels(command: string, width: number): string[] {
   const marks = drawEntryCell({ width, height: 16, term: 1, command, look: 'committed' });

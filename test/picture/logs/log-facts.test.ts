@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { findCommittedTerm, findFirstConflictIndex } from '../../../src/picture/logs/log-facts.ts';
-import { NO_OP } from '../../../src/raft/command.ts';
-import { Log } from '../../../src/raft/log.ts';
+import { findCommittedTerm, findFirstConflictIndex } from '#picture/logs/log-facts.ts';
+import { NO_OP } from '#raft/command.ts';
+import { Log } from '#raft/log.ts';
 
 const log = (...terms: number[]) => Log.of(terms.map((term) => ({ term, command: NO_OP })));
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ClientResponse } from '../../../src/engine/cluster/types.ts';
-import { getMessageAppearance } from '../../../src/picture/messages/message-appearance.ts';
+import type { ClientResponse } from '#engine/cluster/types.ts';
+import { getMessageAppearance } from '#picture/messages/message-appearance.ts';
 
 const RESPONSES: readonly [answer: string, response: ClientResponse][] = [
   ['yes', { type: 'ClientResponse', request: 1, status: 'ok', result: { ok: true, value: 3 }, index: 1, term: 1 }],

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { getHostPosition, layOutCluster } from '../../../src/picture/cluster/cluster-layout.ts';
-import { SERVER_RADIUS } from '../../../src/picture/cluster/ring.ts';
-import { distance, type Size } from '../../../src/picture/layout/point.ts';
-import { listLanesOfHost } from '../../../src/picture/messages/message-lane.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { getHostPosition, layOutCluster } from '#picture/cluster/cluster-layout.ts';
+import { SERVER_RADIUS } from '#picture/cluster/ring.ts';
+import { distance, type Size } from '#picture/layout/point.ts';
+import { listLanesOfHost } from '#picture/messages/message-lane.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 
 const SIZES = [
   { width: 300, height: 270 },

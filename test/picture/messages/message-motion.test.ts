@@ -1,18 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { NOTHING_HIDDEN } from '../../../src/analysis/questions/hidden-values.ts';
-import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import {
-  getAreasOccupiedByHosts,
-  getHostPosition,
-  layOutCluster,
-} from '../../../src/picture/cluster/cluster-layout.ts';
-import type { FigureInput } from '../../../src/picture/figure-input.ts';
-import { distance } from '../../../src/picture/layout/point.ts';
-import { layOutMessages } from '../../../src/picture/messages/message-layout.ts';
-import { drawPlacedMessage } from '../../../src/picture/messages/message-marks.ts';
-import { nameMovingMessages, nameRestingMessages } from '../../../src/picture/messages/message-names.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
+import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { getAreasOccupiedByHosts, getHostPosition, layOutCluster } from '#picture/cluster/cluster-layout.ts';
+import type { FigureInput } from '#picture/figure-input.ts';
+import { distance } from '#picture/layout/point.ts';
+import { layOutMessages } from '#picture/messages/message-layout.ts';
+import { drawPlacedMessage } from '#picture/messages/message-marks.ts';
+import { nameMovingMessages, nameRestingMessages } from '#picture/messages/message-names.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { type Frame, listBackwardMoves, listJumps } from '../../browser/motion/jumps.ts';
 import { allTimeOutAt, createFigureInputAt } from '../moments.ts';
 

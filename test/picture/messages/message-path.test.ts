@@ -5,7 +5,7 @@ import {
   getDirectionOnPath,
   getPointOnPath,
   isLineObstructed,
-} from '../../../src/picture/messages/message-path.ts';
+} from '#picture/messages/message-path.ts';
 
 const A = { x: 0, y: 0 };
 const B = { x: 100, y: 0 };

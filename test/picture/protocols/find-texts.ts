@@ -1,4 +1,4 @@
-import type { FigureMark } from '../../../src/picture/marks/mark.ts';
+import type { FigureMark } from '#picture/marks/mark.ts';
 
 /** Returns all texts, or those inside the marks that have a class. */
 export function findTexts(marks: readonly FigureMark[], className?: string): string[] {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { EXPORT_VIEWS, FIGURE_BUILDERS } from '../../../src/features/export/formats/picture.ts';
-import { buildClusterFigure } from '../../../src/picture/cluster/cluster.ts';
-import { buildClockChart } from '../../../src/picture/protocols/clock-chart.ts';
-import { addLessonMarks } from '../../../src/picture/protocols/cluster-marks.ts';
-import { describeMessagesInFlight } from '../../../src/picture/protocols/in-flight.ts';
-import { lessonTexts } from '../../../src/texts/en/protocols/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { EXPORT_VIEWS, FIGURE_BUILDERS } from '#features/export/formats/picture.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClockChart } from '#picture/protocols/clock-chart.ts';
+import { addLessonMarks } from '#picture/protocols/cluster-marks.ts';
+import { describeMessagesInFlight } from '#picture/protocols/in-flight.ts';
+import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { createFigureInputAt, loadTestScene } from '../moments.ts';
 import { findTexts } from './find-texts.ts';
 

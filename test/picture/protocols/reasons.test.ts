@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { FIGURE_BUILDERS, type FigureName } from '../../../src/features/export/formats/picture.ts';
-import type { FigureInput } from '../../../src/picture/figure-input.ts';
-import { findPaxosMajorities } from '../../../src/picture/protocols/paxos-attempts.ts';
-import { buildPaxosTallies } from '../../../src/picture/protocols/paxos-tallies.ts';
-import { listArrows } from '../../../src/picture/story/arrows.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { buildStory } from '../../../src/story/story.ts';
-import { lessonTexts } from '../../../src/texts/en/protocols/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { FIGURE_BUILDERS, type FigureName } from '#features/export/formats/picture.ts';
+import type { FigureInput } from '#picture/figure-input.ts';
+import { findPaxosMajorities } from '#picture/protocols/paxos-attempts.ts';
+import { buildPaxosTallies } from '#picture/protocols/paxos-tallies.ts';
+import { listArrows } from '#picture/story/arrows.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { buildStory } from '#story/story.ts';
+import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { createFigureInputAt, HIDDEN_BY_QUESTION, loadTestScene } from '../moments.ts';
 import { findTexts } from './find-texts.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ClusterEnvelope } from '../../../src/engine/cluster/types.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import {
   buildCausalConePath,
   buildDensityBarsPath,
@@ -15,9 +15,9 @@ import {
   timeToX,
   toMessageLine,
   xToTime,
-} from '../../../src/picture/space-time/layout.ts';
-import type { LaneChange } from '../../../src/timeline/changes.ts';
-import type { MessageTransit } from '../../../src/timeline/history/message-transits.ts';
+} from '#picture/space-time/layout.ts';
+import type { LaneChange } from '#timeline/changes.ts';
+import type { MessageTransit } from '#timeline/history/message-transits.ts';
 
 const frame = createSpaceTimeFrame({ width: 1046, height: 400 }, [101, 1, 2, 3], { fromUs: 100_000, spanUs: 500_000 });
 

@@ -1,6 +1,6 @@
-import { estimateTextWidth } from '../../../src/picture/layout/text-metrics.ts';
-import { MONO_LETTER_WIDTH } from '../../../src/picture/logs/log-grid.ts';
-import type { Figure, FigureMark, GroupMark } from '../../../src/picture/marks/mark.ts';
+import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
+import { MONO_LETTER_WIDTH } from '#picture/logs/log-grid.ts';
+import type { Figure, FigureMark, GroupMark } from '#picture/marks/mark.ts';
 
 /** Returns the outermost groups that have an attribute. */
 export function findGroups(marks: readonly FigureMark[], attribute: string, value?: string): GroupMark[] {

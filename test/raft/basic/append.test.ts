@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { configurationOfVoters } from '../../../src/raft/configuration.ts';
-import { Log } from '../../../src/raft/log.ts';
+import { configurationOfVoters } from '#raft/configuration.ts';
+import { Log } from '#raft/log.ts';
 import {
   append,
   baseSettings,

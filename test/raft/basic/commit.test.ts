@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Leader } from '../../../src/raft/server.ts';
+import type { Leader } from '#raft/server.ts';
 import {
   append,
   appendSuccess,

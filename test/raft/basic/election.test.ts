@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { Log } from '../../../src/raft/log.ts';
-import { rules } from '../../../src/raft/rules.ts';
+import { Log } from '#raft/log.ts';
+import { rules } from '#raft/rules.ts';
 import {
   append,
   appendSuccess,

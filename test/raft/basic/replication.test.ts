@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { at } from '../../../src/base/assert.ts';
-import { ELECTION_TIMER } from '../../../src/engine/cluster/types.ts';
-import { entriesOf } from '../../../src/raft/log.ts';
-import type { Leader } from '../../../src/raft/server.ts';
+import { at } from '#base/assert.ts';
+import { ELECTION_TIMER } from '#engine/cluster/types.ts';
+import { entriesOf } from '#raft/log.ts';
+import type { Leader } from '#raft/server.ts';
 import {
   append,
   appendFailure,

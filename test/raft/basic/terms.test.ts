@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Message } from '../../../src/raft/messages.ts';
-import type { Server } from '../../../src/raft/server.ts';
+import type { Message } from '#raft/messages.ts';
+import type { Server } from '#raft/server.ts';
 import {
   append,
   appendFailure,

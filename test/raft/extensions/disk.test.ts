@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { sampleWriteLatencyUs } from '../../../src/engine/simulation/disk.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { sampleWriteLatencyUs } from '#engine/simulation/disk.ts';
 import {
   append,
   appendSuccess,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Server } from '../../../src/raft/server.ts';
+import type { Server } from '#raft/server.ts';
 import {
   append,
   appendFailure,

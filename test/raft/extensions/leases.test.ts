@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { ELECTION_TIMER } from '../../../src/engine/cluster/types.ts';
-import { rememberStart } from '../../../src/raft/extensions/contact.ts';
-import type { Leader } from '../../../src/raft/server.ts';
+import { ELECTION_TIMER } from '#engine/cluster/types.ts';
+import { rememberStart } from '#raft/extensions/contact.ts';
+import type { Leader } from '#raft/server.ts';
 import {
   appendSuccess,
   baseSettings,

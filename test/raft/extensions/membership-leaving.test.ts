@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { haveDisjointQuorums } from '../../../src/engine/safety/invariants/configurations.ts';
-import { type Configuration, isQuorum, majority } from '../../../src/raft/configuration.ts';
+import { haveDisjointQuorums } from '#engine/safety/invariants/configurations.ts';
+import { type Configuration, isQuorum, majority } from '#raft/configuration.ts';
 import { follower, receive, removedS1, timeOut, vote } from '../support.ts';
 import { manualCluster, type TestCluster } from '../test-cluster.ts';
 import {

@@ -1,4 +1,4 @@
-import { type ChangeStatus, type Configuration, configurationOfVoters } from '../../../src/raft/configuration.ts';
+import { type ChangeStatus, type Configuration, configurationOfVoters } from '#raft/configuration.ts';
 import { type ClusterOptions, manualCluster, TestCluster } from '../test-cluster.ts';
 
 /** Helpers for the membership tests. */

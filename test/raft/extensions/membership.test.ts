@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { haveDisjointQuorums } from '../../../src/engine/safety/invariants/configurations.ts';
-import type { Configuration } from '../../../src/raft/configuration.ts';
+import { haveDisjointQuorums } from '#engine/safety/invariants/configurations.ts';
+import type { Configuration } from '#raft/configuration.ts';
 import { append, follower, receive, requestVote, responseOf } from '../support.ts';
 import { manualCluster } from '../test-cluster.ts';
 import {

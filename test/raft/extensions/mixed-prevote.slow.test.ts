@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Flags } from '../../../src/raft/switches.ts';
+import type { Flags } from '#raft/switches.ts';
 import { TestCluster } from '../test-cluster.ts';
 
 const TIMEOUT_MS = 300;

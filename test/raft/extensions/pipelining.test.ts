@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { flowOf } from '../../../src/raft/extensions/state.ts';
-import type { Leader, Server } from '../../../src/raft/server.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { flowOf } from '#raft/extensions/state.ts';
+import type { Leader, Server } from '#raft/server.ts';
 import {
   appendFailure,
   appendSuccess,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import type { Server } from '../../../src/raft/server.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { Server } from '#raft/server.ts';
 import {
   append,
   appendSuccess,

@@ -1,4 +1,4 @@
-import type { Server } from '../../../src/raft/server.ts';
+import type { Server } from '#raft/server.ts';
 import { baseSettings, set, stepWith } from '../support.ts';
 import { CLIENT, manualCluster, TestCluster } from '../test-cluster.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_SESSION_RULES, type SessionRules } from '../../../src/engine/cluster/sessions.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import { type Command, NO_OP, type Operation } from '../../../src/raft/command.ts';
+import { DEFAULT_SESSION_RULES, type SessionRules } from '#engine/cluster/sessions.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { type Command, NO_OP, type Operation } from '#raft/command.ts';
 import { applyCommands } from '../../engine/cluster/apply-command.ts';
 import { set } from '../support.ts';
 import { CLIENT, type ClusterOptions, manualCluster, TestCluster } from '../test-cluster.ts';

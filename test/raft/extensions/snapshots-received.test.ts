@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { listSortedKeyValues, machineFromSnapshotData } from '../../../src/engine/cluster/machine.ts';
-import { configurationOfVoters, type ServerId } from '../../../src/raft/configuration.ts';
-import { createDurableState, restoreFromDisk } from '../../../src/raft/server.ts';
+import { listSortedKeyValues, machineFromSnapshotData } from '#engine/cluster/machine.ts';
+import { configurationOfVoters, type ServerId } from '#raft/configuration.ts';
+import { createDurableState, restoreFromDisk } from '#raft/server.ts';
 import {
   append,
   appendSuccess,

@@ -1,8 +1,8 @@
-import { listSortedKeyValues } from '../../../src/engine/cluster/machine.ts';
-import type { ServerId } from '../../../src/raft/configuration.ts';
-import type { Snapshot } from '../../../src/raft/extensions/state.ts';
-import type { Effect } from '../../../src/raft/inputs-and-effects.ts';
-import type { Server } from '../../../src/raft/server.ts';
+import { listSortedKeyValues } from '#engine/cluster/machine.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Snapshot } from '#raft/extensions/state.ts';
+import type { Effect } from '#raft/inputs-and-effects.ts';
+import type { Server } from '#raft/server.ts';
 import { baseSettings, type receive, set, stepWith } from '../support.ts';
 import { type ClusterOptions, ledByS1, type TestCluster } from '../test-cluster.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { configurationOfVoters } from '../../../src/raft/configuration.ts';
-import type { Snapshot } from '../../../src/raft/extensions/state.ts';
-import type { Leader } from '../../../src/raft/server.ts';
+import { configurationOfVoters } from '#raft/configuration.ts';
+import type { Snapshot } from '#raft/extensions/state.ts';
+import type { Leader } from '#raft/server.ts';
 import {
   append,
   appendFailure,

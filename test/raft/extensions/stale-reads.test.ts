@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { formatOperation } from '../../../src/engine/cluster/command-text.ts';
-import { buildClientHistory } from '../../../src/engine/safety/history.ts';
-import { checkLinearizable } from '../../../src/engine/safety/linearizability.ts';
-import type { ReadMode } from '../../../src/raft/command.ts';
+import { formatOperation } from '#engine/cluster/command-text.ts';
+import { buildClientHistory } from '#engine/safety/history.ts';
+import { checkLinearizable } from '#engine/safety/linearizability.ts';
+import type { ReadMode } from '#raft/command.ts';
 import { CLIENT, type ClusterOptions, type TestCluster } from '../test-cluster.ts';
 import { deposedS1, ledWithX, readOutcomes } from './reads-support.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { canonicalJson } from '../../../src/base/canonical.ts';
-import { encodeMessage, encodeVolatileState } from '../../../src/engine/cluster/encode.ts';
-import { configurationOfVoters, type ServerId } from '../../../src/raft/configuration.ts';
-import { mayBeReplacedByOrder } from '../../../src/raft/extensions/transfer.ts';
-import type { Leader, Server } from '../../../src/raft/server.ts';
-import type { RaftConfig } from '../../../src/raft/switches.ts';
+import { canonicalJson } from '#base/canonical.ts';
+import { encodeMessage, encodeVolatileState } from '#engine/cluster/encode.ts';
+import { configurationOfVoters, type ServerId } from '#raft/configuration.ts';
+import { mayBeReplacedByOrder } from '#raft/extensions/transfer.ts';
+import type { Leader, Server } from '#raft/server.ts';
+import type { RaftConfig } from '#raft/switches.ts';
 import {
   append,
   appendSuccess,

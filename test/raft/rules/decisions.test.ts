@@ -1,15 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { VoteValues } from '../../../src/raft/rules/basic.ts';
-import { type Comparison, isComposed } from '../../../src/raft/rules/comparisons.ts';
-import { COMPARED_VALUES, type ComparisonName, explainComparisons } from '../../../src/raft/rules/explain.ts';
-import {
-  type Decision,
-  evaluate,
-  getValuesByName,
-  type RuleId,
-  type RuleValue,
-  rules,
-} from '../../../src/raft/rules.ts';
+import type { VoteValues } from '#raft/rules/basic.ts';
+import { type Comparison, isComposed } from '#raft/rules/comparisons.ts';
+import { COMPARED_VALUES, type ComparisonName, explainComparisons } from '#raft/rules/explain.ts';
+import { type Decision, evaluate, getValuesByName, type RuleId, type RuleValue, rules } from '#raft/rules.ts';
 import { COVERAGE_STEP_EVENTS } from '../../every-step.ts';
 import { manualCluster } from '../test-cluster.ts';
 

@@ -1,7 +1,7 @@
 import { SCENES } from 'virtual:scenes';
 import { expect, it } from 'vitest';
-import { findUnusedInput } from '../../../src/scenario/checks/unused-input.ts';
-import { loadSceneScenario } from '../../../src/scenario/library/scene.ts';
+import { findUnusedInput } from '#scenario/checks/unused-input.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
 
 it('no scene has unused input', async () => {
   for (const { id, variants = [] } of SCENES)

@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { PANES_BY_LINK_NAME } from '../../../src/page/layout/layout.ts';
-import {
-  findUnusedInput,
-  findUnusedLinkInput,
-  OPTIONAL_RAFT_FEATURES,
-} from '../../../src/scenario/checks/unused-input.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { PANES_BY_LINK_NAME } from '#page/layout/layout.ts';
+import { findUnusedInput, findUnusedLinkInput, OPTIONAL_RAFT_FEATURES } from '#scenario/checks/unused-input.ts';
 import { sampleCases } from '../../level.ts';
 import { parseOrThrow, runTimeline } from '../../run-timeline.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getQueryCompletions } from '../../../src/scenario/conditions/complete.ts';
+import { getQueryCompletions } from '#scenario/conditions/complete.ts';
 
 const words = (source: string): readonly string[] => getQueryCompletions(source, source.length, 3).words;
 

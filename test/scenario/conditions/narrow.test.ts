@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { parseCondition } from '../../../src/scenario/conditions/compile.ts';
-import { findHitsBetween, stepMayMatch } from '../../../src/timeline/query-scan.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { parseCondition } from '#scenario/conditions/compile.ts';
+import { findHitsBetween, stepMayMatch } from '#timeline/query-scan.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 function read(source: string) {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { parseCondition, parseQuery } from '../../../src/scenario/conditions/compile.ts';
-import { describeQueryError } from '../../../src/texts/describe/problems.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { findHitsBetween } from '../../../src/timeline/query-scan.ts';
-import type { Timeline } from '../../../src/timeline/timeline.ts';
+import { parseCondition, parseQuery } from '#scenario/conditions/compile.ts';
+import { describeQueryError } from '#texts/describe/problems.ts';
+import { en } from '#texts/en/index.ts';
+import { findHitsBetween } from '#timeline/query-scan.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 /** S1 leads term 3 of three; S3 is down and holds an entry of term 2 at index 2. */

@@ -1,8 +1,8 @@
 import { assert, expect, test } from 'vitest';
-import { parseRule } from '../../../src/scenario/conditions/rule.ts';
-import { describeQueryError } from '../../../src/texts/describe/problems.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { parseRule } from '#scenario/conditions/rule.ts';
+import { describeQueryError } from '#texts/describe/problems.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 
 test.each([
   ['vote', 'votedFor == none && term > 0', 'term'],

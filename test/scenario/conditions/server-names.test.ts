@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { parseQuery } from '../../../src/scenario/conditions/compile.ts';
-import { getQueryCompletions } from '../../../src/scenario/conditions/complete.ts';
-import type { QueryServers } from '../../../src/scenario/conditions/server-names.ts';
-import { findHitsBetween, getWatchScan } from '../../../src/timeline/query-scan.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { parseQuery } from '#scenario/conditions/compile.ts';
+import { getQueryCompletions } from '#scenario/conditions/complete.ts';
+import type { QueryServers } from '#scenario/conditions/server-names.ts';
+import { findHitsBetween, getWatchScan } from '#timeline/query-scan.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 const timeline = runTimeline(runSwarm(2).spec, { steps: 400 });

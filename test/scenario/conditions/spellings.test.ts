@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { CustomRuleName } from '../../../src/engine/custom-rules/definitions.ts';
-import { parseQuery } from '../../../src/scenario/conditions/compile.ts';
-import { parseRule } from '../../../src/scenario/conditions/rule.ts';
-import { parseScenarioText } from '../../../src/scenario/parse.ts';
-import { formatScenarioProblem } from '../../../src/scenario/problem.ts';
-import { describeQueryError } from '../../../src/texts/describe/problems.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import { parseQuery } from '#scenario/conditions/compile.ts';
+import { parseRule } from '#scenario/conditions/rule.ts';
+import { parseScenarioText } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { describeQueryError } from '#texts/describe/problems.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

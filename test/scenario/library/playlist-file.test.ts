@@ -1,14 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import {
-  formatPlaylist,
-  type Playlist,
-  playlistToJson,
-  restorePlaylist,
-} from '../../../src/scenario/library/playlist.ts';
-import { formatPlaylistFile, isPlaylistFile, parsePlaylistFile } from '../../../src/scenario/library/playlist-file.ts';
-import { appendLinkScreen, encodeListLink, parseLink } from '../../../src/scenario/links/link.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
+import { formatPlaylist, type Playlist, playlistToJson, restorePlaylist } from '#scenario/library/playlist.ts';
+import { formatPlaylistFile, isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
+import { appendLinkScreen, encodeListLink, parseLink } from '#scenario/links/link.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 
 const scenario: Scenario = {
   raftlight: 1,

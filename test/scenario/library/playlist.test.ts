@@ -7,10 +7,10 @@ import {
   LECTURE_PLAYLIST,
   MAX_PLAYLIST_LENGTH,
   parsePlaylist,
-} from '../../../src/scenario/library/playlist.ts';
-import { parseLink } from '../../../src/scenario/links/link.ts';
-import { formatSceneLink } from '../../../src/scenario/links/scene-link.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
+} from '#scenario/library/playlist.ts';
+import { parseLink } from '#scenario/links/link.ts';
+import { formatSceneLink } from '#scenario/links/scene-link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 
 describe('the lecture', () => {
   it('takes ninety minutes, and no scene takes longer in it than on its own', () => {

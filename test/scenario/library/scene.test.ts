@@ -1,7 +1,7 @@
 import type { SceneEntry } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
-import { loadSceneScenario } from '../../../src/scenario/library/scene.ts';
-import { formatScenarioProblem } from '../../../src/scenario/problem.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
 
 const scenes: readonly SceneEntry[] = [
   {

@@ -1,26 +1,20 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { hash64 } from '../../../src/base/hash.ts';
-import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
-import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import { formatScenario } from '../../../src/scenario/format.ts';
-import { scheduledActionToJson } from '../../../src/scenario/json/action-json.ts';
-import {
-  encodeRunLink,
-  fromBase64url,
-  parseLink,
-  type RunLink,
-  toBase64url,
-} from '../../../src/scenario/links/link.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { Scenario, ScheduledActionJson } from '../../../src/scenario/types.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { hash64 } from '#base/hash.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
+import { listStepChoices } from '#engine/simulation/choice.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { formatScenario } from '#scenario/format.ts';
+import { scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { encodeRunLink, fromBase64url, parseLink, type RunLink, toBase64url } from '#scenario/links/link.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { sampleSize } from '../../level.ts';
 
 const CHOICES = 200;

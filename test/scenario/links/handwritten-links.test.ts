@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatActionsShorthand, parseActionShorthand } from '../../../src/scenario/links/action-shorthand.ts';
-import { type HandwrittenLink, parseHandwrittenLink } from '../../../src/scenario/links/handwritten-link.ts';
-import { describeLinkMistakes } from '../../../src/texts/describe/problems.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { formatActionsShorthand, parseActionShorthand } from '#scenario/links/action-shorthand.ts';
+import { type HandwrittenLink, parseHandwrittenLink } from '#scenario/links/handwritten-link.ts';
+import { describeLinkMistakes } from '#texts/describe/problems.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 
 function read(hash: string): HandwrittenLink {
   const link = parseHandwrittenLink(hash);

@@ -1,9 +1,9 @@
 import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hash64 } from '../../../src/base/hash.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { canonicalScenario } from '../../../src/scenario/format.ts';
+import { hash64 } from '#base/hash.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { canonicalScenario } from '#scenario/format.ts';
 import {
   encodeRunLink,
   fromBase64url,
@@ -11,9 +11,9 @@ import {
   parseLink,
   type RunLink,
   toBase64url,
-} from '../../../src/scenario/links/link.ts';
-import { formatSceneLink, type SceneLink } from '../../../src/scenario/links/scene-link.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
+} from '#scenario/links/link.ts';
+import { formatSceneLink, type SceneLink } from '#scenario/links/scene-link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { sampleSize } from '../../level.ts';
 import { anyScenario } from '../arbitrary.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseLink } from '../../../src/scenario/links/link.ts';
-import { deflateCompression } from '../../../src/scheduler/compression.ts';
+import { parseLink } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { sampleCases } from '../../level.ts';
 
 /** Parses a URL hash, and returns the link or the reason why it is invalid. */

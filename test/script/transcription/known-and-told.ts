@@ -1,8 +1,8 @@
-import { findRaftState } from '../../../src/engine/cluster/hosts.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { compileScript } from '../../../src/script/compile.ts';
-import { toLabel } from '../../../src/script/transcription/entry-namer.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { findRaftState } from '#engine/cluster/hosts.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { compileScript } from '#script/compile.ts';
+import { toLabel } from '#script/transcription/entry-namer.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 /** Holds a written script against its run by their trace events. The writer compares states instead. */
 

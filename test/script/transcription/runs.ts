@@ -1,13 +1,13 @@
-import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
-import type { ClusterAction, ClusterPlacedAction } from '../../../src/engine/cluster/types.ts';
-import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { LEADER_PLACEHOLDER } from '../../../src/engine/simulation/types.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { triggerFromJson } from '../../../src/scenario/json/action-json.ts';
-import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { getStops, type Scenario } from '../../../src/scenario/types.ts';
-import { StopFinder } from '../../../src/timeline/stop-finder.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterAction, ClusterPlacedAction } from '#engine/cluster/types.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { ALL_SCENES } from '../../scenes/answer-keys.ts';
 import { loadScene } from '../../scenes/support.ts';
 

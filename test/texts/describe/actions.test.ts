@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import { LEADER_PLACEHOLDER } from '../../../src/engine/simulation/types.ts';
-import { describeUserAction } from '../../../src/texts/describe/actions.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
+import { describeUserAction } from '#texts/describe/actions.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 
 const describePartition = (...groups: number[][]) => describeUserAction({ do: 'partition', groups }, formatAddress, en);
 

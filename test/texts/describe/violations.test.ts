@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import { INVARIANTS, type InvariantName, type Violation } from '../../../src/engine/safety/invariants.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { compileScript } from '../../../src/script/compile.ts';
-import { describeViolationDetails } from '../../../src/texts/describe/violations.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../src/texts/text.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { INVARIANTS, type InvariantName, type Violation } from '#engine/safety/invariants.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { compileScript } from '#script/compile.ts';
+import { describeViolationDetails } from '#texts/describe/violations.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { patternOf } from '../../message-patterns.ts';
 
 const violation = (invariant: InvariantName, more: Partial<Violation> = {}): Violation => ({

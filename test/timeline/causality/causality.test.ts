@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { randomBits } from '../../../src/base/random.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { LogicalClocks } from '../../../src/timeline/causality/causality.ts';
-import type { Timeline } from '../../../src/timeline/timeline.ts';
+import { randomBits } from '#base/random.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { LogicalClocks } from '#timeline/causality/causality.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

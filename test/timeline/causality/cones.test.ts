@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { getLogicalClocks } from '../../../src/timeline/causality/causality.ts';
-import { computeCausalCones, getCausalSide } from '../../../src/timeline/causality/cones.ts';
+import { getLogicalClocks } from '#timeline/causality/causality.ts';
+import { computeCausalCones, getCausalSide } from '#timeline/causality/cones.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 /** A run with message loss, a crash and a partition, so that not every server learns of every event. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getLogicalClocks } from '../../../src/timeline/causality/causality.ts';
-import { type LamportAndTermRow, listLamportAndTermRows } from '../../../src/timeline/causality/two-clocks.ts';
+import { getLogicalClocks } from '#timeline/causality/causality.ts';
+import { type LamportAndTermRow, listLamportAndTermRows } from '#timeline/causality/two-clocks.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { loadScene } from '../../scenes/support.ts';
 

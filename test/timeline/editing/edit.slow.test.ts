@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import type { ClusterPlacedAction, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/scenario/json/action-json.ts';
-import { listActionsInRunOrder, replaceActionsInRun } from '../../../src/timeline/editing/edit.ts';
-import type { Timeline } from '../../../src/timeline/timeline.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import type { ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { listActionsInRunOrder, replaceActionsInRun } from '#timeline/editing/edit.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';

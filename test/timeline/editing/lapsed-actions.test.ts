@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { at } from '../../../src/base/assert.ts';
-import { runToCompletion } from '../../../src/base/work.ts';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { describeLapsedAction } from '../../../src/texts/describe/actions.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { moveActionTo, replaceActionsInRun } from '../../../src/timeline/editing/edit.ts';
-import { findLapsedActions } from '../../../src/timeline/editing/lapsed-actions.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { at } from '#base/assert.ts';
+import { runToCompletion } from '#base/work.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { describeLapsedAction } from '#texts/describe/actions.ts';
+import { en } from '#texts/en/index.ts';
+import { moveActionTo, replaceActionsInRun } from '#timeline/editing/edit.ts';
+import { findLapsedActions } from '#timeline/editing/lapsed-actions.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { ANY, patternOf } from '../../message-patterns.ts';
 
 /** The third message from S1 to S2 carries the command. Without the command, it is the next heartbeat. */

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
-import { runToCompletion } from '../../../src/base/work.ts';
-import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
-import { parseScenario } from '../../../src/scenario/parse.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../src/scenario/types.ts';
-import { DifferenceFinder, findMatchingStep } from '../../../src/timeline/editing/comparison.ts';
-import { getFirstStepByAction } from '../../../src/timeline/editing/edit.ts';
-import { findLapsedActions } from '../../../src/timeline/editing/lapsed-actions.ts';
-import { createVariant, type Variant } from '../../../src/timeline/editing/variant.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
+import { runToCompletion } from '#base/work.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { DifferenceFinder, findMatchingStep } from '#timeline/editing/comparison.ts';
+import { getFirstStepByAction } from '#timeline/editing/edit.ts';
+import { findLapsedActions } from '#timeline/editing/lapsed-actions.ts';
+import { createVariant, type Variant } from '#timeline/editing/variant.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { parseOrThrow } from '../../run-timeline.ts';
 
 const END_US = 700_000;

@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { compileScript } from '../../../src/script/compile.ts';
-import { searchEntryHistory } from '../../../src/timeline/history/value-history.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { compileScript } from '#script/compile.ts';
+import { searchEntryHistory } from '#timeline/history/value-history.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 /** Returns the line of each milestone of S2's first entry, which is from term 1. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { defaultScenario } from '../../../src/scenario/defaults.ts';
-import { getHostEventTimes } from '../../../src/timeline/history/lane-times.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { getHostEventTimes } from '#timeline/history/lane-times.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 it('counts a host’s events in each part of an interval, including steps added later', () => {

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { scenarioToSpec } from '../../../src/scenario/spec.ts';
-import { getLaneState, listCutPairs } from '../../../src/timeline/changes.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getLaneState, listCutPairs } from '#timeline/changes.ts';
 import {
   listMessageTransits,
   listMessageTransitsIncrementally,
   type MessageTransit,
-} from '../../../src/timeline/history/message-transits.ts';
-import { Timeline } from '../../../src/timeline/timeline.ts';
+} from '#timeline/history/message-transits.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { BROKEN_RULE_NAMES } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { listRaftStates } from '../../../src/engine/cluster/hosts.ts';
-import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import type { World } from '../../../src/engine/cluster/types.ts';
-import { parseBreakpoint } from '../../../src/features/debugger/model/breakpoint.ts';
-import type { Server } from '../../../src/raft/server.ts';
-import { describeMilestone, describeValueChange } from '../../../src/texts/describe/value-history.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { isCoveredByCommitPoint } from '../../../src/timeline/commitments.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { parseBreakpoint } from '#features/debugger/model/breakpoint.ts';
+import type { Server } from '#raft/server.ts';
+import { describeMilestone, describeValueChange } from '#texts/describe/value-history.ts';
+import { en } from '#texts/en/index.ts';
+import { isCoveredByCommitPoint } from '#timeline/commitments.ts';
 import {
   formatServerField,
   type ServerField,
   searchEntryHistory,
   searchValueHistory,
-} from '../../../src/timeline/history/value-history.ts';
-import { findHitsBetween } from '../../../src/timeline/query-scan.ts';
-import type { Timeline } from '../../../src/timeline/timeline.ts';
+} from '#timeline/history/value-history.ts';
+import { findHitsBetween } from '#timeline/query-scan.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { traceRaftVoteCode, traceSlideVoteCode } from '../../../src/engine/cluster/vote-code.ts';
-import type { VoteValues } from '../../../src/raft/rules/basic.ts';
-import { findLastVoteDecision, type VoteDecisionStep } from '../../../src/timeline/history/vote-step.ts';
+import { traceRaftVoteCode, traceSlideVoteCode } from '#engine/cluster/vote-code.ts';
+import type { VoteValues } from '#raft/rules/basic.ts';
+import { findLastVoteDecision, type VoteDecisionStep } from '#timeline/history/vote-step.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { loadScene } from '../../scenes/support.ts';
 

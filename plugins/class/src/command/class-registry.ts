@@ -1,7 +1,7 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import * as v from 'valibot';
-import { hash64 } from '../../../../src/base/hash.ts';
-import { fail, ok, type Result } from '../../../../src/base/result.ts';
+import { hash64 } from '#base/hash.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import {
   type AnswerCounts,
   CLASS_SERVER_LIMITS,

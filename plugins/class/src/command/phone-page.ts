@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import type { ColourToken, FigureTheme } from '../../../../src/picture/marks/mark.ts';
-import { resolveColour, TERM_COLOURS } from '../../../../src/picture/svg/svg.ts';
-import { type Language, listLanguages } from '../../../../src/texts/index.ts';
+import type { ColourToken, FigureTheme } from '#picture/marks/mark.ts';
+import { resolveColour, TERM_COLOURS } from '#picture/svg/svg.ts';
+import { type Language, listLanguages } from '#texts/index.ts';
 import { JOIN_CODE_DIGITS, PHONE_POLL_INTERVAL_MS } from '../model/protocol.ts';
 import { getClassTexts } from '../texts/index.ts';
 import { PhoneClient, PhonePage, type PhonePageSettings } from './phone.ts';

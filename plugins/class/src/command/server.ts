@@ -1,7 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { gzipSync } from 'node:zlib';
-import type { Result } from '../../../../src/base/result.ts';
+import type { Result } from '#base/result.ts';
 import {
   PRIVATE_HEADERS,
   type RequestHandler,
@@ -9,8 +9,8 @@ import {
   sendFile,
   sendText,
   withErrorHandling,
-} from '../../../../src/package/cli/http.ts';
-import { pageHandler } from '../../../../src/package/cli/page.ts';
+} from '#package/cli/http.ts';
+import { pageHandler } from '#package/cli/page.ts';
 import { CLASS_SERVER_LIMITS, HTTP_STATUS_BY_REJECTION, type RejectionReason } from '../model/protocol.ts';
 import type { ClassRegistry } from './class-registry.ts';
 import { PHONE_CONTENT_SECURITY_POLICY, renderPhonePageHtml } from './phone-page.ts';

@@ -1,18 +1,18 @@
-import { US_PER_SECOND } from '../../../../src/base/time.ts';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import { isServerHost } from '../../../../src/engine/cluster/hosts.ts';
-import { formatMessageRef } from '../../../../src/engine/cluster/names.ts';
-import type { ClusterPlacedAction, ClusterRun, ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import type { Violation } from '../../../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../../../src/engine/safety/monitor.ts';
-import { runActionStep } from '../../../../src/engine/simulation/actions.ts';
-import type { MessageRef } from '../../../../src/engine/simulation/types.ts';
-import { commitValues, storedBy } from '../../../../src/raft/basic/leader.ts';
-import type { AppendEntriesRequest, RequestVoteRequest } from '../../../../src/raft/messages.ts';
-import { evaluate, rules } from '../../../../src/raft/rules.ts';
-import type { Server } from '../../../../src/raft/server.ts';
-import { listOverruledSteps } from '../../../../src/timeline/editing/edit.ts';
-import type { Timeline } from '../../../../src/timeline/timeline.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { isServerHost } from '#engine/cluster/hosts.ts';
+import { formatMessageRef } from '#engine/cluster/names.ts';
+import type { ClusterPlacedAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { runActionStep } from '#engine/simulation/actions.ts';
+import type { MessageRef } from '#engine/simulation/types.ts';
+import { commitValues, storedBy } from '#raft/basic/leader.ts';
+import type { AppendEntriesRequest, RequestVoteRequest } from '#raft/messages.ts';
+import { evaluate, rules } from '#raft/rules.ts';
+import type { Server } from '#raft/server.ts';
+import { listOverruledSteps } from '#timeline/editing/edit.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /**
  * Logic for the mode in which groups of students play the servers: which decisions they get, how their answers change

@@ -1,4 +1,4 @@
-import type { QuestionGuess } from '../../../../src/analysis/questions/answer.ts';
+import type { QuestionGuess } from '#analysis/questions/answer.ts';
 import type { AnswerCounts, PhoneQuestionView } from './protocol.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { hasJustAutoPaused, takeWindowSyncLead } from '../../../../src/page/api/scene.ts';
+import { hasJustAutoPaused, takeWindowSyncLead } from '#page/api/scene.ts';
 import {
   type AppState,
   appStore,
@@ -8,8 +8,8 @@ import {
   isPresentationMode,
   notifyToolsChanged,
   schedulePause,
-} from '../../../../src/page/api/state.ts';
-import { compareCursors } from '../../../../src/timeline/stop-finder.ts';
+} from '#page/api/state.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
 import { getRoundPosition } from '../model/decisions.ts';
 import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, classroomStore, classToolHooks, updateClassroomState } from './class-store.ts';

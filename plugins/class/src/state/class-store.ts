@@ -1,12 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import {
-  appStore,
-  endFirstVisit,
-  getStorageKey,
-  type RunCursor,
-  type ToolPlugin,
-} from '../../../../src/page/api/state.ts';
+import { appStore, endFirstVisit, getStorageKey, type RunCursor, type ToolPlugin } from '#page/api/state.ts';
 import type { ServerDecision } from '../model/decisions.ts';
 import type { Mistake } from '../model/mistakes.ts';
 import type { AnswerCounts, LecturerResponse } from '../model/protocol.ts';

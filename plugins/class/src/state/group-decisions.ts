@@ -1,9 +1,9 @@
-import { hash64 } from '../../../../src/base/hash.ts';
-import { weakMemoize } from '../../../../src/base/memoize.ts';
-import { formatCommandLabel } from '../../../../src/engine/cluster/command-text.ts';
-import { formatMessageRef } from '../../../../src/engine/cluster/names.ts';
-import type { Violation } from '../../../../src/engine/safety/invariants.ts';
-import { findLatestViolation, hasSceneMovedOn, takeWindowSyncLead } from '../../../../src/page/api/scene.ts';
+import { hash64 } from '#base/hash.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { formatMessageRef } from '#engine/cluster/names.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { findLatestViolation, hasSceneMovedOn, takeWindowSyncLead } from '#page/api/scene.ts';
 import {
   type AppState,
   appStore,
@@ -15,12 +15,12 @@ import {
   getWorldAtCursor,
   replaceBranchTimeline,
   type ToolPlugin,
-} from '../../../../src/page/api/state.ts';
-import { entriesOf } from '../../../../src/raft/log.ts';
-import { formatListWithAnd } from '../../../../src/texts/describe/events/event-context.ts';
-import { describeViolationDetails } from '../../../../src/texts/describe/violations.ts';
-import { compareCursors } from '../../../../src/timeline/stop-finder.ts';
-import type { Timeline } from '../../../../src/timeline/timeline.ts';
+} from '#page/api/state.ts';
+import { entriesOf } from '#raft/log.ts';
+import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
+import { describeViolationDetails } from '#texts/describe/violations.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import {
   applyGroupAnswers,
   findDecisionsCausingViolation,

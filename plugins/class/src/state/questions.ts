@@ -1,8 +1,8 @@
-import { hash64 } from '../../../../src/base/hash.ts';
-import { formatCommandLabel } from '../../../../src/engine/cluster/command-text.ts';
-import { isServerHost } from '../../../../src/engine/cluster/hosts.ts';
-import type { World } from '../../../../src/engine/cluster/types.ts';
-import { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '../../../../src/page/api/scene.ts';
+import { hash64 } from '#base/hash.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { isServerHost } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '#page/api/scene.ts';
 import {
   type AppState,
   createSceneTextLocalizer,
@@ -11,10 +11,10 @@ import {
   getHostNamer,
   getStopFinder,
   type ToolQuestion,
-} from '../../../../src/page/api/state.ts';
-import type { Server } from '../../../../src/raft/server.ts';
-import { getChoiceText, type StopJson } from '../../../../src/scenario/types.ts';
-import { toCorrectGuess } from '../../../../src/texts/describe/guess.ts';
+} from '#page/api/state.ts';
+import type { Server } from '#raft/server.ts';
+import { getChoiceText, type StopJson } from '#scenario/types.ts';
+import { toCorrectGuess } from '#texts/describe/guess.ts';
 import {
   computePercentCorrect,
   encodeGuessAsPhoneAnswer,

@@ -1,4 +1,4 @@
-import { stateHash } from '../../../../src/engine/cluster/encode.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
 import {
   type AppState,
   appStore,
@@ -6,13 +6,13 @@ import {
   currentTimeline,
   getStopFinder,
   toScenarioWithActions,
-} from '../../../../src/page/api/state.ts';
-import { encodeRunLink } from '../../../../src/scenario/links/link.ts';
-import type { Scenario, TranslatedTextJson } from '../../../../src/scenario/types.ts';
-import { deflateCompression } from '../../../../src/scheduler/compression.ts';
-import { withoutNotes } from '../../../../src/script/writing/student-copy.ts';
-import type { Language } from '../../../../src/texts/index.ts';
-import { compareCursors } from '../../../../src/timeline/stop-finder.ts';
+} from '#page/api/state.ts';
+import { encodeRunLink } from '#scenario/links/link.ts';
+import type { Scenario, TranslatedTextJson } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { withoutNotes } from '#script/writing/student-copy.ts';
+import type { Language } from '#texts/index.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
 import { sumCounts } from '../model/poll.ts';
 import type { AnswerCounts, ClassScreen, LecturerRequest, LecturerResponse } from '../model/protocol.ts';
 import { getClassTexts } from '../texts/index.ts';

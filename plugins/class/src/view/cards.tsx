@@ -1,7 +1,7 @@
 import './class.css';
 import { useState } from 'react';
-import { useToolTexts } from '../../../../src/page/api/state.ts';
-import { Button, ModalDialog, PrintOnlyContent } from '../../../../src/page/api/ui.ts';
+import { useToolTexts } from '#page/api/state.ts';
+import { Button, ModalDialog, PrintOnlyContent } from '#page/api/ui.ts';
 import { getClassTexts } from '../texts/index.ts';
 
 /**

@@ -1,21 +1,9 @@
 import './class.css';
 import { useEffect, useState } from 'react';
-import { openSceneByRef, startPresenting } from '../../../../src/page/api/scene.ts';
-import { getPageBaseUrl, QrCode } from '../../../../src/page/api/sharing.ts';
-import {
-  closeDialog,
-  isPresentationMode,
-  openDialog,
-  useAppState,
-  useToolTexts,
-} from '../../../../src/page/api/state.ts';
-import {
-  Button,
-  CheckboxField,
-  ModalDialog,
-  openPrintDialog,
-  ValidationErrorList,
-} from '../../../../src/page/api/ui.ts';
+import { openSceneByRef, startPresenting } from '#page/api/scene.ts';
+import { getPageBaseUrl, QrCode } from '#page/api/sharing.ts';
+import { closeDialog, isPresentationMode, openDialog, useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button, CheckboxField, ModalDialog, openPrintDialog, ValidationErrorList } from '#page/api/ui.ts';
 import { beginClass, updateClassroomState, useClassroomStore } from '../state/class-store.ts';
 import { canClassPlayServers, isClassPlayingServers } from '../state/group-decisions.ts';
 import { endClass, getSelectedJoinUrl, listJoinUrls } from '../state/server-sync.ts';

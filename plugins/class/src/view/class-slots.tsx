@@ -1,6 +1,6 @@
 import './class.css';
 import { useEffect, useState } from 'react';
-import { QrCode } from '../../../../src/page/api/sharing.ts';
+import { QrCode } from '#page/api/sharing.ts';
 import {
   type AppState,
   currentTimeline,
@@ -11,8 +11,8 @@ import {
   useAppState,
   useHostNamer,
   useToolTexts,
-} from '../../../../src/page/api/state.ts';
-import { Button } from '../../../../src/page/api/ui.ts';
+} from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
 import type { ServerDecision } from '../model/decisions.ts';
 import { sumCounts } from '../model/poll.ts';
 import { startClassController } from '../state/class-controller.ts';

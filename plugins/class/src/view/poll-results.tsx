@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
-import { navigateByArrowKey } from '../../../../src/page/api/scene.ts';
-import { useToolTexts } from '../../../../src/page/api/state.ts';
-import { Button } from '../../../../src/page/api/ui.ts';
+import { navigateByArrowKey } from '#page/api/scene.ts';
+import { useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
 import { answerIncludesOption, countVotesPerOption, hasAnswers } from '../model/poll.ts';
 import { classroomStore, updateClassroomState } from '../state/class-store.ts';
 import type { ClassPoll } from '../state/questions.ts';

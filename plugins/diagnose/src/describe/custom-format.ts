@@ -1,5 +1,5 @@
-import { fail, type Result } from '../../../../src/base/result.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+import { fail, type Result } from '#base/result.ts';
+import { fillTemplate } from '#texts/text.ts';
 import {
   type CustomLogFormat,
   type LogFormatError,

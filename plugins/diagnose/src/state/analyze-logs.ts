@@ -1,5 +1,5 @@
-import { type AsyncWork, mapProgress, runToCompletionAsync } from '../../../../src/base/work.ts';
-import type { UpdateBuilder } from '../../../../src/scheduler/background-job.ts';
+import { type AsyncWork, mapProgress, runToCompletionAsync } from '#base/work.ts';
+import type { UpdateBuilder } from '#scheduler/background-job.ts';
 import { diagnoseClusterLogs } from '../model/conclusions/investigate.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import type { CustomLogFormat } from '../model/formats/custom-format.ts';

@@ -1,4 +1,4 @@
-import { type CutChange, getServerPairKey, type LaneChange } from '../../../../src/timeline/changes.ts';
+import { type CutChange, getServerPairKey, type LaneChange } from '#timeline/changes.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import { IntervalIndex, isProcessExit, type ServerFault } from '../model/conclusions/server-faults.ts';
 import { groupEventsByServer } from '../model/evidence/events.ts';

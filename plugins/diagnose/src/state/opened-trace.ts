@@ -1,16 +1,9 @@
-import { type AsyncWork, mapProgress, type Work } from '../../../../src/base/work.ts';
-import {
-  type AppState,
-  appStore,
-  closeRoute,
-  currentTimeline,
-  openPane,
-  showStoryAbout,
-} from '../../../../src/page/api/state.ts';
-import { delay } from '../../../../src/scheduler/run-work.ts';
-import { loadMessages } from '../../../../src/texts/index.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
-import { Timeline } from '../../../../src/timeline/timeline.ts';
+import { type AsyncWork, mapProgress, type Work } from '#base/work.ts';
+import { type AppState, appStore, closeRoute, currentTimeline, openPane, showStoryAbout } from '#page/api/state.ts';
+import { delay } from '#scheduler/run-work.ts';
+import { loadMessages } from '#texts/index.ts';
+import { fillTemplate } from '#texts/text.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { formatTracedServerName } from '../describe/own-raft.ts';
 import { type ClusterTraceResult, compareResultsBySeverity } from '../model/own-raft/findings.ts';
 import { checkTraces, TraceFileReader } from '../model/own-raft/read-trace.ts';

@@ -1,6 +1,6 @@
-import { majorityOf } from '../../../../src/raft/configuration.ts';
-import type { Scenario, ScheduledActionJson, ServerJson } from '../../../../src/scenario/types.ts';
-import { getServerPairKey } from '../../../../src/timeline/changes.ts';
+import { majorityOf } from '#raft/configuration.ts';
+import type { Scenario, ScheduledActionJson, ServerJson } from '#scenario/types.ts';
+import { getServerPairKey } from '#timeline/changes.ts';
 import type { LogAnalysisResult } from './analyze-logs.ts';
 import {
   type ClusterDiagramData,

@@ -1,4 +1,4 @@
-import { serveJobInWorker } from '../../../../src/scheduler/background-job.ts';
+import { serveJobInWorker } from '#scheduler/background-job.ts';
 import { logAnalysisJob } from './analyze-logs.ts';
 
 serveJobInWorker(logAnalysisJob);

@@ -1,4 +1,4 @@
-import { en } from '../../../../src/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { messages } from './en/index.ts';
 
 /** The English texts of the tool and the page. Unlike `getDiagnoseTexts`, this needs no prior `loadMessages`. */

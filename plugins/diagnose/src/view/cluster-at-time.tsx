@@ -1,9 +1,9 @@
-import { useToolTexts } from '../../../../src/page/api/state.ts';
-import { ariaRoleProps, useElementSize } from '../../../../src/page/api/ui.ts';
-import { drawServerDisc } from '../../../../src/picture/cluster/hosts.ts';
-import { SERVER_RADIUS } from '../../../../src/picture/cluster/ring.ts';
-import { SvgCanvas, SvgMarks } from '../../../../src/picture/svg/drawing.tsx';
-import type { LaneChange } from '../../../../src/timeline/changes.ts';
+import { useToolTexts } from '#page/api/state.ts';
+import { ariaRoleProps, useElementSize } from '#page/api/ui.ts';
+import { drawServerDisc } from '#picture/cluster/hosts.ts';
+import { SERVER_RADIUS } from '#picture/cluster/ring.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import type { LaneChange } from '#timeline/changes.ts';
 import { type ClusterLogReport, listLeaderlessPeriods } from '../model/conclusions/report.ts';
 import { isFaultActiveAt } from '../model/conclusions/server-faults.ts';
 import { type ClusterDiagramData, getClusterMembersAt, getCutLinksAt, getLaneStatesAt } from '../state/lanes.ts';

@@ -1,7 +1,7 @@
 import './diagnose.css';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
-import { useToolTexts } from '../../../../src/page/api/state.ts';
-import { Button, RouteLink, RoutePageHeader } from '../../../../src/page/api/ui.ts';
+import { useToolTexts } from '#page/api/state.ts';
+import { Button, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
 import type { LogAnalysisResult } from '../state/analyze-logs.ts';
 import { closeLogs, type OpenedLogsState, openLogFiles, useOpenedLogs } from '../state/opened-logs.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';

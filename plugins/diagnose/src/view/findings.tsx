@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { useToolTexts } from '../../../../src/page/api/state.ts';
-import { Button } from '../../../../src/page/api/ui.ts';
+import { useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import type { LogLineLocation } from '../model/recording.ts';
 import { getLineLocationKey, type LogLineTextByLocation } from '../state/analyze-logs.ts';

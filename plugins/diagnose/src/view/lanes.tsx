@@ -9,17 +9,11 @@ import {
   useMemo,
   useRef,
 } from 'react';
-import { clamp } from '../../../../src/base/clamp.ts';
-import { useToolTexts } from '../../../../src/page/api/state.ts';
-import {
-  ariaRoleProps,
-  Button,
-  type TimeZoomController,
-  useElementSize,
-  watchTimeZoom,
-} from '../../../../src/page/api/ui.ts';
-import type { Size } from '../../../../src/picture/layout/point.ts';
-import { drawLanes } from '../../../../src/picture/space-time/lanes.ts';
+import { clamp } from '#base/clamp.ts';
+import { useToolTexts } from '#page/api/state.ts';
+import { ariaRoleProps, Button, type TimeZoomController, useElementSize, watchTimeZoom } from '#page/api/ui.ts';
+import type { Size } from '#picture/layout/point.ts';
+import { drawLanes } from '#picture/space-time/lanes.ts';
 import {
   createSpaceTimeFrame,
   getLaneY,
@@ -27,9 +21,9 @@ import {
   type TimeWindow,
   timeToX,
   xToTime,
-} from '../../../../src/picture/space-time/layout.ts';
-import { SvgCanvas, SvgMarks } from '../../../../src/picture/svg/drawing.tsx';
-import { useSvgPatterns } from '../../../../src/picture/svg/patterns.ts';
+} from '#picture/space-time/layout.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { formatOutageDuration } from '../describe/findings.ts';
 import {
   type ClusterLogReport,

@@ -1,8 +1,8 @@
 import { utcTicks } from 'd3';
-import { clamp } from '../../../../src/base/clamp.ts';
-import type { Point, Size } from '../../../../src/picture/layout/point.ts';
-import { type SpaceTimeFrame, type TimeWindow, timeToX } from '../../../../src/picture/space-time/layout.ts';
-import { getServerPairKey } from '../../../../src/timeline/changes.ts';
+import { clamp } from '#base/clamp.ts';
+import type { Point, Size } from '#picture/layout/point.ts';
+import { type SpaceTimeFrame, type TimeWindow, timeToX } from '#picture/space-time/layout.ts';
+import { getServerPairKey } from '#timeline/changes.ts';
 import type { LogTimeRange } from '../state/lanes.ts';
 
 /** Layout of the log diagram. Logs span hours or days, while the interesting events take about a second. */

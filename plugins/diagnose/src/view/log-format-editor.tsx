@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { downloadFile } from '../../../../src/page/api/sharing.ts';
-import { useToolTexts } from '../../../../src/page/api/state.ts';
-import { Button, SelectField, TextField } from '../../../../src/page/api/ui.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+import { downloadFile } from '#page/api/sharing.ts';
+import { useToolTexts } from '#page/api/state.ts';
+import { Button, SelectField, TextField } from '#page/api/ui.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { describeLineRuleError } from '../describe/custom-format.ts';
 import {
   compileLogLineRule,

@@ -1,8 +1,8 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { appStore, closeRoute, useToolTexts } from '../../../../src/page/api/state.ts';
-import { Button, CheckboxField } from '../../../../src/page/api/ui.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+import { appStore, closeRoute, useToolTexts } from '#page/api/state.ts';
+import { Button, CheckboxField } from '#page/api/ui.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { fillTemplate } from '#texts/text.ts';
 import {
   describeLogFinding,
   describeOutageCause,

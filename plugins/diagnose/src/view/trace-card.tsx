@@ -1,5 +1,5 @@
 import './own-raft.css';
-import { formatCommandLabel } from '../../../../src/engine/cluster/command-text.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import {
   type AppState,
   appStore,
@@ -8,11 +8,11 @@ import {
   useAppState,
   useHostNamer,
   useToolTexts,
-} from '../../../../src/page/api/state.ts';
-import { Button } from '../../../../src/page/api/ui.ts';
-import { drawEntryCell } from '../../../../src/picture/logs/entry-cell.ts';
-import { SvgCanvas, SvgMarks } from '../../../../src/picture/svg/drawing.tsx';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+} from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
+import { drawEntryCell } from '#picture/logs/entry-cell.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { fillTemplate } from '#texts/text.ts';
 import {
   describeEnding,
   describeHarm,

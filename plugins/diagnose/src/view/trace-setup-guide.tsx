@@ -1,7 +1,7 @@
 import './own-raft.css';
 import { type ReactNode, useState } from 'react';
-import { useRoute, useToolTexts } from '../../../../src/page/api/state.ts';
-import { Button } from '../../../../src/page/api/ui.ts';
+import { useRoute, useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 
 /** The source code of the trace loggers, which lives in the manual. */

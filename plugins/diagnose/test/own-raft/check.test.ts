@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletionAsync } from '../../../../src/base/work.ts';
-import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import { runToCompletionAsync } from '#base/work.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { sampleCases } from '../../../../test/level.ts';
 import { checkTraces } from '../../src/model/own-raft/read-trace.ts';
 import { createSampleTrace } from './samples.ts';

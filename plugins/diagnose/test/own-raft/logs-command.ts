@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { TOOL_CLI_COMMANDS } from '../../../../src/features/commands.ts';
-import { runCommandLine } from '../../../../src/package/cli/command.ts';
+import { TOOL_CLI_COMMANDS } from '#features/commands.ts';
+import { runCommandLine } from '#package/cli/command.ts';
 import { streamInChunks } from './trace-writer.ts';
 
 /** Runs `raftlight logs` on files that are given by name and content. */

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletionAsync } from '../../../../src/base/work.ts';
-import { formatAddress } from '../../../../src/engine/cluster/names.ts';
-import { listStoryRows } from '../../../../src/story/rows.ts';
-import { listStepNumbers } from '../../../../src/story/story.ts';
-import { describeStoryItem } from '../../../../src/texts/describe/story/story.ts';
-import { describeMilestone } from '../../../../src/texts/describe/value-history.ts';
-import { searchEntryHistory } from '../../../../src/timeline/history/value-history.ts';
-import { Timeline } from '../../../../src/timeline/timeline.ts';
+import { runToCompletionAsync } from '#base/work.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { listStoryRows } from '#story/rows.ts';
+import { listStepNumbers } from '#story/story.ts';
+import { describeStoryItem } from '#texts/describe/story/story.ts';
+import { describeMilestone } from '#texts/describe/value-history.ts';
+import { searchEntryHistory } from '#timeline/history/value-history.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { anyOf, inOrder, patternOf } from '../../../../test/message-patterns.ts';
 import { findRowProblems, traceSteps } from '../../../../test/story/check-rows.ts';
 import {

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { runToCompletionAsync } from '../../../../src/base/work.ts';
-import { InvariantStatus } from '../../../../src/page/headline/safety-rules.tsx';
+import { runToCompletionAsync } from '#base/work.ts';
+import { InvariantStatus } from '#page/headline/safety-rules.tsx';
 import { app } from '../../../../test/page/page.tsx';
 import { runTimeline } from '../../../../test/run-timeline.ts';
 import { buildRunFromTrace } from '../../src/model/own-raft/recorded-run.ts';

@@ -1,5 +1,5 @@
-import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { simulateToTraceLines, type WrittenTraceLine } from './trace-writer.ts';
 
 /**

@@ -1,6 +1,6 @@
-import { runToCompletionAsync } from '../../../../src/base/work.ts';
-import { createEngine, openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import { formatCommand } from '../../../../src/engine/cluster/command-text.ts';
+import { runToCompletionAsync } from '#base/work.ts';
+import { createEngine, openClusterRun } from '#engine/cluster/cluster.ts';
+import { formatCommand } from '#engine/cluster/command-text.ts';
 import {
   type ClusterHost,
   type ClusterRun,
@@ -8,10 +8,10 @@ import {
   ELECTION_TIMER,
   type Fact,
   type WireMessage,
-} from '../../../../src/engine/cluster/types.ts';
-import { StepKind } from '../../../../src/engine/simulation/simulation-core.ts';
-import { type Entry, entriesOf } from '../../../../src/raft/log.ts';
-import type { Durable, Server } from '../../../../src/raft/server.ts';
+} from '#engine/cluster/types.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import { type Entry, entriesOf } from '#raft/log.ts';
+import type { Durable, Server } from '#raft/server.ts';
 import { checkTraces, TraceFileReader } from '../../src/model/own-raft/read-trace.ts';
 
 export type TraceJsonObject = { [member: string]: unknown };

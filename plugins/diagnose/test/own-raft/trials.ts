@@ -1,6 +1,6 @@
-import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
-import type { ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import {
   checkTraceLines,
   simulateToTraceLines,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletionAsync } from '../../../../src/base/work.ts';
+import { runToCompletionAsync } from '#base/work.ts';
 import { patternOf } from '../../../../test/message-patterns.ts';
 import { checkTraces } from '../../src/model/own-raft/read-trace.ts';
 import { en } from '../texts.ts';

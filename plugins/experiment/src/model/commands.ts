@@ -1,7 +1,7 @@
-import { findCurrentLeader } from '../../../../src/engine/cluster/leader.ts';
-import type { ClientMember, ClusterRun, ClusterSpec, FinishedOperation } from '../../../../src/engine/cluster/types.ts';
-import { runActionStep } from '../../../../src/engine/simulation/actions.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../../src/engine/simulation/types.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClientMember, ClusterRun, ClusterSpec, FinishedOperation } from '#engine/cluster/types.ts';
+import { runActionStep } from '#engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import { advanceUntilNewLeader, crashLeaderAtRandomTime, openExperimentRun } from './elections.ts';
 import type { ExperimentWorkload } from './settings.ts';
 

@@ -1,9 +1,9 @@
-import { bitsToRange, RandomPurpose, randomBits } from '../../../../src/base/random.ts';
-import { createEngine } from '../../../../src/engine/cluster/cluster.ts';
-import { advanceUntilLeader, findCurrentLeader, highestTerm } from '../../../../src/engine/cluster/leader.ts';
-import type { ClusterRun, ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import { runActionStep } from '../../../../src/engine/simulation/actions.ts';
-import type { ServerId } from '../../../../src/raft/configuration.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
+import { createEngine } from '#engine/cluster/cluster.ts';
+import { advanceUntilLeader, findCurrentLeader, highestTerm } from '#engine/cluster/leader.ts';
+import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import { runActionStep } from '#engine/simulation/actions.ts';
+import type { ServerId } from '#raft/configuration.ts';
 
 /** A run gives up after this many maximum election timeouts without a leader. */
 const MAX_WAIT_TIMEOUTS = 100;

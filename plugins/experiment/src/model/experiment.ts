@@ -1,13 +1,13 @@
-import { at } from '../../../../src/base/assert.ts';
-import { omit } from '../../../../src/base/omit.ts';
-import { fail, ok, type Result } from '../../../../src/base/result.ts';
-import { usToMs } from '../../../../src/base/time.ts';
-import { formatAddress } from '../../../../src/engine/cluster/names.ts';
-import type { ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import { parseScenario } from '../../../../src/scenario/parse.ts';
-import { formatScenarioProblem } from '../../../../src/scenario/problem.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../../src/scenario/types.ts';
+import { at } from '#base/assert.ts';
+import { omit } from '#base/omit.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { usToMs } from '#base/time.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { crashLeaderAtRandomTime, deriveExperimentRunSeed, openExperimentRun } from './elections.ts';
 import { EXPERIMENT_MEASURES, type ExperimentMeasureName, type PreparedExperimentCluster } from './measures.ts';
 import {

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../../src/scenario/types.ts';
+import type { Scenario } from '#scenario/types.ts';
 import type { Experiment } from './experiment.ts';
 import {
   expectedTimeToNewLeader,

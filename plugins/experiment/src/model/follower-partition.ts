@@ -1,7 +1,7 @@
-import { findCurrentLeader } from '../../../../src/engine/cluster/leader.ts';
-import type { ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import { runActionStep } from '../../../../src/engine/simulation/actions.ts';
-import { votersOf } from '../../../../src/raft/configuration.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { runActionStep } from '#engine/simulation/actions.ts';
+import { votersOf } from '#raft/configuration.ts';
 import { advanceUntilNewLeader, openExperimentRun, sampleTimeBelow } from './elections.ts';
 import type { ExperimentWorkload } from './settings.ts';
 

@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import type { Scenario } from '../../../../src/scenario/types.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { countCommandsLostInFailover, measureLatencyAndThroughput } from './commands.ts';
 import {
   endsInSplitVote,

@@ -1,8 +1,8 @@
-import { findClosestName } from '../../../../src/base/closest-name.ts';
-import { fail, ok, type Result } from '../../../../src/base/result.ts';
-import { formatAddress } from '../../../../src/engine/cluster/names.ts';
-import { SWITCH_NAMES, SWITCHES } from '../../../../src/raft/switches.ts';
-import { SCENARIO_DEFAULTS } from '../../../../src/scenario/schema/published.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { SWITCH_NAMES, SWITCHES } from '#raft/switches.ts';
+import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
 import {
   hasSlowWrites,
   type LinkJson,
@@ -11,7 +11,7 @@ import {
   type ServerJson,
   serverCount,
   type WriteLatencyJson,
-} from '../../../../src/scenario/types.ts';
+} from '#scenario/types.ts';
 
 /** A setting's value as in a scenario file: a number, a range, a flag or a name. */
 export type SettingValue = number | readonly [low: number, high: number] | boolean | string;

@@ -1,7 +1,7 @@
-import { at } from '../../../../src/base/assert.ts';
-import { usToMs } from '../../../../src/base/time.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../../src/scenario/types.ts';
+import { at } from '#base/assert.ts';
+import { usToMs } from '#base/time.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 import type { Experiment } from './experiment.ts';
 import type { MeasurementStatistics } from './results.ts';
 import { applyExperimentSetting, DEFAULT_EXPERIMENT_WORKLOAD } from './settings.ts';

@@ -1,5 +1,5 @@
-import type { Work } from '../../../../src/base/work.ts';
-import type { UpdateBuilder } from '../../../../src/scheduler/background-job.ts';
+import type { Work } from '#base/work.ts';
+import type { UpdateBuilder } from '#scheduler/background-job.ts';
 import { type Experiment, listSettingCombinations, measureRuns } from '../model/experiment.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { clamp } from '../../../../src/base/clamp.ts';
-import { type BackgroundJobHandle, startBackgroundJob } from '../../../../src/scheduler/background-job.ts';
+import { clamp } from '#base/clamp.ts';
+import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
 import { type Experiment, listSettingCombinations } from '../model/experiment.ts';
 import type { ExperimentError } from '../model/settings.ts';
 import type { PackedMeasurements } from './experiment-job.ts';

@@ -1,4 +1,4 @@
-import { serveJobInWorker } from '../../../../src/scheduler/background-job.ts';
+import { serveJobInWorker } from '#scheduler/background-job.ts';
 import { experimentJob } from './experiment-job.ts';
 
 serveJobInWorker(experimentJob);

@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useState } from 'react';
-import { useResultLink } from '../../../../src/page/api/sharing.ts';
-import { appStore, useAppState, useToolTexts } from '../../../../src/page/api/state.ts';
-import { Button, RoutePageHeader, SelectField, TextField, ValidationErrorList } from '../../../../src/page/api/ui.ts';
-import { defaultScenario } from '../../../../src/scenario/defaults.ts';
-import { type Scenario, serverCount } from '../../../../src/scenario/types.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+import { useResultLink } from '#page/api/sharing.ts';
+import { appStore, useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button, RoutePageHeader, SelectField, TextField, ValidationErrorList } from '#page/api/ui.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { type Scenario, serverCount } from '#scenario/types.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { describeExperimentError, getSettingLabel } from '../describe.ts';
 import { MAX_EXPERIMENT_RUNS } from '../model/experiment.ts';
 import { DISSERTATION_FIGURE_NAMES } from '../model/figures.ts';

@@ -1,13 +1,13 @@
 import { type MouseEvent, useMemo, useState } from 'react';
-import { clamp } from '../../../../src/base/clamp.ts';
-import { downloadFile, getCsvSeparator } from '../../../../src/page/api/sharing.ts';
-import { appStore, closeRoute, useToolTexts } from '../../../../src/page/api/state.ts';
-import { Button, copyLinkToClipboard, SelectField, useElementSize } from '../../../../src/page/api/ui.ts';
-import { SvgCanvas, SvgMarks } from '../../../../src/picture/svg/drawing.tsx';
-import { figureToSvg } from '../../../../src/picture/svg/svg.ts';
-import { svgTextToPng } from '../../../../src/picture/svg/svg-file.ts';
-import type { Scenario } from '../../../../src/scenario/types.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+import { clamp } from '#base/clamp.ts';
+import { downloadFile, getCsvSeparator } from '#page/api/sharing.ts';
+import { appStore, closeRoute, useToolTexts } from '#page/api/state.ts';
+import { Button, copyLinkToClipboard, SelectField, useElementSize } from '#page/api/ui.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { figureToSvg } from '#picture/svg/svg.ts';
+import { svgTextToPng } from '#picture/svg/svg-file.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { describePreVoteComparison, describeTimeoutAdvice, describeTimeoutCost, getSettingLabel } from '../describe.ts';
 import {
   type Experiment,

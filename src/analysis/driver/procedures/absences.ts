@@ -1,6 +1,6 @@
-import { groupBy } from '../../../base/arrays.ts';
-import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
-import { type Leader, peersOf } from '../../../raft/server.ts';
+import { groupBy } from '#base/arrays.ts';
+import { isQuorum, type ServerId } from '#raft/configuration.ts';
+import { type Leader, peersOf } from '#raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { Remark } from '../remarks.ts';
 

@@ -1,5 +1,5 @@
-import { createEngine } from '../../../engine/cluster/cluster.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
+import { createEngine } from '#engine/cluster/cluster.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';

@@ -1,8 +1,8 @@
-import { at } from '../../../base/assert.ts';
-import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent } from '../../../engine/cluster/types.ts';
-import { toMessageRef } from '../../../engine/simulation/world.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import type { RuleId } from '../../../raft/rules.ts';
+import { at } from '#base/assert.ts';
+import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent } from '#engine/cluster/types.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { RuleId } from '#raft/rules.ts';
 import { takesCommandsCondition } from '../../preconditions/client-answer.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';

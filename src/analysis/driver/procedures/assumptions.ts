@@ -1,5 +1,5 @@
-import type { Work } from '../../../base/work.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
+import type { Work } from '#base/work.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { ActionArguments, Instruction, InstructionKind } from '../instructions.ts';
 import type { Remark } from '../remarks.ts';

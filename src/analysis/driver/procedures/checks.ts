@@ -1,6 +1,6 @@
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import { formatAddress } from '../../../engine/cluster/names.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, formatMissingEntry, type KnownEntry } from '../entries.ts';
 import type { InstructionArguments } from '../instructions.ts';

@@ -1,8 +1,8 @@
-import type { ClientMember, ClusterOrder } from '../../../engine/cluster/types.ts';
-import type { Operation } from '../../../raft/command.ts';
-import { type ConfigurationChange, membersOf, newVoters, type ServerId, union } from '../../../raft/configuration.ts';
-import type { Leader } from '../../../raft/server.ts';
-import { isActionRefusal } from '../../../timeline/changes.ts';
+import type { ClientMember, ClusterOrder } from '#engine/cluster/types.ts';
+import type { Operation } from '#raft/command.ts';
+import { type ConfigurationChange, membersOf, newVoters, type ServerId, union } from '#raft/configuration.ts';
+import type { Leader } from '#raft/server.ts';
+import { isActionRefusal } from '#timeline/changes.ts';
 import type { WhyNotCondition } from '../../preconditions/condition.ts';
 import { leaderCommitConditions } from '../../preconditions/replication.ts';
 import type { ScriptDriver } from '../driver.ts';

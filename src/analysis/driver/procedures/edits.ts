@@ -1,5 +1,5 @@
-import type { ServerEdit } from '../../../engine/cluster/edit.ts';
-import type { Server } from '../../../raft/server.ts';
+import type { ServerEdit } from '#engine/cluster/edit.ts';
+import type { Server } from '#raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { InstructionArguments, ScriptEdit } from '../instructions.ts';

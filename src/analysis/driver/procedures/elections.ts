@@ -1,15 +1,10 @@
-import { highestTerm } from '../../../engine/cluster/leader.ts';
-import {
-  type ClusterEnvelope,
-  ELECTION_TIMER,
-  HEARTBEAT_TIMER,
-  type TraceEvent,
-} from '../../../engine/cluster/types.ts';
-import { getChoiceTime } from '../../../engine/simulation/choice.ts';
-import { isQuorum, isVoter, type ServerId } from '../../../raft/configuration.ts';
-import { findVoteObjection } from '../../../raft/rules/votes.ts';
-import { evaluate } from '../../../raft/rules.ts';
-import { peersOf } from '../../../raft/server.ts';
+import { highestTerm } from '#engine/cluster/leader.ts';
+import { type ClusterEnvelope, ELECTION_TIMER, HEARTBEAT_TIMER, type TraceEvent } from '#engine/cluster/types.ts';
+import { getChoiceTime } from '#engine/simulation/choice.ts';
+import { isQuorum, isVoter, type ServerId } from '#raft/configuration.ts';
+import { findVoteObjection } from '#raft/rules/votes.ts';
+import { evaluate } from '#raft/rules.ts';
+import { peersOf } from '#raft/server.ts';
 import { getPoll, tallyVotes } from '../../tallies/tally.ts';
 import { type Ballot, isRefusalForLeader, type ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';

@@ -1,6 +1,6 @@
-import { at } from '../../../base/assert.ts';
-import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
-import { membersOf, type ServerId } from '../../../raft/configuration.ts';
+import { at } from '#base/assert.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { membersOf, type ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { InstructionArguments } from '../instructions.ts';

@@ -1,4 +1,4 @@
-import type { ClusterEnvelope } from '../../../engine/cluster/types.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { InstructionArguments } from '../instructions.ts';

@@ -1,5 +1,5 @@
-import { isClient } from '../../../engine/simulation/types.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { Instruction } from '../instructions.ts';
 import { findFault, getFate } from '../message-fates.ts';

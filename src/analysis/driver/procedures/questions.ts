@@ -1,5 +1,5 @@
-import type { Work } from '../../../base/work.ts';
-import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
+import type { Work } from '#base/work.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { findEntryCopies, findTermAt, isCommitted, type LogMoment } from '../../logs/entry-copies.ts';
 import {
   findMembershipAssumption,

@@ -1,9 +1,9 @@
-import { isDeepEqual } from '../../../base/deep-equal.ts';
-import { type ClusterEnvelope, HEARTBEAT_TIMER } from '../../../engine/cluster/types.ts';
-import { isSameMessage } from '../../../engine/simulation/choice.ts';
-import { toMessageRef } from '../../../engine/simulation/world.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import { followersOf, type Leader } from '../../../raft/server.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { type ClusterEnvelope, HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { followersOf, type Leader } from '#raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, formatMissingEntry, type KnownEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';

@@ -1,6 +1,6 @@
-import { HEARTBEAT_TIMER } from '../../../engine/cluster/types.ts';
-import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
-import { followersOf, type Leader } from '../../../raft/server.ts';
+import { HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
+import { isQuorum, type ServerId } from '#raft/configuration.ts';
+import { followersOf, type Leader } from '#raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { Refusal } from '../remarks.ts';
 import { elect } from './elections.ts';

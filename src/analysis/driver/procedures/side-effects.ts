@@ -1,4 +1,4 @@
-import type { ServerId } from '../../../raft/configuration.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { KnownEntry } from '../entries.ts';
 import type { Instruction } from '../instructions.ts';

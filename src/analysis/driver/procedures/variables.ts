@@ -1,10 +1,10 @@
-import { assert, at } from '../../../base/assert.ts';
-import { formatAddress } from '../../../engine/cluster/names.ts';
-import { followersOf } from '../../../raft/server.ts';
-import { parseQuery, type Query } from '../../../scenario/conditions/compile.ts';
-import { findQueryField } from '../../../scenario/conditions/fields.ts';
-import { renameServer } from '../../../scenario/conditions/server-names.ts';
-import type { QueryScalar } from '../../../scenario/conditions/values.ts';
+import { assert, at } from '#base/assert.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { followersOf } from '#raft/server.ts';
+import { parseQuery, type Query } from '#scenario/conditions/compile.ts';
+import { findQueryField } from '#scenario/conditions/fields.ts';
+import { renameServer } from '#scenario/conditions/server-names.ts';
+import type { QueryScalar } from '#scenario/conditions/values.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';

@@ -1,6 +1,6 @@
-import { type ClusterEnvelope, ELECTION_TIMER } from '../../../engine/cluster/types.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import type { ClusterView } from '../../../timeline/cluster-view.ts';
+import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { ClusterView } from '#timeline/cluster-view.ts';
 import { type ElectionOutlook, getElectionOutlook } from '../../logs/winners.ts';
 import { tallyVotes } from '../../tallies/tally.ts';
 import type { ScriptDriver } from '../driver.ts';

@@ -1,6 +1,6 @@
-import { at } from '../../../base/assert.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import type { Log } from '../../../raft/log.ts';
+import { at } from '#base/assert.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Log } from '#raft/log.ts';
 import { RewindableMap } from './journal.ts';
 
 /** Every vote that has ever been on a disk. */

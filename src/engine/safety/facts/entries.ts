@@ -1,6 +1,6 @@
-import { at } from '../../../base/assert.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import type { Entry } from '../../../raft/log.ts';
+import { at } from '#base/assert.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Entry } from '#raft/log.ts';
 import { formatCommand } from '../../cluster/command-text.ts';
 
 /** An entry that has appeared in some log, with the term of the preceding entry. */

@@ -1,7 +1,7 @@
-import type { Configuration, ServerId } from '../../../raft/configuration.ts';
-import type { Snapshot } from '../../../raft/extensions/state.ts';
-import type { Entry } from '../../../raft/log.ts';
-import type { Switches } from '../../../raft/switches.ts';
+import type { Configuration, ServerId } from '#raft/configuration.ts';
+import type { Snapshot } from '#raft/extensions/state.ts';
+import type { Entry } from '#raft/log.ts';
+import type { Switches } from '#raft/switches.ts';
 import { createSessionRules } from '../../cluster/sessions.ts';
 import type { ClusterHost, ClusterSpec } from '../../cluster/types.ts';
 import type { ObservedAnswers } from './answers.ts';

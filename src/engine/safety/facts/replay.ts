@@ -1,6 +1,6 @@
-import { type Command, NO_OP, type Operation, type SessionStamp, type Value } from '../../../raft/command.ts';
-import type { Entry } from '../../../raft/log.ts';
-import type { Server } from '../../../raft/server.ts';
+import { type Command, NO_OP, type Operation, type SessionStamp, type Value } from '#raft/command.ts';
+import type { Entry } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
 import { isRequestFromClient, requestToCommand } from '../../cluster/client-requests.ts';
 import { getServerRaftConfig } from '../../cluster/cluster.ts';
 import { EMPTY_STATE_MACHINE, type StateMachine, StateMachineDraft } from '../../cluster/machine.ts';

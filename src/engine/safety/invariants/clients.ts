@@ -1,6 +1,6 @@
-import { lowerBound } from '../../../base/arrays.ts';
-import type { Mutable } from '../../../base/mutable.ts';
-import type { Operation } from '../../../raft/command.ts';
+import { lowerBound } from '#base/arrays.ts';
+import type { Mutable } from '#base/mutable.ts';
+import type { Operation } from '#raft/command.ts';
 import { getServerRaftConfig } from '../../cluster/cluster.ts';
 import { formatOperation } from '../../cluster/command-text.ts';
 import type { ClusterHost, FinishedOperation } from '../../cluster/types.ts';

@@ -1,4 +1,4 @@
-import type { Server } from '../../../raft/server.ts';
+import type { Server } from '#raft/server.ts';
 import { hasLostEntries, hasWonElection } from '../change.ts';
 import { type ElectedLeaders, logHoldsEntry } from '../facts/elections.ts';
 import { entriesEqual, type RequiredEntries, type RequiredEntry } from '../facts/entries.ts';

@@ -6,9 +6,9 @@ import {
   membersOf,
   sameConfiguration,
   union,
-} from '../../../raft/configuration.ts';
-import { configurationAt, latestConfiguration } from '../../../raft/log.ts';
-import type { Server } from '../../../raft/server.ts';
+} from '#raft/configuration.ts';
+import { configurationAt, latestConfiguration } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
 import { formatConfiguration } from '../../cluster/command-text.ts';
 import type { ServerChange } from '../change.ts';
 import type { InvariantClause, InvariantTable, ViolationReporter } from '../invariant.ts';

@@ -1,6 +1,6 @@
-import { type Configuration, isQuorum, type ServerId, votersOf } from '../../../raft/configuration.ts';
-import type { AppendEntriesResponse } from '../../../raft/messages.ts';
-import type { Durable } from '../../../raft/server.ts';
+import { type Configuration, isQuorum, type ServerId, votersOf } from '#raft/configuration.ts';
+import type { AppendEntriesResponse } from '#raft/messages.ts';
+import type { Durable } from '#raft/server.ts';
 import type { ClusterHost } from '../../cluster/types.ts';
 import { firstChangedLogIndex, type ServerChange } from '../change.ts';
 import type { CommittedEntry, MonitorFacts } from '../facts/facts.ts';

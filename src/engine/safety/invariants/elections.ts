@@ -1,5 +1,5 @@
-import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
-import type { Server } from '../../../raft/server.ts';
+import { isQuorum, type ServerId } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
 import { getRaftState } from '../../cluster/hosts.ts';
 import { hasWonElection, type ServerChange } from '../change.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';

@@ -1,4 +1,4 @@
-import { followersOf, isReplicationTarget, type Leader, type Server } from '../../../raft/server.ts';
+import { followersOf, isReplicationTarget, type Leader, type Server } from '#raft/server.ts';
 import { getRaftState } from '../../cluster/hosts.ts';
 import { hasLostEntries, hasWonElection, type ServerChange } from '../change.ts';
 import { entriesEqual } from '../facts/entries.ts';

@@ -1,5 +1,5 @@
-import { canonicalJson, type Json } from '../../../base/canonical.ts';
-import type { Snapshot } from '../../../raft/extensions/state.ts';
+import { canonicalJson, type Json } from '#base/canonical.ts';
+import type { Snapshot } from '#raft/extensions/state.ts';
 import {
   EMPTY_STATE_MACHINE,
   listSortedKeyValues,

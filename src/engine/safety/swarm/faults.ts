@@ -1,6 +1,6 @@
-import { at } from '../../../base/assert.ts';
-import type { Operation, ReadMode } from '../../../raft/command.ts';
-import { type ConfigurationChange, membersOf, type ServerId } from '../../../raft/configuration.ts';
+import { at } from '#base/assert.ts';
+import type { Operation, ReadMode } from '#raft/command.ts';
+import { type ConfigurationChange, membersOf, type ServerId } from '#raft/configuration.ts';
 import { getSpecLink } from '../../cluster/cluster.ts';
 import { getRaftState } from '../../cluster/hosts.ts';
 import {

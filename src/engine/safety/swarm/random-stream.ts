@@ -1,5 +1,5 @@
-import { at } from '../../../base/assert.ts';
-import { bitsToRange, RandomPurpose, randomBits } from '../../../base/random.ts';
+import { at } from '#base/assert.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
 
 /**
  * A seeded stream of random values for generating swarm tests, independent of the random values inside the generated

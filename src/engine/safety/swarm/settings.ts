@@ -1,4 +1,4 @@
-import { DEFAULT_SWITCHES, type Switches } from '../../../raft/switches.ts';
+import { DEFAULT_SWITCHES, type Switches } from '#raft/switches.ts';
 import type { ClusterSpec } from '../../cluster/types.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '../../simulation/clock.ts';
 import type { NetworkLink, WriteLatency } from '../../simulation/types.ts';

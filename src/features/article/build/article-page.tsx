@@ -1,7 +1,7 @@
 import { Marked, type Token, type TokenizerAndRendererExtension, type Tokens } from 'marked';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { getTermCssVariables } from '../../../picture/marks/term-pattern.ts';
-import { COURSE_PARTS, type CoursePart } from '../../../scenario/library/course.ts';
+import { getTermCssVariables } from '#picture/marks/term-pattern.ts';
+import { COURSE_PARTS, type CoursePart } from '#scenario/library/course.ts';
 import { toAnchor } from '../anchor.ts';
 import partOne from '../article.md?raw';
 import partTwo from '../article-2.md?raw';

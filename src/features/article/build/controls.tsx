@@ -1,4 +1,4 @@
-import type { Point } from '../../../picture/layout/point.ts';
+import type { Point } from '#picture/layout/point.ts';
 import { formatValue, getControlId, toPanelPosition } from '../figure-run.ts';
 import { evaluate, type FigureRun, GROUP_SERVERS } from '../model/figure.ts';
 import type { DragControl, FigureControl } from '../model/figure-file.ts';

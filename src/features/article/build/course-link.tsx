@@ -1,5 +1,5 @@
 import { renderToStaticMarkup } from 'react-dom/server';
-import { COURSE_CHAPTERS, type CourseChapter, type CoursePart } from '../../../scenario/library/course.ts';
+import { COURSE_CHAPTERS, type CourseChapter, type CoursePart } from '#scenario/library/course.ts';
 
 /** Returns for each chapter the anchor at which its reading ends. */
 function listReadingEnds({ chapters, articleEnd }: CoursePart): string[] {

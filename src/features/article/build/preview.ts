@@ -1,6 +1,6 @@
-import { estimateTextWidth } from '../../../picture/layout/text-metrics.ts';
-import { type Figure, type FigureMark, groupAt } from '../../../picture/marks/mark.ts';
-import { figureToSvg } from '../../../picture/svg/svg.ts';
+import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
+import { type Figure, type FigureMark, groupAt } from '#picture/marks/mark.ts';
+import { figureToSvg } from '#picture/svg/svg.ts';
 
 /** The size that Open Graph consumers show without cropping. */
 const WIDTH = 1200;

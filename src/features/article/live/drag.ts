@@ -1,5 +1,5 @@
-import { clamp } from '../../../base/clamp.ts';
-import { distance, type Point } from '../../../picture/layout/point.ts';
+import { clamp } from '#base/clamp.ts';
+import { distance, type Point } from '#picture/layout/point.ts';
 
 /** Something with a few positions, of which a handle shows the current one. */
 interface Draggable {

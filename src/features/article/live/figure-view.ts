@@ -1,4 +1,4 @@
-import { patchMarksIntoElement } from '../../../picture/svg/drawing.tsx';
+import { patchMarksIntoElement } from '#picture/svg/drawing.tsx';
 import { buildDebuggerLink, toPanelPosition } from '../figure-run.ts';
 import type { FigureRun } from '../model/figure.ts';
 import type { Caption } from '../model/figure-file.ts';

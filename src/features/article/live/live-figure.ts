@@ -1,6 +1,6 @@
-import { US_PER_MS } from '../../../base/time.ts';
-import type { Point } from '../../../picture/layout/point.ts';
-import { getAllowedSpeed, listFlightLimits, type Pace } from '../../../timeline/playback/speed-limits.ts';
+import { US_PER_MS } from '#base/time.ts';
+import type { Point } from '#picture/layout/point.ts';
+import { getAllowedSpeed, listFlightLimits, type Pace } from '#timeline/playback/speed-limits.ts';
 import { buildRuleLink, formatValue, getControlId, getMoment, loadFigure } from '../figure-run.ts';
 import { type FigureRun, findSurvivingRule, getCaption, runFigure, tryRunFigure } from '../model/figure.ts';
 import type { DragControl, FigureFile } from '../model/figure-file.ts';

@@ -1,5 +1,5 @@
-import { US_PER_MS } from '../../../base/time.ts';
-import { RAMP_MS } from '../../../timeline/playback/speed-limits.ts';
+import { US_PER_MS } from '#base/time.ts';
+import { RAMP_MS } from '#timeline/playback/speed-limits.ts';
 import { getMoment } from '../figure-run.ts';
 import { evaluate, type FigureRun, getCaption, runFigure, toggleServer } from '../model/figure.ts';
 import type { FigureFile } from '../model/figure-file.ts';

@@ -1,9 +1,9 @@
-import { formatAddress } from '../../../engine/cluster/names.ts';
-import { describeMark } from '../../../picture/legend/describe-mark.ts';
-import { placeCard } from '../../../picture/marks/card-placement.ts';
-import { findMarkAt, isStillDrawn, type PointedMark } from '../../../picture/marks/drawn-marks.ts';
-import { watchPointedMark } from '../../../picture/marks/pointed-mark.ts';
-import { en } from '../../../texts/en/index.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { describeMark } from '#picture/legend/describe-mark.ts';
+import { placeCard } from '#picture/marks/card-placement.ts';
+import { findMarkAt, isStillDrawn, type PointedMark } from '#picture/marks/drawn-marks.ts';
+import { watchPointedMark } from '#picture/marks/pointed-mark.ts';
+import { en } from '#texts/en/index.ts';
 
 let shown: { readonly tip: HTMLElement; readonly mark: PointedMark } | null = null;
 

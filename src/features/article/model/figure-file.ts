@@ -1,6 +1,6 @@
-import type { CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import type { Address } from '../../../engine/simulation/types.ts';
-import type { Statement } from '../../../story/facts/types.ts';
+import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Statement } from '#story/facts/types.ts';
 
 /** A file in `figures/`: a scenario with one more member. docs/contributing/recipes.md describes it. */
 export interface FigureFile {

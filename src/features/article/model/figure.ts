@@ -1,15 +1,15 @@
-import { createSceneScope } from '../../../analysis/questions/answer.ts';
-import { assert } from '../../../base/assert.ts';
-import { fail, ok, type Result } from '../../../base/result.ts';
-import type { CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import type { Address } from '../../../engine/simulation/types.ts';
-import { parseSceneQuery } from '../../../scenario/conditions/compile.ts';
-import type { QueryScalar } from '../../../scenario/conditions/values.ts';
-import { parseScenario } from '../../../scenario/parse.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { Timeline } from '../../../timeline/timeline.ts';
-import { findRuleDifference } from '../../find-run/model/rule-difference.ts';
+import { createSceneScope } from '#analysis/questions/answer.ts';
+import { assert } from '#base/assert.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { findRuleDifference } from '#features/find-run/model/rule-difference.ts';
+import { parseSceneQuery } from '#scenario/conditions/compile.ts';
+import type { QueryScalar } from '#scenario/conditions/values.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import type { Assignments, Caption, DragControl, FigureControl, FigureFile } from './figure-file.ts';
 
 /** A value for each control. As in a form, they are strings: a choice is its label, and a group is `1,2,3`. */

@@ -1,6 +1,6 @@
-import { boxAround, type Point } from '../../../picture/layout/point.ts';
-import { estimateTextWidth } from '../../../picture/layout/text-metrics.ts';
-import { type ColourToken, type FigureMark, labelAt } from '../../../picture/marks/mark.ts';
+import { boxAround, type Point } from '#picture/layout/point.ts';
+import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
+import { type ColourToken, type FigureMark, labelAt } from '#picture/marks/mark.ts';
 
 interface ChipStyle {
   readonly size?: number;

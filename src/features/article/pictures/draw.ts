@@ -1,4 +1,4 @@
-import type { Pace } from '../../../timeline/playback/speed-limits.ts';
+import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { FigureRun } from '../model/figure.ts';
 import { drawGroups } from './groups.ts';
 import { drawMoments, drawToy } from './moments.ts';

@@ -1,6 +1,6 @@
-import type { Point } from '../../../picture/layout/point.ts';
-import type { Figure, FigureMark } from '../../../picture/marks/mark.ts';
-import type { StoryStep } from '../../../story/story-step.ts';
+import type { Point } from '#picture/layout/point.ts';
+import type { Figure, FigureMark } from '#picture/marks/mark.ts';
+import type { StoryStep } from '#story/story-step.ts';
 import type { DragControl } from '../model/figure-file.ts';
 
 /** A phone shows a panel of this width at its natural size. */

@@ -1,11 +1,11 @@
-import type { Fact } from '../../../engine/cluster/types.ts';
-import { listRowFacts } from '../../../story/facts/row-facts.ts';
-import type { StoryFact } from '../../../story/facts/types.ts';
-import type { StoryRow } from '../../../story/rows.ts';
-import { nameEntries, nameHosts, type StoryTextContext } from '../../../texts/describe/story/context.ts';
-import { describeFacts } from '../../../texts/describe/story/story.ts';
-import { en } from '../../../texts/en/index.ts';
-import { createHostNamer } from '../../../texts/host-namer.ts';
+import type { Fact } from '#engine/cluster/types.ts';
+import { listRowFacts } from '#story/facts/row-facts.ts';
+import type { StoryFact } from '#story/facts/types.ts';
+import type { StoryRow } from '#story/rows.ts';
+import { nameEntries, nameHosts, type StoryTextContext } from '#texts/describe/story/context.ts';
+import { describeFacts } from '#texts/describe/story/story.ts';
+import { en } from '#texts/en/index.ts';
+import { createHostNamer } from '#texts/host-namer.ts';
 import { evaluate, type FigureRun } from '../model/figure.ts';
 import type { StoryPicture } from '../model/figure-file.ts';
 

@@ -1,6 +1,6 @@
 import { curveStepAfter, line, scaleLinear } from 'd3';
-import type { HistoryCall } from '../../../engine/safety/history.ts';
-import type { Size } from '../../../picture/layout/point.ts';
+import type { HistoryCall } from '#engine/safety/history.ts';
+import type { Size } from '#picture/layout/point.ts';
 
 /** A value that holds from `atUs` until the next point. */
 export interface PlotPoint {

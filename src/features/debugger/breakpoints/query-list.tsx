@@ -1,17 +1,17 @@
-import '../../../page/styles/controls.css';
+import '#page/styles/controls.css';
 import './query-list.css';
 import { type ComponentProps, type ReactNode, type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { QueryEditor } from '../../../page/controls/query-editor.tsx';
-import { getQueryServers } from '../../../page/store/breakpoints/query-servers.ts';
-import { useAppState, useCurrentTimeline } from '../../../page/store/hooks.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { clearFocusRequest } from '../../../page/store/view/view-actions.ts';
-import type { QueryKind } from '../../../page/store/view/view-types.ts';
-import { Icon } from '../../../picture/svg/icons.tsx';
-import type { parseQuery, Query } from '../../../scenario/conditions/compile.ts';
-import { getQueryCompletions } from '../../../scenario/conditions/complete.ts';
-import { listServerNames } from '../../../scenario/conditions/server-names.ts';
+import { Button } from '#page/controls/button.tsx';
+import { QueryEditor } from '#page/controls/query-editor.tsx';
+import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
+import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import { clearFocusRequest } from '#page/store/view/view-actions.ts';
+import type { QueryKind } from '#page/store/view/view-types.ts';
+import { Icon } from '#picture/svg/icons.tsx';
+import type { parseQuery, Query } from '#scenario/conditions/compile.ts';
+import { getQueryCompletions } from '#scenario/conditions/complete.ts';
+import { listServerNames } from '#scenario/conditions/server-names.ts';
 
 interface Props extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse'> {
   readonly labels: Record<'about' | 'condition' | 'example', string>;

@@ -1,15 +1,15 @@
-import { Button } from '../../../page/controls/button.tsx';
-import { ClaimStatus } from '../../../page/controls/claim-state.tsx';
-import { ScanProgressBar, useScans } from '../../../page/controls/scan-progress.tsx';
-import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
-import { ToolSlot } from '../../../page/loading/tool-slot.tsx';
-import { setClaims, setWatches } from '../../../page/store/breakpoints/debug-queries.ts';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useText } from '../../../page/store/text.ts';
-import { parseClaim, parseQuery, type Query } from '../../../scenario/conditions/compile.ts';
-import { claimToSearchGoal } from '../../../scenario/conditions/goal.ts';
-import { getWatchScan, type WatchReading } from '../../../timeline/query-scan.ts';
+import { Button } from '#page/controls/button.tsx';
+import { ClaimStatus } from '#page/controls/claim-state.tsx';
+import { ScanProgressBar, useScans } from '#page/controls/scan-progress.tsx';
+import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { ToolSlot } from '#page/loading/tool-slot.tsx';
+import { setClaims, setWatches } from '#page/store/breakpoints/debug-queries.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useText } from '#page/store/text.ts';
+import { parseClaim, parseQuery, type Query } from '#scenario/conditions/compile.ts';
+import { claimToSearchGoal } from '#scenario/conditions/goal.ts';
+import { getWatchScan, type WatchReading } from '#timeline/query-scan.ts';
 import { buildStepPlotPath, timeToPlotX } from './plot.ts';
 import { QueryList } from './query-list.tsx';
 

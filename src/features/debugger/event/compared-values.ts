@@ -1,9 +1,9 @@
-import { type ComparisonName, type ExplainedComparison, explainComparisons } from '../../../raft/rules/explain.ts';
-import type { RuleValue } from '../../../raft/rules.ts';
-import { formatDurationMs, HOST_FIELD_NAMES } from '../../../texts/describe/template-values.ts';
-import type { Messages } from '../../../texts/index.ts';
-import type { HostNamer } from '../../../texts/types.ts';
-import { isAgainstRaft, type StepDecision } from '../../../timeline/decisions.ts';
+import { type ComparisonName, type ExplainedComparison, explainComparisons } from '#raft/rules/explain.ts';
+import type { RuleValue } from '#raft/rules.ts';
+import { formatDurationMs, HOST_FIELD_NAMES } from '#texts/describe/template-values.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
+import { isAgainstRaft, type StepDecision } from '#timeline/decisions.ts';
 
 type Operator = '=' | '≠' | '<' | '≤' | '>' | '≥';
 

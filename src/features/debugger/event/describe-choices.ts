@@ -1,11 +1,11 @@
-import type { TraceEvent } from '../../../engine/cluster/types.ts';
-import { type EventTextContext, formatHostList } from '../../../texts/describe/events/event-context.ts';
-import { describeEvent } from '../../../texts/describe/events/events.ts';
-import { getMessageNoun } from '../../../texts/describe/phrases.ts';
-import { pickPrincipalEvent } from '../../../texts/principal.ts';
-import { fillTemplate } from '../../../texts/text.ts';
-import type { TextTemplates } from '../../../texts/texts.ts';
-import type { HostNamer } from '../../../texts/types.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import { type EventTextContext, formatHostList } from '#texts/describe/events/event-context.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { getMessageNoun } from '#texts/describe/phrases.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
+import { fillTemplate } from '#texts/text.ts';
+import type { TextTemplates } from '#texts/texts.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 /** Briefly describes the outcome of a step that was simulated as a preview. */
 export function describeStepPreview(events: readonly TraceEvent[], name: HostNamer, texts: TextTemplates): string {

@@ -1,14 +1,14 @@
-import type { ServerMember } from '../../../engine/cluster/types.ts';
-import type { Server } from '../../../raft/server.ts';
-import { listNotes } from '../../../story/facts/notes.ts';
-import { listUnusualArrivalFacts } from '../../../story/facts/step-facts.ts';
-import { findStoryStep, listStoryRows } from '../../../story/rows.ts';
-import { describeFact } from '../../../texts/describe/story/facts.ts';
-import { describeNotes, describeViolations } from '../../../texts/describe/story/notes.ts';
-import type { Messages } from '../../../texts/index.ts';
-import type { HostNamer } from '../../../texts/types.ts';
-import { isAgainstRaft, isRoutineDecision, listDecisionsAt, type StepDecision } from '../../../timeline/decisions.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { ServerMember } from '#engine/cluster/types.ts';
+import type { Server } from '#raft/server.ts';
+import { listNotes } from '#story/facts/notes.ts';
+import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
+import { findStoryStep, listStoryRows } from '#story/rows.ts';
+import { describeFact } from '#texts/describe/story/facts.ts';
+import { describeNotes, describeViolations } from '#texts/describe/story/notes.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
+import { isAgainstRaft, isRoutineDecision, listDecisionsAt, type StepDecision } from '#timeline/decisions.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { diffDisks, diffLogs, diffOtherVariables, diffStateMachines, diffVariables } from './server-diff.ts';
 
 /** A line of the handler: a check with the changes that it made, or changes that needed no check. */

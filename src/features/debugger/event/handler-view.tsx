@@ -1,28 +1,23 @@
-import { ClusterView } from '../../../timeline/cluster-view.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import './handler.css';
 import { type ReactNode, useMemo, useState } from 'react';
-import {
-  type ClusterEnvelope,
-  ELECTION_TIMER,
-  type TraceEvent,
-  type WireMessage,
-} from '../../../engine/cluster/types.ts';
-import { isClient } from '../../../engine/simulation/types.ts';
-import { listMessageFields } from '../../../page/cards/message-fields.ts';
-import { describeOutcome, flipDecision } from '../../../page/commands/edit-commands.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import type { TimelineStep } from '../../../page/hooks/displayed-step.ts';
-import { showRuleInSummary } from '../../../page/layout/panes.ts';
-import { ToolSlot } from '../../../page/loading/tool-slot.tsx';
-import { getHiddenValues } from '../../../page/scene/focus.ts';
-import { isAwaitingAnswer } from '../../../page/scene/quiz.ts';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { getMessageName } from '../../../picture/messages/message-appearance.ts';
-import type { Messages } from '../../../texts/index.ts';
-import type { HostNamer } from '../../../texts/types.ts';
-import { isAgainstRaft, isRoutineDecision, type StepDecision } from '../../../timeline/decisions.ts';
-import { findReceivedAt } from '../../../timeline/editing/move.ts';
+import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent, type WireMessage } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { listMessageFields } from '#page/cards/message-fields.ts';
+import { describeOutcome, flipDecision } from '#page/commands/edit-commands.ts';
+import { Button } from '#page/controls/button.tsx';
+import type { TimelineStep } from '#page/hooks/displayed-step.ts';
+import { showRuleInSummary } from '#page/layout/panes.ts';
+import { ToolSlot } from '#page/loading/tool-slot.tsx';
+import { getHiddenValues } from '#page/scene/focus.ts';
+import { isAwaitingAnswer } from '#page/scene/quiz.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import { getMessageName } from '#picture/messages/message-appearance.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
+import { isAgainstRaft, isRoutineDecision, type StepDecision } from '#timeline/decisions.ts';
+import { findReceivedAt } from '#timeline/editing/move.ts';
 import { formatComparedValues } from './compared-values.ts';
 import { describeUnusualArrival, type HandlerLine, listFaults, listHandlerLines } from './handler-steps.ts';
 

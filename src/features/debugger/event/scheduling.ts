@@ -1,8 +1,8 @@
-import type { StepChoice } from '../../../engine/simulation/types.ts';
-import { performActions } from '../../../page/commands/action-command.ts';
-import { playPreviousEvent } from '../../../page/scene/played-step.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { StepChoice } from '#engine/simulation/types.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { playPreviousEvent } from '#page/scene/played-step.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** Timelines produced by a choice. At the end of one of these, undo reverts exactly that choice. */
 const timelinesAfterChoice = new WeakSet<Timeline>();

@@ -1,11 +1,11 @@
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import type { StateMachine } from '../../../engine/cluster/machine.ts';
-import type { Configuration, ServerId } from '../../../raft/configuration.ts';
-import { flowOf } from '../../../raft/extensions/state.ts';
-import type { Log } from '../../../raft/log.ts';
-import { type Candidate, followersOf, type Leader, type PreCandidate, type Server } from '../../../raft/server.ts';
-import type { Messages } from '../../../texts/index.ts';
-import type { HostNamer } from '../../../texts/types.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { StateMachine } from '#engine/cluster/machine.ts';
+import type { Configuration, ServerId } from '#raft/configuration.ts';
+import { flowOf } from '#raft/extensions/state.ts';
+import type { Log } from '#raft/log.ts';
+import { type Candidate, followersOf, type Leader, type PreCandidate, type Server } from '#raft/server.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 /** Describes how a server's state differs between two moments, for the event pane. */
 

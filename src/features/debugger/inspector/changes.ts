@@ -1,7 +1,7 @@
-import type { ServerValueTable } from '../../../page/controls/inspector/inspector-components.tsx';
-import type { Server } from '../../../raft/server.ts';
-import type { Messages } from '../../../texts/index.ts';
-import type { HostNamer } from '../../../texts/types.ts';
+import type { ServerValueTable } from '#page/controls/inspector/inspector-components.tsx';
+import type { Server } from '#raft/server.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 /** Formats the state that survives a restart: currentTerm, votedFor and the log. */
 export function formatPersistentState(

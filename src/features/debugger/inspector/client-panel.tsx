@@ -1,25 +1,16 @@
 import { memo } from 'react';
-import { List } from '../../../base/list.ts';
-import { formatMs } from '../../../base/time.ts';
-import { formatOperation } from '../../../engine/cluster/command-text.ts';
-import type {
-  ClientMember,
-  FinishedOperation,
-  PendingOperation,
-  QueuedOperation,
-} from '../../../engine/cluster/types.ts';
-import { buildClientHistory, listClients } from '../../../engine/safety/history.ts';
-import type { Violation } from '../../../engine/safety/invariants.ts';
-import {
-  InspectorHeader,
-  InspectorSection,
-  useShowMoreList,
-} from '../../../page/controls/inspector/inspector-components.tsx';
-import { useAppState, useWorldAtCursor } from '../../../page/store/hooks.ts';
-import { currentTimeline } from '../../../page/store/store.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { formatCommandResult } from '../../../texts/describe/events/message.ts';
-import { describeViolationDetails } from '../../../texts/describe/violations.ts';
+import { List } from '#base/list.ts';
+import { formatMs } from '#base/time.ts';
+import { formatOperation } from '#engine/cluster/command-text.ts';
+import type { ClientMember, FinishedOperation, PendingOperation, QueuedOperation } from '#engine/cluster/types.ts';
+import { buildClientHistory, listClients } from '#engine/safety/history.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { InspectorHeader, InspectorSection, useShowMoreList } from '#page/controls/inspector/inspector-components.tsx';
+import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
+import { currentTimeline } from '#page/store/store.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import { formatCommandResult } from '#texts/describe/events/message.ts';
+import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { layOutOperationHistory, type OperationHistoryLayout } from '../breakpoints/plot.ts';
 
 const MAX_LISTED_OPERATIONS = 20;

@@ -1,23 +1,23 @@
-import '../../../page/controls/inspector/inspector.css';
+import '#page/controls/inspector/inspector.css';
 import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from 'react';
-import { type ServerEdit, validateEdit } from '../../../engine/cluster/edit.ts';
-import { isValidKey, isValidValue, parseCommand } from '../../../engine/cluster/parse-command.ts';
-import type { ClusterHost, ServerMember } from '../../../engine/cluster/types.ts';
-import { performActions } from '../../../page/commands/action-command.ts';
-import { listServerAddresses } from '../../../page/commands/topology.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { CheckboxField, SelectField, TextField } from '../../../page/controls/fields.tsx';
-import { ModalDialog, ValidationErrorList } from '../../../page/controls/modal-dialog.tsx';
-import { useWorldAtCursor } from '../../../page/store/hooks.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { closeDialog } from '../../../page/store/view/open-dialog.ts';
-import type { DialogRequest } from '../../../page/store/view/view-types.ts';
-import { votersOf } from '../../../raft/configuration.ts';
-import { followersOf, type Role, type Server } from '../../../raft/server.ts';
-import { describeEditProblem } from '../../../texts/describe/edits.ts';
-import type { Messages } from '../../../texts/index.ts';
-import type { HostNamer } from '../../../texts/types.ts';
+import { type ServerEdit, validateEdit } from '#engine/cluster/edit.ts';
+import { isValidKey, isValidValue, parseCommand } from '#engine/cluster/parse-command.ts';
+import type { ClusterHost, ServerMember } from '#engine/cluster/types.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { listServerAddresses } from '#page/commands/topology.ts';
+import { Button } from '#page/controls/button.tsx';
+import { CheckboxField, SelectField, TextField } from '#page/controls/fields.tsx';
+import { ModalDialog, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
+import { useWorldAtCursor } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import { closeDialog } from '#page/store/view/open-dialog.ts';
+import type { DialogRequest } from '#page/store/view/view-types.ts';
+import { votersOf } from '#raft/configuration.ts';
+import { followersOf, type Role, type Server } from '#raft/server.ts';
+import { describeEditProblem } from '#texts/describe/edits.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 interface Editor {
   /** Renders a value as a button that opens the edit form, or as plain text if it cannot be edited. */

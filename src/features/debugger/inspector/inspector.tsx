@@ -1,29 +1,29 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
-import { judgeCommitment, surveyStartingLogs } from '../../../analysis/logs/entry-verdict.ts';
-import { assertNever } from '../../../base/assert.ts';
-import { runToCompletion } from '../../../base/work.ts';
-import { formatCommand } from '../../../engine/cluster/command-text.ts';
-import { listServerHosts } from '../../../engine/cluster/hosts.ts';
-import type { ClusterHost } from '../../../engine/cluster/types.ts';
-import { HistoryList } from '../../../page/cards/history-list.tsx';
-import { Button } from '../../../page/controls/button.tsx';
-import { InspectorHeader, NameValueSection } from '../../../page/controls/inspector/inspector-components.tsx';
-import { useDeferredIfRunIsLong, useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
-import { useLayout } from '../../../page/layout/use-layout.ts';
-import { lazyComponent } from '../../../page/loading/lazy-component.ts';
-import { isAwaitingAnswer } from '../../../page/scene/quiz.ts';
-import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../../../page/store/hooks.ts';
-import { appStore, findVisibleStep } from '../../../page/store/store.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import type { Selection } from '../../../page/store/view/view-types.ts';
-import type { Messages } from '../../../texts/index.ts';
+import { judgeCommitment, surveyStartingLogs } from '#analysis/logs/entry-verdict.ts';
+import { assertNever } from '#base/assert.ts';
+import { runToCompletion } from '#base/work.ts';
+import { formatCommand } from '#engine/cluster/command-text.ts';
+import { listServerHosts } from '#engine/cluster/hosts.ts';
+import type { ClusterHost } from '#engine/cluster/types.ts';
+import { HistoryList } from '#page/cards/history-list.tsx';
+import { Button } from '#page/controls/button.tsx';
+import { InspectorHeader, NameValueSection } from '#page/controls/inspector/inspector-components.tsx';
+import { useDeferredIfRunIsLong, useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { useLayout } from '#page/layout/use-layout.ts';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { isAwaitingAnswer } from '#page/scene/quiz.ts';
+import { useAppState, useCurrentTimeline, useWorldAtCursor } from '#page/store/hooks.ts';
+import { appStore, findVisibleStep } from '#page/store/store.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import type { Selection } from '#page/store/view/view-types.ts';
+import type { Messages } from '#texts/index.ts';
 import { EventPanel } from '../event/event-panel.tsx';
 import { FollowBar } from '../story/follow-bar.tsx';
 import { ClientPanel } from './client-panel.tsx';
 import { LinkPanel, MessagePanel } from './message-panel.tsx';
 import { ProcessPanel, ServerPanel } from './server-panel.tsx';
 
-const WhyNotPanel = lazyComponent(() => import('../../why-not/view/why-not-panel.tsx'));
+const WhyNotPanel = lazyComponent(() => import('#features/why-not/view/why-not-panel.tsx'));
 
 /** The Details panel. Shows, in order of priority: an open "why not?" question, the selection, or the current event. */
 export default function Inspector() {

@@ -1,17 +1,17 @@
-import { formatMs } from '../../../base/time.ts';
-import type { ClusterEnvelope, World } from '../../../engine/cluster/types.ts';
-import type { Address, MessageRef } from '../../../engine/simulation/types.ts';
-import { formatMessageName } from '../../../engine/simulation/world.ts';
-import { type Field, listMessageFields } from '../../../page/cards/message-fields.ts';
-import { findMessageInFlight } from '../../../page/commands/message-commands.ts';
-import { findLink } from '../../../page/commands/topology.ts';
-import { InspectorHeader, NameValueSection } from '../../../page/controls/inspector/inspector-components.tsx';
-import { getHiddenValues } from '../../../page/scene/focus.ts';
-import { useAppState, useWorldAtCursor } from '../../../page/store/hooks.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { getMessageNoun } from '../../../texts/describe/phrases.ts';
-import type { Messages } from '../../../texts/index.ts';
-import type { HostNamer } from '../../../texts/types.ts';
+import { formatMs } from '#base/time.ts';
+import type { ClusterEnvelope, World } from '#engine/cluster/types.ts';
+import type { Address, MessageRef } from '#engine/simulation/types.ts';
+import { formatMessageName } from '#engine/simulation/world.ts';
+import { type Field, listMessageFields } from '#page/cards/message-fields.ts';
+import { findMessageInFlight } from '#page/commands/message-commands.ts';
+import { findLink } from '#page/commands/topology.ts';
+import { InspectorHeader, NameValueSection } from '#page/controls/inspector/inspector-components.tsx';
+import { getHiddenValues } from '#page/scene/focus.ts';
+import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import { getMessageNoun } from '#texts/describe/phrases.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
 
 /** Details panel for a message: its RPC fields and its delivery status. */
 export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }) {

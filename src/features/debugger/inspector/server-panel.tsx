@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
-import { getPoll, listKnownHolders, tallyCopies } from '../../../analysis/tallies/tally.ts';
-import { formatMs, usToMs } from '../../../base/time.ts';
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import { listSortedKeyValues, machineFromSnapshotData } from '../../../engine/cluster/machine.ts';
-import { formatAddress } from '../../../engine/cluster/names.ts';
-import { type SessionTable as Sessions, sortResponsesByLogIndex } from '../../../engine/cluster/sessions.ts';
-import { type ClusterHost, ELECTION_TIMER, HEARTBEAT_TIMER, type World } from '../../../engine/cluster/types.ts';
-import type { ProcessMember } from '../../../engine/protocols/process.ts';
-import { getClockRate, type HostClock, readClockAt } from '../../../engine/simulation/clock.ts';
-import type { ServerValueTable } from '../../../page/controls/inspector/inspector-components.tsx';
+import { getPoll, listKnownHolders, tallyCopies } from '#analysis/tallies/tally.ts';
+import { formatMs, usToMs } from '#base/time.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listSortedKeyValues, machineFromSnapshotData } from '#engine/cluster/machine.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { type SessionTable as Sessions, sortResponsesByLogIndex } from '#engine/cluster/sessions.ts';
+import { type ClusterHost, ELECTION_TIMER, HEARTBEAT_TIMER, type World } from '#engine/cluster/types.ts';
+import type { ProcessMember } from '#engine/protocols/process.ts';
+import { getClockRate, type HostClock, readClockAt } from '#engine/simulation/clock.ts';
+import type { ServerValueTable } from '#page/controls/inspector/inspector-components.tsx';
 import {
   DiskAndMemoryState,
   InspectorHeader,
@@ -19,25 +19,25 @@ import {
   type NameValueRow,
   NameValueSection,
   useShowMoreList,
-} from '../../../page/controls/inspector/inspector-components.tsx';
-import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
-import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../../../page/store/hooks.ts';
-import { subscribeFrame } from '../../../page/store/playback/frame.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { getTimerRemainingUs } from '../../../picture/cluster/hosts.ts';
-import { getReplicationFlow } from '../../../picture/logs/log-facts.ts';
-import { getWriteProgress } from '../../../picture/marks/annotations.ts';
-import { votersOf } from '../../../raft/configuration.ts';
-import type { WaitingRead } from '../../../raft/extensions/state.ts';
-import { mayBeReplacedByOrder } from '../../../raft/extensions/transfer.ts';
-import type { Leader } from '../../../raft/server.ts';
-import { type Durable, followersOf, peersOf, type Server } from '../../../raft/server.ts';
-import { formatCommandResult } from '../../../texts/describe/events/message.ts';
-import { describeClockRate, getMessageNoun } from '../../../texts/describe/phrases.ts';
-import type { Messages } from '../../../texts/index.ts';
-import { getLessonFormatters } from '../../../texts/protocols/formatters.ts';
-import type { HostNamer } from '../../../texts/types.ts';
-import { ClusterView } from '../../../timeline/cluster-view.ts';
+} from '#page/controls/inspector/inspector-components.tsx';
+import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { useAppState, useCurrentTimeline, useWorldAtCursor } from '#page/store/hooks.ts';
+import { subscribeFrame } from '#page/store/playback/frame.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import { getTimerRemainingUs } from '#picture/cluster/hosts.ts';
+import { getReplicationFlow } from '#picture/logs/log-facts.ts';
+import { getWriteProgress } from '#picture/marks/annotations.ts';
+import { votersOf } from '#raft/configuration.ts';
+import type { WaitingRead } from '#raft/extensions/state.ts';
+import { mayBeReplacedByOrder } from '#raft/extensions/transfer.ts';
+import type { Leader } from '#raft/server.ts';
+import { type Durable, followersOf, peersOf, type Server } from '#raft/server.ts';
+import { formatCommandResult } from '#texts/describe/events/message.ts';
+import { describeClockRate, getMessageNoun } from '#texts/describe/phrases.ts';
+import type { Messages } from '#texts/index.ts';
+import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import type { HostNamer } from '#texts/types.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import { formatPersistentState, formatSnapshotState, formatVolatileState } from './changes.ts';
 import { SINGLE_VALUE_SERVER_FIELDS, useServerStateEditor } from './edit-form.tsx';
 

@@ -1,5 +1,5 @@
-import { parseCondition, type QueryParseResult } from '../../../scenario/conditions/compile.ts';
-import type { QueryServers } from '../../../scenario/conditions/server-names.ts';
+import { parseCondition, type QueryParseResult } from '#scenario/conditions/compile.ts';
+import type { QueryServers } from '#scenario/conditions/server-names.ts';
 
 const CHANGES = /^(?:when\s+)?(.+?)\s+(?:changes|changed)\.?$/i;
 const BECOMES = /^(?:when\s+)?(.+?)\s+becomes\s+(?:an?\s+|the\s+)?([\w-]+)\.?$/i;

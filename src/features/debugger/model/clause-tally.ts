@@ -1,8 +1,8 @@
-import { lowerBound } from '../../../base/arrays.ts';
-import type { Work } from '../../../base/work.ts';
-import { CLAUSE_IDS, type ClauseId, listActiveClauses } from '../../../engine/cluster/clauses.ts';
-import type { TraceEvent } from '../../../engine/cluster/types.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { lowerBound } from '#base/arrays.ts';
+import type { Work } from '#base/work.ts';
+import { CLAUSE_IDS, type ClauseId, listActiveClauses } from '#engine/cluster/clauses.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** An event in which a clause of the Raft summary applied. */
 export interface ClauseOccurrence {

@@ -1,8 +1,8 @@
-import { weakMemoize } from '../../../base/memoize.ts';
-import type { Work } from '../../../base/work.ts';
-import type { Query } from '../../../scenario/conditions/compile.ts';
-import { findHitsBetween, getQueryScopeAt, type QueryHit } from '../../../timeline/query-scan.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import type { Work } from '#base/work.ts';
+import type { Query } from '#scenario/conditions/compile.ts';
+import { findHitsBetween, getQueryScopeAt, type QueryHit } from '#timeline/query-scan.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** The number of steps sampled from each category. */
 const SAMPLES_PER_CATEGORY = 8;

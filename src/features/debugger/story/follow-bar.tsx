@@ -1,10 +1,10 @@
-import { isClient } from '../../../engine/simulation/types.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { playNextEvent, playPreviousEvent } from '../../../page/scene/played-step.ts';
-import { getWorldAtCursor, useAppState, useAppStateShallow } from '../../../page/store/hooks.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { followServers } from '../../../page/store/view/view-actions.ts';
-import { Icon } from '../../../picture/svg/icons.tsx';
+import { isClient } from '#engine/simulation/types.ts';
+import { Button } from '#page/controls/button.tsx';
+import { playNextEvent, playPreviousEvent } from '#page/scene/played-step.ts';
+import { getWorldAtCursor, useAppState, useAppStateShallow } from '#page/store/hooks.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import { followServers } from '#page/store/view/view-actions.ts';
+import { Icon } from '#picture/svg/icons.tsx';
 
 /** Steps through single events, and chooses the servers whose events those are. */
 export function FollowBar() {

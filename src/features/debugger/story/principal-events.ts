@@ -1,6 +1,6 @@
-import type { TraceEvent } from '../../../engine/cluster/types.ts';
-import { pickPrincipalEvent } from '../../../texts/principal.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { TraceEvent } from '#engine/cluster/types.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 const MAX_CACHE_SIZE = 2000;
 /** Requested steps at most this far apart are replayed in one batch, together with the steps between them. */

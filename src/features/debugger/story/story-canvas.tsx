@@ -1,12 +1,12 @@
 import './story.css';
 import type { MouseEvent, PointerEvent, ReactNode } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { openMarkCard } from '../../../page/store/view/open-menu.ts';
-import type { Point } from '../../../picture/layout/point.ts';
-import { findMarkAt } from '../../../picture/marks/drawn-marks.ts';
-import type { DrawnItem } from '../../../picture/story/painter.ts';
-import { SvgCanvas, SvgMarks } from '../../../picture/svg/drawing.tsx';
-import { listStepNumbers, type StoryItem } from '../../../story/story.ts';
+import { Button } from '#page/controls/button.tsx';
+import { openMarkCard } from '#page/store/view/open-menu.ts';
+import type { Point } from '#picture/layout/point.ts';
+import { findMarkAt } from '#picture/marks/drawn-marks.ts';
+import type { DrawnItem } from '#picture/story/painter.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { listStepNumbers, type StoryItem } from '#story/story.ts';
 import type { StorySheet } from './story-sheet.ts';
 
 /** A vertical range of a sheet, in px. */

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { US_PER_MS } from '../../../base/time.ts';
-import { useTextContext } from '../../../page/store/text.ts';
-import type { StoryLayout } from '../../../picture/story/layout.ts';
-import { type DrawnItem, paintStory, type StoryDrawing } from '../../../picture/story/painter.ts';
-import { createItemLocator, getEndStep, getTimeJustBefore, listTargetSteps } from '../../../story/navigation.ts';
-import { listStepNumbers, type Story } from '../../../story/story.ts';
-import { findScriptLine } from '../../../timeline/source-map.ts';
+import { US_PER_MS } from '#base/time.ts';
+import { useTextContext } from '#page/store/text.ts';
+import type { StoryLayout } from '#picture/story/layout.ts';
+import { type DrawnItem, paintStory, type StoryDrawing } from '#picture/story/painter.ts';
+import { createItemLocator, getEndStep, getTimeJustBefore, listTargetSteps } from '#story/navigation.ts';
+import { listStepNumbers, type Story } from '#story/story.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
 
 /** An event that is listed in a story. `i` is its index in the step, or -1 for the step's principal event. */
 export interface ListedEvent {

@@ -1,15 +1,15 @@
 import { useState } from 'react';
-import type { TimelineStep } from '../../../page/hooks/displayed-step.ts';
-import { getLayout } from '../../../page/layout/use-layout.ts';
-import { getActiveQuestion, isQuestionAhead } from '../../../page/scene/quiz.ts';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { getScriptLine } from '../../../page/store/script/script.ts';
-import type { AppState } from '../../../page/store/types.ts';
-import { findEventfulStep } from '../../../story/navigation.ts';
-import { BLOCK_STEPS, listStoryRows } from '../../../story/rows.ts';
-import { getRunAhead } from '../../../timeline/playback/look-ahead.ts';
-import { findLastScriptedStep } from '../../../timeline/source-map.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { TimelineStep } from '#page/hooks/displayed-step.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
+import { getActiveQuestion, isQuestionAhead } from '#page/scene/quiz.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { getScriptLine } from '#page/store/script/script.ts';
+import type { AppState } from '#page/store/types.ts';
+import { findEventfulStep } from '#story/navigation.ts';
+import { BLOCK_STEPS, listStoryRows } from '#story/rows.ts';
+import { getRunAhead } from '#timeline/playback/look-ahead.ts';
+import { findLastScriptedStep } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** The part of a run that the page tells. */
 export interface StoryWindow {

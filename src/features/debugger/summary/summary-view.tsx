@@ -1,9 +1,9 @@
-import { useWork } from '../../../page/loading/use-work.ts';
+import { useWork } from '#page/loading/use-work.ts';
 import './summary.css';
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { clamp } from '../../../base/clamp.ts';
-import { weakMemoize } from '../../../base/memoize.ts';
-import { getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { clamp } from '#base/clamp.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import {
   CLAUSE_IDS,
   CLAUSES,
@@ -12,20 +12,20 @@ import {
   findClauseForRule,
   listActiveClauses,
   listClauseBoxes,
-} from '../../../engine/cluster/clauses.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { EventLinkList } from '../../../page/controls/inspector/inspector-components.tsx';
-import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
-import { openPane } from '../../../page/layout/panes.ts';
-import { ToolSlot } from '../../../page/loading/tool-slot.tsx';
-import { useAppState, useCurrentTimeline } from '../../../page/store/hooks.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import type { RuleName } from '../../../raft/rules/catalog.ts';
-import { getVisibleBrokenRules } from '../../../scenario/types.ts';
-import { describeEvent } from '../../../texts/describe/events/events.ts';
-import { pickPrincipalEvent } from '../../../texts/principal.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+} from '#engine/cluster/clauses.ts';
+import { Button } from '#page/controls/button.tsx';
+import { EventLinkList } from '#page/controls/inspector/inspector-components.tsx';
+import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { openPane } from '#page/layout/panes.ts';
+import { ToolSlot } from '#page/loading/tool-slot.tsx';
+import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import { getVisibleBrokenRules } from '#scenario/types.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { ClauseTally } from '../model/clause-tally.ts';
 
 /**

@@ -1,30 +1,24 @@
-import '../../../page/styles/controls.css';
+import '#page/styles/controls.css';
 import './comparison.css';
 import { useLayoutEffect, useMemo, useState } from 'react';
-import { usToMs } from '../../../base/time.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
-import { useElementSize } from '../../../page/hooks/use-size.ts';
-import { getBranchScenario } from '../../../page/store/branches/branching.ts';
-import { compareWith, getComparedBranches, switchSides } from '../../../page/store/branches/comparison.ts';
-import { useAppState, useAppStateShallow } from '../../../page/store/hooks.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import type { Branch } from '../../../page/store/types.ts';
-import { formatNotRaftWarning, listNotRaftReasons } from '../../../picture/not-raft.ts';
-import { computeStoryLayout, type StoryLayout } from '../../../picture/story/layout.ts';
-import { drawLaneNames } from '../../../picture/story/painter.ts';
-import { SvgCanvas, SvgMarks } from '../../../picture/svg/drawing.tsx';
-import { findEventfulStep } from '../../../story/navigation.ts';
-import {
-  buildStory,
-  listStepNumbers,
-  type Story,
-  type StoryItem,
-  splitAtFirstDifference,
-} from '../../../story/story.ts';
-import type { FirstDifference } from '../../../timeline/editing/comparison.ts';
-import { findScriptLine } from '../../../timeline/source-map.ts';
+import { usToMs } from '#base/time.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { useElementSize } from '#page/hooks/use-size.ts';
+import { getBranchScenario } from '#page/store/branches/branching.ts';
+import { compareWith, getComparedBranches, switchSides } from '#page/store/branches/comparison.ts';
+import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import type { Branch } from '#page/store/types.ts';
+import { formatNotRaftWarning, listNotRaftReasons } from '#picture/not-raft.ts';
+import { computeStoryLayout, type StoryLayout } from '#picture/story/layout.ts';
+import { drawLaneNames } from '#picture/story/painter.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { findEventfulStep } from '#story/navigation.ts';
+import { buildStory, listStepNumbers, type Story, type StoryItem, splitAtFirstDifference } from '#story/story.ts';
+import type { FirstDifference } from '#timeline/editing/comparison.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
 import { StoryCanvas } from '../story/story-canvas.tsx';
 import { findCurrentPosition, useStorySheet } from '../story/story-sheet.ts';
 import { canTellFuture, getRangeAround } from '../story/story-window.ts';

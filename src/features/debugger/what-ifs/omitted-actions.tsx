@@ -1,14 +1,14 @@
-import { usToMs } from '../../../base/time.ts';
-import type { ClusterPlacedAction } from '../../../engine/cluster/types.ts';
-import { useShowMoreList } from '../../../page/controls/inspector/inspector-components.tsx';
-import { editActions } from '../../../page/store/branches/action-edit.ts';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { currentBranch } from '../../../page/store/store.ts';
-import { useTextContext } from '../../../page/store/text.ts';
-import { describeLapsedAction, describeUserAction } from '../../../texts/describe/actions.ts';
-import { listActionsInRunOrder } from '../../../timeline/editing/edit.ts';
-import { toLeftOutLapse } from '../../../timeline/editing/lapsed-actions.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { usToMs } from '#base/time.ts';
+import type { ClusterPlacedAction } from '#engine/cluster/types.ts';
+import { useShowMoreList } from '#page/controls/inspector/inspector-components.tsx';
+import { editActions } from '#page/store/branches/action-edit.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { currentBranch } from '#page/store/store.ts';
+import { useTextContext } from '#page/store/text.ts';
+import { describeLapsedAction, describeUserAction } from '#texts/describe/actions.ts';
+import { listActionsInRunOrder } from '#timeline/editing/edit.ts';
+import { toLeftOutLapse } from '#timeline/editing/lapsed-actions.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { canTellFuture } from '../story/story-window.ts';
 
 /** The actions that have no place in the story: switched off, not reached, or left out by other settings. */

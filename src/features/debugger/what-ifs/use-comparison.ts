@@ -1,14 +1,14 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
-import { US_PER_SECOND } from '../../../base/time.ts';
-import { subscribeFrame } from '../../../page/store/playback/frame.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import type { Branch } from '../../../page/store/types.ts';
-import { refreshViews } from '../../../page/store/view/page-actions.ts';
-import { markFirstDifference } from '../../../page/store/view/view-actions.ts';
-import { DifferenceFinder, type FirstDifference, findMatchingStep } from '../../../timeline/editing/comparison.ts';
-import { getSettledUs } from '../../../timeline/playback/look-ahead.ts';
-import { findScriptEnd } from '../../../timeline/source-map.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import { subscribeFrame } from '#page/store/playback/frame.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { Branch } from '#page/store/types.ts';
+import { refreshViews } from '#page/store/view/page-actions.ts';
+import { markFirstDifference } from '#page/store/view/view-actions.ts';
+import { DifferenceFinder, type FirstDifference, findMatchingStep } from '#timeline/editing/comparison.ts';
+import { getSettledUs } from '#timeline/playback/look-ahead.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** Work per task, in steps. Comparing encodes both worlds, so it is much slower than simulating. */
 const SIMULATED_STEPS_PER_TASK = 500;

@@ -1,11 +1,11 @@
-import { Button } from '../../../page/controls/button.tsx';
+import { Button } from '#page/controls/button.tsx';
 import './branches.css';
-import '../../../page/styles/dialogs.css';
-import { compareWith } from '../../../page/store/branches/comparison.ts';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useText } from '../../../page/store/text.ts';
-import type { Branch } from '../../../page/store/types.ts';
+import '#page/styles/dialogs.css';
+import { compareWith } from '#page/store/branches/comparison.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useText } from '#page/store/text.ts';
+import type { Branch } from '#page/store/types.ts';
 
 /** Lists the branches. Fills and scrolls its container. */
 export default function WhatIfsPane() {

@@ -6,8 +6,8 @@ import {
   roundToTenth,
   type ShapeStyle,
   type TextMark,
-} from '../../../picture/marks/mark.ts';
-import { resolveColour } from '../../../picture/svg/svg.ts';
+} from '#picture/marks/mark.ts';
+import { resolveColour } from '#picture/svg/svg.ts';
 import { sanitizeToSingleLine } from './one-line.ts';
 
 /** TeX points per pixel, chosen so that a figure of the usual width fits the text width of a page. */

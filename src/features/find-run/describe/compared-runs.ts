@@ -1,11 +1,11 @@
-import { groupBy } from '../../../base/arrays.ts';
-import { US_PER_MS } from '../../../base/time.ts';
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { listRowFacts } from '../../../story/facts/row-facts.ts';
-import type { StoryRow } from '../../../story/rows.ts';
-import { isSignificant } from '../../../story/significance.ts';
-import { listRowsOf, listStepNumbers, type Story, type StoryItem } from '../../../story/story.ts';
+import { groupBy } from '#base/arrays.ts';
+import { US_PER_MS } from '#base/time.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { listRowFacts } from '#story/facts/row-facts.ts';
+import type { StoryRow } from '#story/rows.ts';
+import { isSignificant } from '#story/significance.ts';
+import { listRowsOf, listStepNumbers, type Story, type StoryItem } from '#story/story.ts';
 import {
   findFact,
   getLogChange,
@@ -13,12 +13,12 @@ import {
   getServerStates,
   type StoryStep,
   winsElection,
-} from '../../../story/story-step.ts';
-import type { StoryTextContext } from '../../../texts/describe/story/context.ts';
-import { describeViolations } from '../../../texts/describe/story/notes.ts';
-import { describeFacts, describeStoryItem } from '../../../texts/describe/story/story.ts';
-import { getNamerAt } from '../../../texts/host-namer.ts';
-import type { TextTemplates } from '../../../texts/texts.ts';
+} from '#story/story-step.ts';
+import type { StoryTextContext } from '#texts/describe/story/context.ts';
+import { describeViolations } from '#texts/describe/story/notes.ts';
+import { describeFacts, describeStoryItem } from '#texts/describe/story/story.ts';
+import { getNamerAt } from '#texts/host-namer.ts';
+import type { TextTemplates } from '#texts/texts.ts';
 import type { CounterexampleStories } from '../model/counterexample-stories.ts';
 import {
   type ComparedScript,

@@ -1,6 +1,6 @@
-import { type Story, splitAtFirstDifference } from '../../../story/story.ts';
-import type { StoryTextContext } from '../../../texts/describe/story/context.ts';
-import { formatTranscript } from '../../../texts/describe/story/transcript.ts';
+import { type Story, splitAtFirstDifference } from '#story/story.ts';
+import type { StoryTextContext } from '#texts/describe/story/context.ts';
+import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import type { CounterexampleStories } from '../model/counterexample-stories.ts';
 
 /** Returns a counterexample as lines of plain text: the common beginning, then the rest of its story and of Raft's. */

@@ -1,13 +1,13 @@
-import { groupBy } from '../../../base/arrays.ts';
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import { listRaftStates } from '../../../engine/cluster/hosts.ts';
-import type { Address } from '../../../engine/simulation/types.ts';
-import { findStoryStep } from '../../../story/rows.ts';
-import { findFact, getReceived, getServerStates, type StoryStep, winsElection } from '../../../story/story-step.ts';
-import type { StoryTextContext } from '../../../texts/describe/story/context.ts';
-import { fillTemplate } from '../../../texts/text.ts';
-import { ClusterView, dryRunRaftStep } from '../../../timeline/cluster-view.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { groupBy } from '#base/arrays.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { findStoryStep } from '#story/rows.ts';
+import { findFact, getReceived, getServerStates, type StoryStep, winsElection } from '#story/story-step.ts';
+import type { StoryTextContext } from '#texts/describe/story/context.ts';
+import { fillTemplate } from '#texts/text.ts';
+import { ClusterView, dryRunRaftStep } from '#timeline/cluster-view.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import {
   describeClientReply,
   describeVote,

@@ -1,18 +1,18 @@
-import type { Violation } from '../../../engine/safety/invariants.ts';
-import { isClient } from '../../../engine/simulation/types.ts';
-import { listNotes, type StoryNote } from '../../../story/facts/notes.ts';
-import { listRowFacts } from '../../../story/facts/row-facts.ts';
-import { isRefusal } from '../../../story/reasons.ts';
-import type { StoryRow } from '../../../story/rows.ts';
-import { getReceived, type StoryStep, winsElection } from '../../../story/story-step.ts';
-import { describeRemark } from '../../../texts/describe/script/script.ts';
-import type { StoryTextContext } from '../../../texts/describe/story/context.ts';
-import { describeNotes, describeViolations } from '../../../texts/describe/story/notes.ts';
-import { describeFacts } from '../../../texts/describe/story/story.ts';
-import { formatLog } from '../../../texts/describe/story/transcript.ts';
-import { getNamerAt } from '../../../texts/host-namer.ts';
-import { fillTemplate } from '../../../texts/text.ts';
-import type { TextTemplates } from '../../../texts/texts.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { listNotes, type StoryNote } from '#story/facts/notes.ts';
+import { listRowFacts } from '#story/facts/row-facts.ts';
+import { isRefusal } from '#story/reasons.ts';
+import type { StoryRow } from '#story/rows.ts';
+import { getReceived, type StoryStep, winsElection } from '#story/story-step.ts';
+import { describeRemark } from '#texts/describe/script/script.ts';
+import type { StoryTextContext } from '#texts/describe/story/context.ts';
+import { describeNotes, describeViolations } from '#texts/describe/story/notes.ts';
+import { describeFacts } from '#texts/describe/story/story.ts';
+import { formatLog } from '#texts/describe/story/transcript.ts';
+import { getNamerAt } from '#texts/host-namer.ts';
+import { fillTemplate } from '#texts/text.ts';
+import type { TextTemplates } from '#texts/texts.ts';
 import {
   type ComparedScript,
   findLastRaftLine,

@@ -1,9 +1,9 @@
-import { assert } from '../../../base/assert.ts';
-import type { InvariantName } from '../../../engine/safety/invariants.ts';
-import type { SearchGoal } from '../../../scenario/conditions/goal.ts';
-import { formatListWithAnd } from '../../../texts/describe/events/event-context.ts';
-import { fillTemplate } from '../../../texts/text.ts';
-import type { HostNamer } from '../../../texts/types.ts';
+import { assert } from '#base/assert.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import type { SearchGoal } from '#scenario/conditions/goal.ts';
+import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
+import { fillTemplate } from '#texts/text.ts';
+import type { HostNamer } from '#texts/types.ts';
 import type { ScriptedCounterexample } from '../model/counterexample-script.ts';
 import type { MinimizationTarget } from '../model/minimize-run.ts';
 import type { ClientVisibleHarm } from '../model/moves.ts';

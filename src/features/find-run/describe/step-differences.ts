@@ -1,16 +1,16 @@
-import { US_PER_MS } from '../../../base/time.ts';
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import { isServerHost, listRaftStates } from '../../../engine/cluster/hosts.ts';
-import { type ClientResponse, ELECTION_TIMER, type ServerMember } from '../../../engine/cluster/types.ts';
-import { readClockAt } from '../../../engine/simulation/clock.ts';
-import type { Address } from '../../../engine/simulation/types.ts';
-import type { Operation } from '../../../raft/command.ts';
-import type { Configuration } from '../../../raft/configuration.ts';
-import type { Server } from '../../../raft/server.ts';
-import { getRequestOutcome } from '../../../story/exchanges.ts';
-import { getReceived, getServerStates, type StoryStep } from '../../../story/story-step.ts';
-import type { StoryTextContext } from '../../../texts/describe/story/context.ts';
-import { fillTemplate } from '../../../texts/text.ts';
+import { US_PER_MS } from '#base/time.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { isServerHost, listRaftStates } from '#engine/cluster/hosts.ts';
+import { type ClientResponse, ELECTION_TIMER, type ServerMember } from '#engine/cluster/types.ts';
+import { readClockAt } from '#engine/simulation/clock.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Operation } from '#raft/command.ts';
+import type { Configuration } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import { getRequestOutcome } from '#story/exchanges.ts';
+import { getReceived, getServerStates, type StoryStep } from '#story/story-step.ts';
+import type { StoryTextContext } from '#texts/describe/story/context.ts';
+import { fillTemplate } from '#texts/text.ts';
 
 /** Says in a few words how a server ends a step, where that differs from the same step under Raft. */
 

@@ -1,13 +1,13 @@
-import type { Work } from '../../../base/work.ts';
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import type { InvariantName, Violation } from '../../../engine/safety/invariants.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { compileDraft } from '../../../script/compile.ts';
-import type { CommandMapper } from '../../../script/transcription/entry-namer.ts';
-import { Detail } from '../../../script/transcription/moves.ts';
-import { formatOpening, formatOutline, type Outline } from '../../../script/transcription/outline.ts';
-import { mergeInstructions } from '../../../script/transcription/tidy.ts';
+import type { Work } from '#base/work.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { compileDraft } from '#script/compile.ts';
+import type { CommandMapper } from '#script/transcription/entry-namer.ts';
+import { Detail } from '#script/transcription/moves.ts';
+import { formatOpening, formatOutline, type Outline } from '#script/transcription/outline.ts';
+import { mergeInstructions } from '#script/transcription/tidy.ts';
 import {
   compileIfValid,
   type Opening,
@@ -17,11 +17,11 @@ import {
   readExcerpt,
   replayScript,
   transcribe,
-} from '../../../script/transcription/transcribe.ts';
-import { isWritableKind } from '../../../script/transcription/write-run.ts';
-import { isGuaranteeViolation } from '../../../timeline/guarantees.ts';
-import { findLastScriptedStep, findScriptLine } from '../../../timeline/source-map.ts';
-import { Timeline } from '../../../timeline/timeline.ts';
+} from '#script/transcription/transcribe.ts';
+import { isWritableKind } from '#script/transcription/write-run.ts';
+import { isGuaranteeViolation } from '#timeline/guarantees.ts';
+import { findLastScriptedStep, findScriptLine } from '#timeline/source-map.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import {
   createWriteSource,
   listShorterOutlines,

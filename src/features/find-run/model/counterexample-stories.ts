@@ -1,13 +1,13 @@
-import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { foldAround, hasWrongStep } from '../../../story/folds.ts';
-import { getFirstStep, getLastStep, listStoryRows, type StoryRow } from '../../../story/rows.ts';
-import { isTurningPoint } from '../../../story/significance.ts';
-import { buildStory, listRowsOf, type Story, type StoryItem } from '../../../story/story.ts';
-import { findFact, type StoryStep } from '../../../story/story-step.ts';
-import { createRelevanceTest } from '../../../story/subject.ts';
-import { Timeline } from '../../../timeline/timeline.ts';
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { foldAround, hasWrongStep } from '#story/folds.ts';
+import { getFirstStep, getLastStep, listStoryRows, type StoryRow } from '#story/rows.ts';
+import { isTurningPoint } from '#story/significance.ts';
+import { buildStory, listRowsOf, type Story, type StoryItem } from '#story/story.ts';
+import { findFact, type StoryStep } from '#story/story-step.ts';
+import { createRelevanceTest } from '#story/subject.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 /** A run that shows something going wrong. Plain data. */
 export interface Counterexample {

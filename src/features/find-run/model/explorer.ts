@@ -1,8 +1,8 @@
-import { at } from '../../../base/assert.ts';
-import type { ClusterAction, World } from '../../../engine/cluster/types.ts';
-import type { InvariantMonitor, MonitorMark } from '../../../engine/safety/monitor.ts';
-import type { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
-import { runActionNow } from '../../../engine/simulation/actions.ts';
+import { at } from '#base/assert.ts';
+import type { ClusterAction, World } from '#engine/cluster/types.ts';
+import type { InvariantMonitor, MonitorMark } from '#engine/safety/monitor.ts';
+import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
 import type { SearchGoalPredicate, SearchStartCheckpoint } from './moves.ts';
 import { RandomEventWalk } from './random-walk.ts';
 import { computeCoarseStateKind, computeCoverageCell, OPTIONAL_STATE_FEATURES } from './state-kinds.ts';

@@ -1,20 +1,14 @@
-import { SCRIPTED_CLIENT_ADDRESS } from '../../../analysis/driver/run-driver.ts';
-import { at } from '../../../base/assert.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import { listRaftStates } from '../../../engine/cluster/hosts.ts';
-import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
-import type {
-  ClusterPlacedAction,
-  ClusterRun,
-  ClusterSpec,
-  FinishedOperation,
-  World,
-} from '../../../engine/cluster/types.ts';
-import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
-import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
-import { runActionStep } from '../../../engine/simulation/actions.ts';
-import { membersOf, type ServerId } from '../../../raft/configuration.ts';
-import type { Server } from '../../../raft/server.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
+import { at } from '#base/assert.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterPlacedAction, ClusterRun, ClusterSpec, FinishedOperation, World } from '#engine/cluster/types.ts';
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runActionStep } from '#engine/simulation/actions.ts';
+import { membersOf, type ServerId } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
 import type { ClientVisibleHarm } from './moves.ts';
 
 type LastingHarm = Extract<ClientVisibleHarm, { readonly kind: 'standstill' | 'leftOut' }>;

@@ -1,7 +1,7 @@
-import { at } from '../../../base/assert.ts';
-import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
-import type { ClusterSpec } from '../../../engine/cluster/types.ts';
-import type { ConfigurationChange } from '../../../raft/configuration.ts';
+import { at } from '#base/assert.ts';
+import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { ConfigurationChange } from '#raft/configuration.ts';
 import { ClientHarmSearch } from './client-harm.ts';
 import { ExhaustiveSearch, type ExhaustiveSearchBounds } from './exhaustive/exhaustive.ts';
 import type { SearchGoalPredicate, SearchStartPoint } from './moves.ts';

@@ -1,11 +1,11 @@
-import { canonicalJson } from '../../../base/canonical.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import { encodeEntry } from '../../../engine/cluster/encode.ts';
-import { isServerHost } from '../../../engine/cluster/hosts.ts';
-import type { ClusterHost, ClusterRun } from '../../../engine/cluster/types.ts';
-import type { Violation } from '../../../engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../../engine/safety/monitor.ts';
-import { StepKind } from '../../../engine/simulation/simulation-core.ts';
+import { canonicalJson } from '#base/canonical.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { encodeEntry } from '#engine/cluster/encode.ts';
+import { isServerHost } from '#engine/cluster/hosts.ts';
+import type { ClusterHost, ClusterRun } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
 import {
   extractMovesFromRun,
   replayMovesUntilGoal,

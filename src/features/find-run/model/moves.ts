@@ -1,4 +1,4 @@
-import { type ClusterEngine, createEngine } from '../../../engine/cluster/cluster.ts';
+import { type ClusterEngine, createEngine } from '#engine/cluster/cluster.ts';
 import type {
   ClusterAction,
   ClusterEnvelope,
@@ -7,17 +7,17 @@ import type {
   ClusterSpec,
   WireMessage,
   World,
-} from '../../../engine/cluster/types.ts';
-import type { Violation } from '../../../engine/safety/invariants.ts';
-import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../../../engine/safety/monitor.ts';
-import { runActionNow } from '../../../engine/simulation/actions.ts';
-import { isSameMessage, isStepChoice } from '../../../engine/simulation/choice.ts';
-import { listTakenActions } from '../../../engine/simulation/plan.ts';
-import { StepKind } from '../../../engine/simulation/simulation-core.ts';
-import type { Address } from '../../../engine/simulation/types.ts';
-import { toMessageRef } from '../../../engine/simulation/world.ts';
-import type { Value } from '../../../raft/command.ts';
-import type { EntryRange } from '../../../raft/log.ts';
+} from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '#engine/safety/monitor.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { isSameMessage, isStepChoice } from '#engine/simulation/choice.ts';
+import { listTakenActions } from '#engine/simulation/plan.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import type { Value } from '#raft/command.ts';
+import type { EntryRange } from '#raft/log.ts';
 
 /**
  * One event of a run chosen by a search. It describes what happens rather than when, so that it can be matched again

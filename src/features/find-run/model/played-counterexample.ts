@@ -1,12 +1,12 @@
-import { assert } from '../../../base/assert.ts';
-import type { Work } from '../../../base/work.ts';
-import type { Violation } from '../../../engine/safety/invariants.ts';
-import type { CompiledScript } from '../../../script/compile.ts';
-import { compileIfValid, replayScript } from '../../../script/transcription/transcribe.ts';
-import { getFirstStep, listStoryRows, type StoryRow } from '../../../story/rows.ts';
-import { startsElection } from '../../../story/story-step.ts';
-import { findScriptLine } from '../../../timeline/source-map.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { assert } from '#base/assert.ts';
+import type { Work } from '#base/work.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import type { CompiledScript } from '#script/compile.ts';
+import { compileIfValid, replayScript } from '#script/transcription/transcribe.ts';
+import { getFirstStep, listStoryRows, type StoryRow } from '#story/rows.ts';
+import { startsElection } from '#story/story-step.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { ScriptedCounterexample } from './counterexample-script.ts';
 import { findRaftDifference, type RaftDifference } from './raft-difference.ts';
 

@@ -1,5 +1,5 @@
-import { at } from '../../../base/assert.ts';
-import { getRaftState } from '../../../engine/cluster/hosts.ts';
+import { at } from '#base/assert.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -8,13 +8,13 @@ import {
   type ClusterSpec,
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
-} from '../../../engine/cluster/types.ts';
-import { sampleConfigurationChange } from '../../../engine/safety/swarm/faults.ts';
-import type { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
-import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../engine/simulation/types.ts';
-import { toMessageRef } from '../../../engine/simulation/world.ts';
-import type { Operation, ReadMode } from '../../../raft/command.ts';
+} from '#engine/cluster/types.ts';
+import { sampleConfigurationChange } from '#engine/safety/swarm/faults.ts';
+import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import type { Operation, ReadMode } from '#raft/command.ts';
 import { countEntries, listDeliverableMessages } from './moves.ts';
 import { SLOW_DISK_LATENCY } from './starts.ts';
 

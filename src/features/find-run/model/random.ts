@@ -1,7 +1,7 @@
-import { at } from '../../../base/assert.ts';
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import type { ClusterSpec } from '../../../engine/cluster/types.ts';
-import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
+import { at } from '#base/assert.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { CoverageGuidedExplorer } from './explorer.ts';
 import { LeaderSuccessionGenerator } from './leader-succession.ts';
 import {

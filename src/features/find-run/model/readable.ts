@@ -1,11 +1,11 @@
-import { SCRIPTED_CLIENT_ADDRESS } from '../../../analysis/driver/run-driver.ts';
-import { getRaftState } from '../../../engine/cluster/hosts.ts';
-import { isClientOrder, type World } from '../../../engine/cluster/types.ts';
-import type { Violation } from '../../../engine/safety/invariants.ts';
-import { findCustomDeviation, type RuleSources } from '../../../story/custom-rules.ts';
-import { listStoryRows, type StoryRow } from '../../../story/rows.ts';
-import { winsElection } from '../../../story/story-step.ts';
-import { Timeline } from '../../../timeline/timeline.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { isClientOrder, type World } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { findCustomDeviation, type RuleSources } from '#story/custom-rules.ts';
+import { listStoryRows, type StoryRow } from '#story/rows.ts';
+import { winsElection } from '#story/story-step.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import {
   type FoundRun,
   replayMovesUntilGoal,

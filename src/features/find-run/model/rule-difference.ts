@@ -1,5 +1,5 @@
-import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';
-import { parseRule } from '../../../scenario/conditions/rule.ts';
+import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '#engine/custom-rules/definitions.ts';
+import { parseRule } from '#scenario/conditions/rule.ts';
 
 /** Terms and indexes are compared from 0 up to this, and clusters of up to `MAX_COMPARED_SERVERS`. */
 export const MAX_COMPARED_NUMBER = 6;

@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../../../engine/cluster/types.ts';
-import { DEFAULT_SWITCHES, SWITCH_NAMES, type SwitchName } from '../../../raft/switches.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { DEFAULT_SWITCHES, SWITCH_NAMES, type SwitchName } from '#raft/switches.ts';
 import {
   type FoundRun,
   replayMovesUntilGoal,

@@ -1,13 +1,13 @@
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterRun, ClusterSpec } from '../../../engine/cluster/types.ts';
-import { healAndCheckRecovery } from '../../../engine/safety/healing.ts';
-import { createInvariantMonitor } from '../../../engine/safety/monitor.ts';
-import { sampleConfigurationChange } from '../../../engine/safety/swarm/faults.ts';
-import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
-import { runSwarm } from '../../../engine/safety/swarm/swarm.ts';
-import { runActionNow } from '../../../engine/simulation/actions.ts';
-import { NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import { healAndCheckRecovery } from '#engine/safety/healing.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { sampleConfigurationChange } from '#engine/safety/swarm/faults.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import {
   createCommandsThatShowStall,
   detectPermanentStall,

@@ -1,9 +1,9 @@
-import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
-import { BROKEN_DISK_RULES } from '../../../engine/broken-rules/disks.ts';
-import type { ClusterAction, ClusterSpec } from '../../../engine/cluster/types.ts';
-import { NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
-import type { NetworkLink } from '../../../engine/simulation/types.ts';
-import { DEFAULT_SWITCHES, SWITCH_NAMES, SWITCHES, type Switches, type SwitchName } from '../../../raft/switches.ts';
+import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { BROKEN_DISK_RULES } from '#engine/broken-rules/disks.ts';
+import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import type { NetworkLink } from '#engine/simulation/types.ts';
+import { DEFAULT_SWITCHES, SWITCH_NAMES, SWITCHES, type Switches, type SwitchName } from '#raft/switches.ts';
 import type { SearchStartPoint } from './moves.ts';
 
 const CLOCK_DRIFT_PERCENT = 100;

@@ -1,7 +1,7 @@
-import type { ClientMember, ClusterHost, ClusterRun } from '../../../engine/cluster/types.ts';
-import { getClockRate, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '../../../engine/simulation/clock.ts';
-import { mayBeReplacedByOrder } from '../../../raft/extensions/transfer.ts';
-import type { Server } from '../../../raft/server.ts';
+import type { ClientMember, ClusterHost, ClusterRun } from '#engine/cluster/types.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '#engine/simulation/clock.ts';
+import { mayBeReplacedByOrder } from '#raft/extensions/transfer.ts';
+import type { Server } from '#raft/server.ts';
 
 /**
  * Extra features by which a search can distinguish states. Each matters to only a few rules, and all together would

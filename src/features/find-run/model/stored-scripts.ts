@@ -1,16 +1,16 @@
 import { CUSTOM_RULE_SCRIPTS } from 'virtual:demonstrations';
-import type { Work } from '../../../base/work.ts';
-import { listRaftStates } from '../../../engine/cluster/hosts.ts';
-import type { World } from '../../../engine/cluster/types.ts';
-import { formatOnOneLine } from '../../../scenario/conditions/tokens.ts';
-import { DEMONSTRATIONS, type Symptom } from '../../../scenario/library/demonstrations.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { type CompiledScript, compileDraft } from '../../../script/compile.ts';
-import { compileIfValid, replayScript } from '../../../script/transcription/transcribe.ts';
-import type { RuleSources } from '../../../story/custom-rules.ts';
-import { isGuaranteeViolation } from '../../../timeline/guarantees.ts';
-import { findScriptLine } from '../../../timeline/source-map.ts';
+import type { Work } from '#base/work.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { formatOnOneLine } from '#scenario/conditions/tokens.ts';
+import { DEMONSTRATIONS, type Symptom } from '#scenario/library/demonstrations.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { type CompiledScript, compileDraft } from '#script/compile.ts';
+import { compileIfValid, replayScript } from '#script/transcription/transcribe.ts';
+import type { RuleSources } from '#story/custom-rules.ts';
+import { isGuaranteeViolation } from '#timeline/guarantees.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
 import { detectPermanentStall, THOROUGH_STALL_CHECK } from './lasting-harm.ts';
 import { listRuleDifferences, type RuleVerdict } from './rule-verdict.ts';
 

@@ -1,14 +1,14 @@
-import { clamp } from '../../../base/clamp.ts';
-import { FontSize } from '../../../picture/layout/font-size.ts';
-import { estimateTextWidth } from '../../../picture/layout/text-metrics.ts';
-import { type FigureMark, labelAt, withMeaning } from '../../../picture/marks/mark.ts';
-import { computeStoryLayout, getLaneX, type StoryLayout } from '../../../picture/story/layout.ts';
-import type { Block } from '../../../picture/story/logs.ts';
-import { PILL_HEIGHT, PILL_PADDING, StoryPainter } from '../../../picture/story/painter.ts';
-import { listStepNumbers, type StoryItem, sliceStory } from '../../../story/story.ts';
-import { getHostNamer } from '../../../texts/host-namer.ts';
-import { fillTemplate } from '../../../texts/text.ts';
-import type { TextTemplates } from '../../../texts/texts.ts';
+import { clamp } from '#base/clamp.ts';
+import { FontSize } from '#picture/layout/font-size.ts';
+import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
+import { type FigureMark, labelAt, withMeaning } from '#picture/marks/mark.ts';
+import { computeStoryLayout, getLaneX, type StoryLayout } from '#picture/story/layout.ts';
+import type { Block } from '#picture/story/logs.ts';
+import { PILL_HEIGHT, PILL_PADDING, StoryPainter } from '#picture/story/painter.ts';
+import { listStepNumbers, type StoryItem, sliceStory } from '#story/story.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
+import { fillTemplate } from '#texts/text.ts';
+import type { TextTemplates } from '#texts/texts.ts';
 import type { ComparedRuns, ComparedSide } from '../describe/compared-runs.ts';
 import type { LaneLabel } from '../describe/lane-labels.ts';
 

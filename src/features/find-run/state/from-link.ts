@@ -1,7 +1,7 @@
-import { appStore } from '../../../page/api/state.ts';
-import { serverCount } from '../../../scenario/types.ts';
-import { describeLinkMistakes } from '../../../texts/describe/problems.ts';
-import { getMessages } from '../../../texts/index.ts';
+import { appStore } from '#page/api/state.ts';
+import { serverCount } from '#scenario/types.ts';
+import { describeLinkMistakes } from '#texts/describe/problems.ts';
+import { getMessages } from '#texts/index.ts';
 import { getLoneBrokenRule, parseLinkGoal } from './link-goal.ts';
 import { openSearchPage } from './search-store.ts';
 

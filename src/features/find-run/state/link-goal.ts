@@ -1,9 +1,9 @@
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { INVARIANTS, type InvariantName } from '../../../engine/safety/invariants.ts';
-import { parseClaim } from '../../../scenario/conditions/compile.ts';
-import { claimToSearchGoal, type SearchGoal } from '../../../scenario/conditions/goal.ts';
-import { findWordIgnoringCase } from '../../../scenario/links/handwritten-link.ts';
-import type { Scenario } from '../../../scenario/types.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { INVARIANTS, type InvariantName } from '#engine/safety/invariants.ts';
+import { parseClaim } from '#scenario/conditions/compile.ts';
+import { claimToSearchGoal, type SearchGoal } from '#scenario/conditions/goal.ts';
+import { findWordIgnoringCase } from '#scenario/links/handwritten-link.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { TWO_LEADERS_PROPERTY } from '../describe/search.ts';
 
 const GOAL_BY_NAME: { readonly [name: string]: SearchGoal } = {

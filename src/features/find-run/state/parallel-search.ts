@@ -1,7 +1,7 @@
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { createGoalChecker } from '../../../scenario/conditions/goal.ts';
-import { emptyClusterScenario } from '../../../scenario/defaults.ts';
-import type { BackgroundJobHandle } from '../../../scheduler/background-job.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { createGoalChecker } from '#scenario/conditions/goal.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import type { BackgroundJobHandle } from '#scheduler/background-job.ts';
 import { affectsLivenessOnly } from '../model/methods.ts';
 import { pickBetterResult } from '../model/moves.ts';
 import { cannotFindShorterRun } from '../model/search.ts';

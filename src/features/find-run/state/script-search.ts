@@ -1,8 +1,8 @@
-import type { Work } from '../../../base/work.ts';
-import { compileDraft } from '../../../script/compile.ts';
-import { replayScript } from '../../../script/transcription/transcribe.ts';
-import { isGuaranteeViolation } from '../../../timeline/guarantees.ts';
-import { findScriptLine } from '../../../timeline/source-map.ts';
+import type { Work } from '#base/work.ts';
+import { compileDraft } from '#script/compile.ts';
+import { replayScript } from '#script/transcription/transcribe.ts';
+import { isGuaranteeViolation } from '#timeline/guarantees.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
 import { DEFAULT_SEARCH_SEED } from './parallel-search.ts';
 import type { SearchTask } from './task.ts';
 

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { isDeepEqual } from '../../../base/deep-equal.ts';
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import {
   type AppState,
   appStore,
@@ -11,9 +11,9 @@ import {
   openRoute,
   toDemonstrationRoute,
   toScenarioWithActions,
-} from '../../../page/api/state.ts';
-import { type BackgroundJobHandle, startBackgroundJob } from '../../../scheduler/background-job.ts';
-import { runWork } from '../../../scheduler/run-work.ts';
+} from '#page/api/state.ts';
+import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
+import { runWork } from '#scheduler/run-work.ts';
 import { writeFoundScript } from '../found-script.ts';
 import type { PlayedCounterexample } from '../model/played-counterexample.ts';
 import {
@@ -47,7 +47,7 @@ export interface SearchPageRequest {
   readonly breaking?: BrokenRuleName | undefined;
 }
 
-declare module '../../../page/api/state.ts' {
+declare module '#page/api/state.ts' {
   interface ViewState {
     /** It refers to the current position, so it is cleared when the user navigates away. */
     readonly searchRequest?: SearchPageRequest | undefined;

@@ -1,7 +1,7 @@
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import type { InvariantName } from '../../../engine/safety/invariants.ts';
-import type { SearchGoal } from '../../../scenario/conditions/goal.ts';
-import { getHostLabel, type Scenario, serverCount } from '../../../scenario/types.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import type { SearchGoal } from '#scenario/conditions/goal.ts';
+import { getHostLabel, type Scenario, serverCount } from '#scenario/types.ts';
 import type { SearchMethodName } from '../model/methods.ts';
 import type { MinimizationTarget } from '../model/minimize-run.ts';
 import type { ClientVisibleHarm } from '../model/moves.ts';

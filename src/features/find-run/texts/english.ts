@@ -1,4 +1,4 @@
-import { en } from '../../../texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { messages } from './en/index.ts';
 
 /** The English texts of the tool and the page. Unlike `getSearchTexts`, this needs no prior `loadMessages`. */

@@ -1,16 +1,16 @@
 import './counterexample-view.css';
 import { type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { isDeepEqual } from '../../../base/deep-equal.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { useElementSize } from '../../../page/hooks/use-size.ts';
-import { otherRunPictureProps } from '../../../page/input/pointing.ts';
-import { lazyComponent } from '../../../page/loading/lazy-component.ts';
-import { useText } from '../../../page/store/text.ts';
-import type { Block } from '../../../picture/story/logs.ts';
-import { drawLaneNames } from '../../../picture/story/painter.ts';
-import { SvgCanvas, SvgMarks } from '../../../picture/svg/drawing.tsx';
-import { useSvgPatterns } from '../../../picture/svg/patterns.ts';
-import { getHostNamer } from '../../../texts/host-namer.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useElementSize } from '#page/hooks/use-size.ts';
+import { otherRunPictureProps } from '#page/input/pointing.ts';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { useText } from '#page/store/text.ts';
+import type { Block } from '#picture/story/logs.ts';
+import { drawLaneNames } from '#picture/story/painter.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { useSvgPatterns } from '#picture/svg/patterns.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
 import { type ComparedRuns, describeSide } from '../describe/compared-runs.ts';
 import { drawComparison, layOutComparison } from '../picture/draw-counterexample.ts';
 

@@ -1,16 +1,16 @@
 import './demonstration-page.css';
 import { useEffect, useMemo, useState } from 'react';
-import { type BrokenRuleName, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
-import { useAppState, useToolTexts } from '../../../page/api/state.ts';
-import { Button, RouteLink, RoutePageHeader, ToolSlot } from '../../../page/api/ui.ts';
+import { type BrokenRuleName, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
+import { useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button, RouteLink, RoutePageHeader, ToolSlot } from '#page/api/ui.ts';
 import {
   type Demonstration,
   getDemonstration,
   getDemonstrationTitle,
   toSymptomPart,
   translateDemonstration,
-} from '../../../scenario/library/demonstrations.ts';
-import { runWork } from '../../../scheduler/run-work.ts';
+} from '#scenario/library/demonstrations.ts';
+import { runWork } from '#scheduler/run-work.ts';
 import { playDemonstration } from '../demonstration.ts';
 import type { ComparedRuns } from '../describe/compared-runs.ts';
 import { getSearchTexts } from '../texts/index.ts';

@@ -1,12 +1,6 @@
 import { useMemo } from 'react';
-import { stateHash } from '../../../engine/cluster/encode.ts';
-import {
-  appStore,
-  createToolFieldAction,
-  currentTimeline,
-  endFirstVisit,
-  useToolTexts,
-} from '../../../page/api/state.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { appStore, createToolFieldAction, currentTimeline, endFirstVisit, useToolTexts } from '#page/api/state.ts';
 import {
   CLUSTER_SETTINGS_FIELDS,
   type FormFieldSpec,
@@ -14,23 +8,16 @@ import {
   getScenarioSettings,
   type RawFieldInput,
   toRawFormInput,
-} from '../../../page/api/ui.ts';
-import type { SearchGoal } from '../../../scenario/conditions/goal.ts';
-import { emptyClusterScenario } from '../../../scenario/defaults.ts';
-import { formatScriptLink } from '../../../scenario/links/handwritten-link.ts';
-import { encodeRunLink } from '../../../scenario/links/link.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import {
-  getHostLabel,
-  getStops,
-  type Scenario,
-  type StopJson,
-  serverCount,
-  withStops,
-} from '../../../scenario/types.ts';
-import { deflateCompression } from '../../../scheduler/compression.ts';
-import { listStopsReachedBy } from '../../../timeline/stop-finder.ts';
-import { Timeline } from '../../../timeline/timeline.ts';
+} from '#page/api/ui.ts';
+import type { SearchGoal } from '#scenario/conditions/goal.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
+import { encodeRunLink } from '#scenario/links/link.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getHostLabel, getStops, type Scenario, type StopJson, serverCount, withStops } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { listStopsReachedBy } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { compareScriptRuns, compareTimedRuns } from '../describe/compared-runs.ts';
 import { buildNarrationStops, toCounterexample } from '../describe/narration.ts';
 import { explainCounterexample } from '../describe/scripted-counterexample.ts';

@@ -1,7 +1,7 @@
 import type { Ref } from 'react';
-import { appStore, closeRoute, endFirstVisit, openScriptInEditor, useText } from '../../../page/api/state.ts';
-import { Button, ToolSlot } from '../../../page/api/ui.ts';
-import type { Scenario } from '../../../scenario/types.ts';
+import { appStore, closeRoute, endFirstVisit, openScriptInEditor, useText } from '#page/api/state.ts';
+import { Button, ToolSlot } from '#page/api/ui.ts';
+import type { Scenario } from '#scenario/types.ts';
 
 interface Props {
   /** A script, or a scenario with stops. */

@@ -1,7 +1,7 @@
 import './script-search.css';
 import { useEffect } from 'react';
-import { isPresentationMode, type ToolSlotProps, useAppState, useToolTexts } from '../../../page/api/state.ts';
-import { Button, lazyComponent } from '../../../page/api/ui.ts';
+import { isPresentationMode, type ToolSlotProps, useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button, lazyComponent } from '#page/api/ui.ts';
 import { requestScriptSearch } from '../state/script-search-request.ts';
 import { getSearchLabels } from '../texts/labels.ts';
 

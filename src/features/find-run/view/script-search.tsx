@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
-import { type ToolSlotProps, useToolTexts } from '../../../page/api/state.ts';
-import { Button } from '../../../page/api/ui.ts';
-import { runWork } from '../../../scheduler/run-work.ts';
+import { type ToolSlotProps, useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
+import { runWork } from '#scheduler/run-work.ts';
 import { explainCounterexample } from '../describe/scripted-counterexample.ts';
 import { describeExhaustiveCoverage, getFoundRunBranchName } from '../describe/search.ts';
 import type { PlayedCounterexample } from '../model/played-counterexample.ts';

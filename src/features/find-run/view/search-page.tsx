@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
-import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
-import type { InvariantName } from '../../../engine/safety/invariants.ts';
-import { UnknownPageNotice, useResultLink } from '../../../page/api/sharing.ts';
+import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { UnknownPageNotice, useResultLink } from '#page/api/sharing.ts';
 import {
   appStore,
   closeRoute,
@@ -10,11 +10,11 @@ import {
   type ToolSlotProps,
   useAppState,
   useToolTexts,
-} from '../../../page/api/state.ts';
-import { Button, RoutePageHeader, SelectField, ToolSlot } from '../../../page/api/ui.ts';
-import { createGoalChecker } from '../../../scenario/conditions/goal.ts';
-import { getHostLabel } from '../../../scenario/types.ts';
-import { describeBrokenRuleCost } from '../../../texts/describe/violations.ts';
+} from '#page/api/state.ts';
+import { Button, RoutePageHeader, SelectField, ToolSlot } from '#page/api/ui.ts';
+import { createGoalChecker } from '#scenario/conditions/goal.ts';
+import { getHostLabel } from '#scenario/types.ts';
+import { describeBrokenRuleCost } from '#texts/describe/violations.ts';
 import {
   describeDecisiveEvent,
   describeExhaustiveCoverage,

@@ -1,15 +1,9 @@
-import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
-import { playNextEvent } from '../../../page/api/scene.ts';
-import {
-  appStore,
-  type ToolSlotProps,
-  useAppState,
-  useCurrentTimeline,
-  useToolTexts,
-} from '../../../page/api/state.ts';
-import { Button } from '../../../page/api/ui.ts';
-import type { SearchGoal } from '../../../scenario/conditions/goal.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
+import { playNextEvent } from '#page/api/scene.ts';
+import { appStore, type ToolSlotProps, useAppState, useCurrentTimeline, useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
+import type { SearchGoal } from '#scenario/conditions/goal.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { ClientVisibleHarm } from '../model/moves.ts';
 import { openDemonstration, openSearchPage } from '../state/search-store.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
@@ -42,7 +36,7 @@ interface UpcomingFoundEvent {
   readonly step: number;
 }
 
-declare module '../../../page/api/state.ts' {
+declare module '#page/api/state.ts' {
   interface ViewState {
     readonly foundEvent?: UpcomingFoundEvent;
   }

@@ -1,5 +1,5 @@
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { DEMONSTRATIONS, type Demonstration, type Symptom } from '../../../scenario/library/demonstrations.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { DEMONSTRATIONS, type Demonstration, type Symptom } from '#scenario/library/demonstrations.ts';
 
 /** What an implementation must have before it can make a mistake. */
 type Feature =

@@ -1,6 +1,6 @@
 import './causes.css';
-import { type SearchEntry, toDemonstrationRoute, useToolTexts } from '../../../page/api/state.ts';
-import { RouteLink } from '../../../page/api/ui.ts';
+import { type SearchEntry, toDemonstrationRoute, useToolTexts } from '#page/api/state.ts';
+import { RouteLink } from '#page/api/ui.ts';
 import { getLearnTexts } from '../texts/index.ts';
 import { CAUSES, type Cause } from './catalog.ts';
 import CodeCheck from './code-check.tsx';

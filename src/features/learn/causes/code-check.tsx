@@ -1,5 +1,5 @@
-import { getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
-import { type ToolSlotProps, useToolTexts } from '../../../page/api/state.ts';
+import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { type ToolSlotProps, useToolTexts } from '#page/api/state.ts';
 import { getLearnTexts } from '../texts/index.ts';
 
 /** What to check in one's own code for a mistake, and the rule of Raft that it breaks. */

@@ -1,6 +1,6 @@
-import { expandNegations } from '../../../base/contractions.ts';
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import type { Symptom } from '../../../scenario/library/demonstrations.ts';
+import { expandNegations } from '#base/contractions.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { Symptom } from '#scenario/library/demonstrations.ts';
 import { LAB_COURSES, LAB_MESSAGES, LAB_TESTS } from './lab-output.ts';
 
 /** What a query says about a failure of the asker's own Raft. */

@@ -1,4 +1,4 @@
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 
 /**
  * What the tests of MIT 6.5840 (formerly 6.824) print, as do the courses that have adapted them. Each line lists the

@@ -1,7 +1,7 @@
-import { createWeakCache } from '../../../base/memoize.ts';
-import { openRoute, type QueryRating, type SearchEntry, toDemonstrationRoute } from '../../../page/api/state.ts';
-import { getDemonstrationTitle } from '../../../scenario/library/demonstrations.ts';
-import type { Language } from '../../../texts/index.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import { openRoute, type QueryRating, type SearchEntry, toDemonstrationRoute } from '#page/api/state.ts';
+import { getDemonstrationTitle } from '#scenario/library/demonstrations.ts';
+import type { Language } from '#texts/index.ts';
 import { getLearnTexts } from '../texts/index.ts';
 import { CAUSES, type Cause } from './catalog.ts';
 import { type FailureReport, parseFailureReport } from './failure-report.ts';

@@ -1,9 +1,9 @@
-import { groupBy } from '../../../base/arrays.ts';
-import { useLibrarySearch } from '../../../page/api/scene.ts';
-import { UnknownPageNotice } from '../../../page/api/sharing.ts';
-import { setRouteQuery, useRoute, useToolTexts } from '../../../page/api/state.ts';
-import { RouteLink, RoutePageHeader } from '../../../page/api/ui.ts';
-import { SYMPTOMS, SYMPTOMS_PART, type Symptom, toSymptomPart } from '../../../scenario/library/demonstrations.ts';
+import { groupBy } from '#base/arrays.ts';
+import { useLibrarySearch } from '#page/api/scene.ts';
+import { UnknownPageNotice } from '#page/api/sharing.ts';
+import { setRouteQuery, useRoute, useToolTexts } from '#page/api/state.ts';
+import { RouteLink, RoutePageHeader } from '#page/api/ui.ts';
+import { SYMPTOMS, SYMPTOMS_PART, type Symptom, toSymptomPart } from '#scenario/library/demonstrations.ts';
 import { getLearnTexts } from '../texts/index.ts';
 import { CAUSES } from './catalog.ts';
 import { CauseList, listFoundCauses } from './cause-list.tsx';

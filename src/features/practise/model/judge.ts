@@ -1,11 +1,11 @@
-import { US_PER_SECOND } from '../../../base/time.ts';
-import { type ClusterAction, type ClusterPlacedAction, isClientOrder } from '../../../engine/cluster/types.ts';
-import { parseCondition, type Query } from '../../../scenario/conditions/compile.ts';
-import { addShorthandActions, type LinkParamWarning } from '../../../scenario/links/handwritten-link.ts';
-import { type ParsedScenario, parseScenario } from '../../../scenario/parse.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { Timeline } from '../../../timeline/timeline.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import { type ClusterAction, type ClusterPlacedAction, isClientOrder } from '#engine/cluster/types.ts';
+import { parseCondition, type Query } from '#scenario/conditions/compile.ts';
+import { addShorthandActions, type LinkParamWarning } from '#scenario/links/handwritten-link.ts';
+import { type ParsedScenario, parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { createTaskStartScenario, type ExtraMoveKind, type PractiseTask, type TaskMoveKind } from './tasks.ts';
 
 /** Decides whether a run solves a task. The page, the tests and the search for shorter solutions all use this. */

@@ -1,6 +1,6 @@
-import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
-import { addShorthandActions } from '../../../scenario/links/handwritten-link.ts';
-import type { Scenario } from '../../../scenario/types.ts';
+import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
+import { addShorthandActions } from '#scenario/links/handwritten-link.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { createTaskStartScenario } from './tasks.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { findClosestName } from '../../../base/closest-name.ts';
-import { emptyClusterScenario } from '../../../scenario/defaults.ts';
-import { findWordIgnoringCase } from '../../../scenario/links/handwritten-link.ts';
-import type { Scenario } from '../../../scenario/types.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { findWordIgnoringCase } from '#scenario/links/handwritten-link.ts';
+import type { Scenario } from '#scenario/types.ts';
 
 /** The groups of the list of tasks. The last one needs part two of the course. */
 export const TASK_DIFFICULTIES = ['easy', 'medium', 'hard', 'partTwo'] as const;

@@ -1,11 +1,11 @@
 import { CHAPTERS, LIBRARY, type ListedScene } from 'virtual:library';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { persistedAnswers, seekToStop } from '../../../page/api/scene.ts';
-import { appStore, beginNavigation, closeRoute, type ScenarioOrigin, withLoadError } from '../../../page/api/state.ts';
-import { loadSceneScenario } from '../../../scenario/library/scene.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { listLanguages, loadMessages } from '../../../texts/index.ts';
+import { persistedAnswers, seekToStop } from '#page/api/scene.ts';
+import { appStore, beginNavigation, closeRoute, type ScenarioOrigin, withLoadError } from '#page/api/state.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { listLanguages, loadMessages } from '#texts/index.ts';
 import { buildRandomQuestionTexts } from '../describe.ts';
 import { generateRandomQuestion } from '../model/random/generate.ts';
 import {

@@ -1,23 +1,16 @@
-import { usToMs } from '../../../base/time.ts';
-import type { ClusterAction } from '../../../engine/cluster/types.ts';
-import { isCourseActive } from '../../../page/api/scene.ts';
-import { buildScenarioLinkHash, seekToLinkPosition, waitForSeekToFinish } from '../../../page/api/sharing.ts';
-import {
-  type AppState,
-  appStore,
-  closeRoute,
-  currentTimeline,
-  openRoute,
-  type ToolPlugin,
-} from '../../../page/api/state.ts';
-import { scheduledActionToJson } from '../../../scenario/json/action-json.ts';
-import { formatActionsShorthand } from '../../../scenario/links/action-shorthand.ts';
-import type { LinkParamWarning, LinkToolRequest } from '../../../scenario/links/handwritten-link.ts';
-import { type LinkViewOptions, toStoredView } from '../../../scenario/links/scene-link.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { describeLinkMistakes } from '../../../texts/describe/problems.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { usToMs } from '#base/time.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
+import { isCourseActive } from '#page/api/scene.ts';
+import { buildScenarioLinkHash, seekToLinkPosition, waitForSeekToFinish } from '#page/api/sharing.ts';
+import { type AppState, appStore, closeRoute, currentTimeline, openRoute, type ToolPlugin } from '#page/api/state.ts';
+import { scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { formatActionsShorthand } from '#scenario/links/action-shorthand.ts';
+import type { LinkParamWarning, LinkToolRequest } from '#scenario/links/handwritten-link.ts';
+import { type LinkViewOptions, toStoredView } from '#scenario/links/scene-link.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { describeLinkMistakes } from '#texts/describe/problems.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import {
   createTaskScenarioWithActionsOf,
   createTaskScenarioWithMoves,

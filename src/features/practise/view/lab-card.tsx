@@ -1,8 +1,8 @@
-import '../../../page/styles/controls.css';
-import '../../../page/styles/dialogs.css';
+import '#page/styles/controls.css';
+import '#page/styles/dialogs.css';
 import { useState } from 'react';
-import { at } from '../../../base/assert.ts';
-import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { at } from '#base/assert.ts';
+import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import {
   type AppState,
   appStore,
@@ -15,10 +15,10 @@ import {
   useAppState,
   useLayout,
   useToolTexts,
-} from '../../../page/api/state.ts';
-import { Button, SelectField } from '../../../page/api/ui.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { findFirstManualEditStep } from '../../../timeline/editing/edit.ts';
+} from '#page/api/state.ts';
+import { Button, SelectField } from '#page/api/ui.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { findFirstManualEditStep } from '#timeline/editing/edit.ts';
 import {
   createFailingLabScenario,
   createLabScenario,

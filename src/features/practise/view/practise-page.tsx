@@ -1,8 +1,8 @@
 import './practise.css';
 import { LIBRARY, type ListedScene } from 'virtual:library';
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
-import { leaveCourse, persistedAnswers } from '../../../page/api/scene.ts';
-import { UnknownPageNotice } from '../../../page/api/sharing.ts';
+import { leaveCourse, persistedAnswers } from '#page/api/scene.ts';
+import { UnknownPageNotice } from '#page/api/sharing.ts';
 import {
   closeRoute,
   sceneHasQuestions,
@@ -11,13 +11,13 @@ import {
   useAppState,
   useSceneTextLocalizer,
   useToolTexts,
-} from '../../../page/api/state.ts';
-import { Button, RouteLink, RoutePageHeader, ToolSlot } from '../../../page/api/ui.ts';
-import { buildClusterFigure } from '../../../picture/cluster/cluster.ts';
-import { createFigureInput } from '../../../picture/figure-input.ts';
-import { SvgCanvas, SvgMarks } from '../../../picture/svg/drawing.tsx';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import { Timeline } from '../../../timeline/timeline.ts';
+} from '#page/api/state.ts';
+import { Button, RouteLink, RoutePageHeader, ToolSlot } from '#page/api/ui.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { createFigureInput } from '#picture/figure-input.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { LAB_BROKEN_RULES } from '../model/lab.ts';
 import { createTaskStartScenario, PRACTISE_TASKS, type PractiseTask, TASK_DIFFICULTIES } from '../model/tasks.ts';
 import { openNextQuizQuestion, openSceneAtQuestion, QUIZ_CHAPTERS } from '../state/quiz-session.ts';

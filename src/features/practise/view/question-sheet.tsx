@@ -1,14 +1,8 @@
-import { quizToCsv, quizToGift } from '../../../analysis/questions/quiz-files.ts';
-import type { QuizItem } from '../../../analysis/questions/quiz-item.ts';
-import {
-  downloadFile,
-  getCsvSeparator,
-  PrintedAnswer,
-  PrintedQuestion,
-  titleToFileName,
-} from '../../../page/api/sharing.ts';
-import { useText } from '../../../page/api/state.ts';
-import { Button, openPrintDialog, PrintOnlyContent, SandboxWarning } from '../../../page/api/ui.ts';
+import { quizToCsv, quizToGift } from '#analysis/questions/quiz-files.ts';
+import type { QuizItem } from '#analysis/questions/quiz-item.ts';
+import { downloadFile, getCsvSeparator, PrintedAnswer, PrintedQuestion, titleToFileName } from '#page/api/sharing.ts';
+import { useText } from '#page/api/state.ts';
+import { Button, openPrintDialog, PrintOnlyContent, SandboxWarning } from '#page/api/ui.ts';
 export interface SheetItem extends QuizItem {
   readonly stopIndex: number;
 }

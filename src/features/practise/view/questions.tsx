@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import type { QuizItem } from '../../../analysis/questions/quiz-item.ts';
-import { getSceneAnswerKey, persistedAnswers, seekToStop } from '../../../page/api/scene.ts';
-import { buildQuizItems } from '../../../page/api/sharing.ts';
+import type { QuizItem } from '#analysis/questions/quiz-item.ts';
+import { getSceneAnswerKey, persistedAnswers, seekToStop } from '#page/api/scene.ts';
+import { buildQuizItems } from '#page/api/sharing.ts';
 import {
   appStore,
   closeRoute,
@@ -9,8 +9,8 @@ import {
   useScenarioTitle,
   useSceneTextLocalizer,
   useText,
-} from '../../../page/api/state.ts';
-import { Button } from '../../../page/api/ui.ts';
+} from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
 
 interface QuizItemWithResult extends QuizItem {
   readonly stopIndex: number;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { withReplacedScenario } from '../../../page/api/scene.ts';
-import { buildQuizItems } from '../../../page/api/sharing.ts';
+import { withReplacedScenario } from '#page/api/scene.ts';
+import { buildQuizItems } from '#page/api/sharing.ts';
 import {
   type AppState,
   appStore,
@@ -11,8 +11,8 @@ import {
   useTextContext,
   useToolTexts,
   withLoadError,
-} from '../../../page/api/state.ts';
-import { Button, SelectField } from '../../../page/api/ui.ts';
+} from '#page/api/state.ts';
+import { Button, SelectField } from '#page/api/ui.ts';
 import { DIFFICULTY_LEVELS, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
 import {
   createRandomQuestionSource,

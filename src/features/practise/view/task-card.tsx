@@ -1,18 +1,11 @@
 import './practise.css';
 import { useEffect, useRef, useState } from 'react';
-import { usToMs } from '../../../base/time.ts';
-import { useFollowUp } from '../../../page/api/scene.ts';
-import { getPageBaseUrl } from '../../../page/api/sharing.ts';
-import {
-  appStore,
-  openRoute,
-  useAppState,
-  useCurrentTimeline,
-  useHostNamer,
-  useToolTexts,
-} from '../../../page/api/state.ts';
-import { Button, copyLinkToClipboard, TextField } from '../../../page/api/ui.ts';
-import { describeUserAction } from '../../../texts/describe/actions.ts';
+import { usToMs } from '#base/time.ts';
+import { useFollowUp } from '#page/api/scene.ts';
+import { getPageBaseUrl } from '#page/api/sharing.ts';
+import { appStore, openRoute, useAppState, useCurrentTimeline, useHostNamer, useToolTexts } from '#page/api/state.ts';
+import { Button, copyLinkToClipboard, TextField } from '#page/api/ui.ts';
+import { describeUserAction } from '#texts/describe/actions.ts';
 import {
   countMovesInBestSolution,
   createTaskScenarioWithMoves,

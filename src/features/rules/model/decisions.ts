@@ -1,6 +1,6 @@
-import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import { isQuietStep } from '../../../timeline/step-index.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import { isQuietStep } from '#timeline/step-index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** A stop is about what has just happened or is about to, and an exchange among five servers takes about ten steps. */
 const NEARBY_STEPS = 12;

@@ -1,5 +1,5 @@
-import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';
-import { parseRule } from '../../../scenario/conditions/rule.ts';
+import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '#engine/custom-rules/definitions.ts';
+import { parseRule } from '#scenario/conditions/rule.ts';
 
 /** The naive rule with which each exercise begins, easiest first. Each of them fails. */
 export const NAIVE_RULES = {

@@ -1,7 +1,7 @@
-import type { CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import type { AppState, serializeSession } from '../../../page/api/state.ts';
-import type { ScriptedCounterexample } from '../../find-run/model/counterexample-script.ts';
-import type { RuleVerdict } from '../../find-run/model/rule-verdict.ts';
+import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import type { ScriptedCounterexample } from '#features/find-run/model/counterexample-script.ts';
+import type { RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
+import type { AppState, serializeSession } from '#page/api/state.ts';
 
 /** What is known about the rule as it was when it was tried. */
 export interface RuleTrial {
@@ -34,7 +34,7 @@ export interface RuleEditorState {
   readonly lecture: ReturnType<typeof serializeSession> | null;
 }
 
-declare module '../../../page/api/state.ts' {
+declare module '#page/api/state.ts' {
   interface OverlayState {
     readonly ruleEditor?: RuleEditorState | undefined;
   }

@@ -1,5 +1,7 @@
-import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import { isCourseActive, takeWindowSyncLead } from '../../../page/api/scene.ts';
+import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
+import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
+import { isCourseActive, takeWindowSyncLead } from '#page/api/scene.ts';
 import {
   appStore,
   closeRoute,
@@ -16,12 +18,10 @@ import {
   toggleDebugger,
   updateOverlay,
   withRaftRules,
-} from '../../../page/api/state.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { type BackgroundJobHandle, startBackgroundJob } from '../../../scheduler/background-job.ts';
-import { runWork } from '../../../scheduler/run-work.ts';
-import { tryStoredScripts } from '../../find-run/model/stored-scripts.ts';
-import { writeVerdictScript } from '../../find-run/model/verdict-script.ts';
+} from '#page/api/state.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
+import { runWork } from '#scheduler/run-work.ts';
 import { EXERCISES, NAIVE_RULES } from '../model/exercises.ts';
 import { getRuleTexts } from '../texts/index.ts';
 import { getRuleEditor, type RuleEditorState, type RuleTrial } from './editor-store.ts';

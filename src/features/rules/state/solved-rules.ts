@@ -1,5 +1,5 @@
-import type { CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import { persistedValue } from '../../../page/api/state.ts';
+import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import { persistedValue } from '#page/api/state.ts';
 
 /** The user's solution of each exercise that they have solved. */
 export const solvedRules = persistedValue<{ readonly [N in CustomRuleName]?: string }>(

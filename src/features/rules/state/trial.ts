@@ -1,19 +1,19 @@
-import { runToCompletion } from '../../../base/work.ts';
-import type { ToolQuestion } from '../../../page/api/state.ts';
-import { getFirstStep } from '../../../story/rows.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
-import type { ScriptedCounterexample } from '../../find-run/model/counterexample-script.ts';
+import { runToCompletion } from '#base/work.ts';
+import type { ScriptedCounterexample } from '#features/find-run/model/counterexample-script.ts';
 import {
   type Counterexample,
   type CounterexampleStories,
   tellCounterexample,
-} from '../../find-run/model/counterexample-stories.ts';
+} from '#features/find-run/model/counterexample-stories.ts';
 import {
   countFoundSteps,
   type PlayedCounterexample,
   playCounterexample,
-} from '../../find-run/model/played-counterexample.ts';
-import type { RuleVerdict } from '../../find-run/model/rule-verdict.ts';
+} from '#features/find-run/model/played-counterexample.ts';
+import type { RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
+import type { ToolQuestion } from '#page/api/state.ts';
+import { getFirstStep } from '#story/rows.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { RuleTexts } from '../texts/index.ts';
 import type { RuleTrial } from './editor-store.ts';
 

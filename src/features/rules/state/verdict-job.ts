@@ -1,6 +1,6 @@
-import type { BackgroundJob } from '../../../scheduler/background-job.ts';
-import type { RuleSources } from '../../../story/custom-rules.ts';
-import { judgeRules, type RuleSearchOptions, type RuleSearchProgress } from '../../find-run/model/rule-verdict.ts';
+import { judgeRules, type RuleSearchOptions, type RuleSearchProgress } from '#features/find-run/model/rule-verdict.ts';
+import type { BackgroundJob } from '#scheduler/background-job.ts';
+import type { RuleSources } from '#story/custom-rules.ts';
 
 export interface VerdictUpdate extends RuleSearchProgress {
   readonly isDone: boolean;

@@ -1,4 +1,4 @@
-import { serveJobInWorker } from '../../../scheduler/background-job.ts';
+import { serveJobInWorker } from '#scheduler/background-job.ts';
 import { verdictJob } from './verdict-job.ts';
 
 serveJobInWorker(verdictJob);

@@ -1,7 +1,7 @@
 import './rules.css';
 import { useSyncExternalStore } from 'react';
-import { useToolTexts } from '../../../page/api/state.ts';
-import { Button } from '../../../page/api/ui.ts';
+import { useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
 import { EXERCISES } from '../model/exercises.ts';
 import { openExercise } from '../state/editor.ts';
 import { solvedRules } from '../state/solved-rules.ts';

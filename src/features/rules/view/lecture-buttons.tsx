@@ -1,7 +1,7 @@
 import './rules.css';
 import { useMemo } from 'react';
-import { useAppState, useCurrentTimeline, useToolTexts } from '../../../page/api/state.ts';
-import { Button } from '../../../page/api/ui.ts';
+import { useAppState, useCurrentTimeline, useToolTexts } from '#page/api/state.ts';
+import { Button } from '#page/api/ui.ts';
 import { listNearbyRules } from '../model/decisions.ts';
 import { getRuleLabels } from '../texts/labels.ts';
 

@@ -1,19 +1,13 @@
-import '../../../page/styles/side-pane.css';
+import '#page/styles/side-pane.css';
 import './rules.css';
 import { type ReactNode, type SubmitEvent, useId, useMemo, useState } from 'react';
-import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';
-import { useFollowUp } from '../../../page/api/scene.ts';
-import {
-  getCurrentRun,
-  isAudienceWindow,
-  isPresentationMode,
-  useAppState,
-  useToolTexts,
-} from '../../../page/api/state.ts';
-import { Button, QueryEditor, useDisplayedStep } from '../../../page/api/ui.ts';
-import { getRuleCompletions, type ParsedRule, parseRule } from '../../../scenario/conditions/rule.ts';
-import { findCustomDeviation } from '../../../story/custom-rules.ts';
-import { listDecisionsAt } from '../../../timeline/decisions.ts';
+import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '#engine/custom-rules/definitions.ts';
+import { useFollowUp } from '#page/api/scene.ts';
+import { getCurrentRun, isAudienceWindow, isPresentationMode, useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button, QueryEditor, useDisplayedStep } from '#page/api/ui.ts';
+import { getRuleCompletions, type ParsedRule, parseRule } from '#scenario/conditions/rule.ts';
+import { findCustomDeviation } from '#story/custom-rules.ts';
+import { listDecisionsAt } from '#timeline/decisions.ts';
 import { formatInput, formatInputs } from '../describe.ts';
 import { EXERCISES, isClauseMissing, listDecidingInputs, NAIVE_RULES } from '../model/exercises.ts';
 import { applyRuleToRun, closeEditor, openExercise, setSource, showFullEditor, tryRule } from '../state/editor.ts';

@@ -1,13 +1,13 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
-import type { RuleInputs } from '../../../engine/custom-rules/definitions.ts';
-import { useFollowUp } from '../../../page/api/scene.ts';
-import { isPresentationMode, openDialog, useAppState, useToolTexts } from '../../../page/api/state.ts';
-import { Button, ToolSlot } from '../../../page/api/ui.ts';
-import { compareScriptRuns, compareTimedRuns } from '../../find-run/describe/compared-runs.ts';
-import { explainCounterexample } from '../../find-run/describe/scripted-counterexample.ts';
-import { RULE_SEARCH_EVENTS, type RuleVerdict } from '../../find-run/model/rule-verdict.ts';
-import { CounterexampleView } from '../../find-run/view/counterexample-view.tsx';
+import type { RuleInputs } from '#engine/custom-rules/definitions.ts';
+import { compareScriptRuns, compareTimedRuns } from '#features/find-run/describe/compared-runs.ts';
+import { explainCounterexample } from '#features/find-run/describe/scripted-counterexample.ts';
+import { RULE_SEARCH_EVENTS, type RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
+import { CounterexampleView } from '#features/find-run/view/counterexample-view.tsx';
+import { useFollowUp } from '#page/api/scene.ts';
+import { isPresentationMode, openDialog, useAppState, useToolTexts } from '#page/api/state.ts';
+import { Button, ToolSlot } from '#page/api/ui.ts';
 import { describeEvidence, describeVerdict } from '../describe.ts';
 import { EXERCISES, isClauseMissing } from '../model/exercises.ts';
 import {

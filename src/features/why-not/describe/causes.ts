@@ -1,16 +1,12 @@
-import type { ClusterAction } from '../../../engine/cluster/types.ts';
-import { isClient } from '../../../engine/simulation/types.ts';
-import { ppmToPercent } from '../../../scenario/json/units.ts';
-import { describeUserAction } from '../../../texts/describe/actions.ts';
-import {
-  type EventTextContext,
-  formatHostList,
-  formatListWithAnd,
-} from '../../../texts/describe/events/event-context.ts';
-import { describeStallCause } from '../../../texts/describe/leadership.ts';
-import { describeClockRate, formatSwitches, getTimerLabel } from '../../../texts/describe/phrases.ts';
-import { formatDurationMs, formatDurationRange, toTemplateValues } from '../../../texts/describe/template-values.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { ppmToPercent } from '#scenario/json/units.ts';
+import { describeUserAction } from '#texts/describe/actions.ts';
+import { type EventTextContext, formatHostList, formatListWithAnd } from '#texts/describe/events/event-context.ts';
+import { describeStallCause } from '#texts/describe/leadership.ts';
+import { describeClockRate, formatSwitches, getTimerLabel } from '#texts/describe/phrases.ts';
+import { formatDurationMs, formatDurationRange, toTemplateValues } from '#texts/describe/template-values.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
 import type { OutageCause } from '../model/causes.ts';
 import type { ServerPair } from '../model/run-observation.ts';
 

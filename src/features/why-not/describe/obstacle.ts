@@ -1,9 +1,9 @@
-import type { WhyNotCondition } from '../../../analysis/preconditions/condition.ts';
-import { type EventTextContext, formatHostList } from '../../../texts/describe/events/event-context.ts';
-import { getTallyValues } from '../../../texts/describe/tally.ts';
-import { formatDurationMs, toTemplateValues } from '../../../texts/describe/template-values.ts';
-import { describeCondition } from '../../../texts/describe/why-not.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
+import type { WhyNotCondition } from '#analysis/preconditions/condition.ts';
+import { type EventTextContext, formatHostList } from '#texts/describe/events/event-context.ts';
+import { getTallyValues } from '#texts/describe/tally.ts';
+import { formatDurationMs, toTemplateValues } from '#texts/describe/template-values.ts';
+import { describeCondition } from '#texts/describe/why-not.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import type { Obstacle } from '../model/obstacle.ts';
 import type { MissingQuorum } from '../model/quorum.ts';

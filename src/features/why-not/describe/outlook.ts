@@ -1,17 +1,8 @@
-import {
-  type EventTextContext,
-  formatHostList,
-  formatListWithAnd,
-} from '../../../texts/describe/events/event-context.ts';
-import { describeLeaders, describeUnavailable } from '../../../texts/describe/leadership.ts';
-import {
-  formatDurationMs,
-  formatLineOf,
-  getVariantValues,
-  toTemplateValues,
-} from '../../../texts/describe/template-values.ts';
-import { describeFirstViolation } from '../../../texts/describe/violations.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
+import { type EventTextContext, formatHostList, formatListWithAnd } from '#texts/describe/events/event-context.ts';
+import { describeLeaders, describeUnavailable } from '#texts/describe/leadership.ts';
+import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from '#texts/describe/template-values.ts';
+import { describeFirstViolation } from '#texts/describe/violations.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
 import type { ClusterFacts } from '../model/facts.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import type { PredictedOutcome, WhyNotForecast } from '../model/forecast.ts';

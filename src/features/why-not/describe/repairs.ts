@@ -1,13 +1,9 @@
-import type { ClusterAction } from '../../../engine/cluster/types.ts';
-import { describeUserAction } from '../../../texts/describe/actions.ts';
-import {
-  type EventTextContext,
-  formatHostList,
-  formatListWithAnd,
-} from '../../../texts/describe/events/event-context.ts';
-import { getTimerLabel } from '../../../texts/describe/phrases.ts';
-import { formatDurationMs, toTemplateValues } from '../../../texts/describe/template-values.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
+import { describeUserAction } from '#texts/describe/actions.ts';
+import { type EventTextContext, formatHostList, formatListWithAnd } from '#texts/describe/events/event-context.ts';
+import { getTimerLabel } from '#texts/describe/phrases.ts';
+import { formatDurationMs, toTemplateValues } from '#texts/describe/template-values.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
 import type { Experiment, HelpingSet } from '../model/experiment.ts';
 import type { Intervention } from '../model/factors.ts';
 import type { WhyNotFinding } from '../model/finding.ts';

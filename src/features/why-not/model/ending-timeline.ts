@@ -1,7 +1,7 @@
-import type { Ending } from '../../../analysis/driver/fate-types.ts';
-import { createStatementLine, playLines } from '../../../analysis/driver/play.ts';
-import { runToCompletion } from '../../../base/work.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { Ending } from '#analysis/driver/fate-types.ts';
+import { createStatementLine, playLines } from '#analysis/driver/play.ts';
+import { runToCompletion } from '#base/work.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** Returns the branch in which an ending follows this step. It is played up to the ending's last line. */
 export function createEndingTimeline(timeline: Timeline, step: number, ending: Ending): Timeline {

@@ -1,6 +1,6 @@
-import type { Work } from '../../../base/work.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import type { ClusterSpec } from '../../../engine/cluster/types.ts';
+import type { Work } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
 import type { Intervention } from './factors.ts';
 import { MAX_TRIAL_STEPS, TRIAL_STEPS_PER_SLICE } from './future.ts';
 import type { TrialStartState } from './trial-start.ts';

@@ -1,8 +1,8 @@
-import { assertNever } from '../../../base/assert.ts';
-import { US_PER_MS } from '../../../base/time.ts';
-import type { TaggedUnion } from '../../../base/variants.ts';
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
+import { assertNever } from '#base/assert.ts';
+import { US_PER_MS } from '#base/time.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import {
   type ClusterAction,
   type ClusterPlacedAction,
@@ -13,25 +13,19 @@ import {
   TIMER_NAMES,
   type TimeRange,
   type World,
-} from '../../../engine/cluster/types.ts';
-import { CUSTOM_RULE_NAMES, type CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
-import { getActionPlan, listTakenActionsUnexpanded } from '../../../engine/simulation/plan.ts';
-import { EventQueue } from '../../../engine/simulation/queue.ts';
-import {
-  type Address,
-  isClient,
-  LEADER_PLACEHOLDER,
-  MutableHost,
-  type NetworkLink,
-} from '../../../engine/simulation/types.ts';
-import { toMessageRef } from '../../../engine/simulation/world.ts';
-import { type ServerId, votersOf } from '../../../raft/configuration.ts';
-import type { RuleId } from '../../../raft/rules.ts';
-import { DEFAULT_SWITCHES, FLAG_NAMES, type FlagName, SWITCH_NAMES, type SwitchName } from '../../../raft/switches.ts';
-import { rangeFromJson } from '../../../scenario/json/units.ts';
-import { SCENARIO_DEFAULTS } from '../../../scenario/schema/published.ts';
-import { ClusterView } from '../../../timeline/cluster-view.ts';
+} from '#engine/cluster/types.ts';
+import { CUSTOM_RULE_NAMES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
+import { EventQueue } from '#engine/simulation/queue.ts';
+import { type Address, isClient, LEADER_PLACEHOLDER, MutableHost, type NetworkLink } from '#engine/simulation/types.ts';
+import { toMessageRef } from '#engine/simulation/world.ts';
+import { type ServerId, votersOf } from '#raft/configuration.ts';
+import type { RuleId } from '#raft/rules.ts';
+import { DEFAULT_SWITCHES, FLAG_NAMES, type FlagName, SWITCH_NAMES, type SwitchName } from '#raft/switches.ts';
+import { rangeFromJson } from '#scenario/json/units.ts';
+import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import type { ServerPair } from './run-observation.ts';
 import { PROBE_INTERVAL_UNITS, repeatAsProbe, withProbes } from './service.ts';
 import {

@@ -1,15 +1,15 @@
-import { isCommitSafe } from '../../../analysis/logs/entry-verdict.ts';
+import { isCommitSafe } from '#analysis/logs/entry-verdict.ts';
 import {
   findLatestConfiguration,
   getLeadershipStatus,
   type LeadershipStatus,
   listUnavailable,
   type UnavailableVoters,
-} from '../../../analysis/preconditions/stall.ts';
-import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
-import type { ClusterSpec, FinishedOperation, World } from '../../../engine/cluster/types.ts';
-import { type ServerId, votersOf } from '../../../raft/configuration.ts';
-import { ClusterView } from '../../../timeline/cluster-view.ts';
+} from '#analysis/preconditions/stall.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterSpec, FinishedOperation, World } from '#engine/cluster/types.ts';
+import { type ServerId, votersOf } from '#raft/configuration.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import { LONG_WAIT_US, listEndingsSince, WATCHED_UNITS } from './service.ts';
 import { listWaitingCommands } from './unserved.ts';
 

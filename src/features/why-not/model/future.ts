@@ -1,11 +1,11 @@
-import { hasEntry } from '../../../analysis/logs/entry-copies.ts';
-import type { WhyNotQuestion } from '../../../analysis/preconditions/question.ts';
-import type { Work } from '../../../base/work.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import type { ClusterRun, FinishedOperation, World } from '../../../engine/cluster/types.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import type { Server } from '../../../raft/server.ts';
-import { findFinishedOperation } from '../../../timeline/cluster-view.ts';
+import { hasEntry } from '#analysis/logs/entry-copies.ts';
+import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
+import type { Work } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterRun, FinishedOperation, World } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import { findFinishedOperation } from '#timeline/cluster-view.ts';
 import type { TrialStartState } from './trial-start.ts';
 
 /** The step limit of a trial run, so that an answer takes only seconds even for a heavily loaded cluster. */

@@ -1,10 +1,10 @@
-import type { TaggedUnion } from '../../../base/variants.ts';
-import type { Work } from '../../../base/work.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterRun, ClusterSpec, World } from '../../../engine/cluster/types.ts';
-import { StepKind } from '../../../engine/simulation/simulation-core.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import { isScriptDevice, isWithinScript } from '../../../timeline/source-map.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import type { Work } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterAction, ClusterRun, ClusterSpec, World } from '#engine/cluster/types.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { isScriptDevice, isWithinScript } from '#timeline/source-map.ts';
 import { MAX_TRIAL_STEPS, TRIAL_STEPS_PER_SLICE } from './future.ts';
 import { OutageTracker, type PastOutage } from './past-outage.ts';
 import { DEFAULT_UNIT_US } from './service.ts';

@@ -1,14 +1,14 @@
-import { analyzeVoteMajority } from '../../../analysis/preconditions/ballot.ts';
+import { analyzeVoteMajority } from '#analysis/preconditions/ballot.ts';
 import {
   type ConditionClaimKey,
   filterUnmetConditions,
   type WhyNotCondition,
-} from '../../../analysis/preconditions/condition.ts';
-import { type ElectionProspect, rankElectionProspects } from '../../../analysis/preconditions/election.ts';
-import type { TaggedUnion } from '../../../base/variants.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import { cloneServer } from '../../../raft/server.ts';
-import type { ClusterView } from '../../../timeline/cluster-view.ts';
+} from '#analysis/preconditions/condition.ts';
+import { type ElectionProspect, rankElectionProspects } from '#analysis/preconditions/election.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { cloneServer } from '#raft/server.ts';
+import type { ClusterView } from '#timeline/cluster-view.ts';
 import { type MissingQuorum, summarizeQuorum } from './quorum.ts';
 
 /** The one condition that an answer names. It `isLasting` unless the next messages or timeouts remove it. */

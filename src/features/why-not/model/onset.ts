@@ -1,7 +1,7 @@
-import { clamp } from '../../../base/clamp.ts';
-import type { Work } from '../../../base/work.ts';
-import type { ClusterPlacedAction } from '../../../engine/cluster/types.ts';
-import { INITIAL_PLAN_PROGRESS } from '../../../engine/simulation/world.ts';
+import { clamp } from '#base/clamp.ts';
+import type { Work } from '#base/work.ts';
+import type { ClusterPlacedAction } from '#engine/cluster/types.ts';
+import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
 import { type ExperimentSetup, replayUntil } from './experiment.ts';
 import {
   type Factor,

@@ -1,9 +1,9 @@
-import { getLeadershipStatus, type StallCause } from '../../../analysis/preconditions/stall.ts';
-import { isDeepEqual } from '../../../base/deep-equal.ts';
-import { getRaftState } from '../../../engine/cluster/hosts.ts';
-import type { ClusterAction, ClusterRun, ClusterSpec, World } from '../../../engine/cluster/types.ts';
-import { majorityOf, type ServerId } from '../../../raft/configuration.ts';
-import { findScriptLine, isScriptDevice } from '../../../timeline/source-map.ts';
+import { getLeadershipStatus, type StallCause } from '#analysis/preconditions/stall.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterAction, ClusterRun, ClusterSpec, World } from '#engine/cluster/types.ts';
+import { majorityOf, type ServerId } from '#raft/configuration.ts';
+import { findScriptLine, isScriptDevice } from '#timeline/source-map.ts';
 import { MAX_ORDINARY_DOWNTIME_US } from './service.ts';
 import { isClientCommand } from './steady-state.ts';
 

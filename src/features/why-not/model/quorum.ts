@@ -1,12 +1,8 @@
-import { hasEntry } from '../../../analysis/logs/entry-copies.ts';
-import {
-  type ConditionClaim,
-  filterUnmetConditions,
-  type WhyNotCondition,
-} from '../../../analysis/preconditions/condition.ts';
-import { meetsThreshold, type Tally } from '../../../analysis/tallies/tally.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import { type ClusterView, isLeader } from '../../../timeline/cluster-view.ts';
+import { hasEntry } from '#analysis/logs/entry-copies.ts';
+import { type ConditionClaim, filterUnmetConditions, type WhyNotCondition } from '#analysis/preconditions/condition.ts';
+import { meetsThreshold, type Tally } from '#analysis/tallies/tally.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { type ClusterView, isLeader } from '#timeline/cluster-view.ts';
 import { MIN_ENTRIES_BEHIND } from './facts.ts';
 
 /** Sums up the condition for a majority: how many servers it takes, and why the missing ones do not count. */

@@ -1,5 +1,5 @@
-import type { Work } from '../../../base/work.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
+import type { Work } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -7,11 +7,11 @@ import {
   type ClusterRun,
   isClientOrder,
   type World,
-} from '../../../engine/cluster/types.ts';
-import { StepKind } from '../../../engine/simulation/simulation-core.ts';
-import type { Address } from '../../../engine/simulation/types.ts';
-import { type Configuration, isQuorum, isVoter, membersOf, type ServerId } from '../../../raft/configuration.ts';
-import type { Leader, Server } from '../../../raft/server.ts';
+} from '#engine/cluster/types.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { type Configuration, isQuorum, isVoter, membersOf, type ServerId } from '#raft/configuration.ts';
+import type { Leader, Server } from '#raft/server.ts';
 import { MAX_TRIAL_STEPS, TRIAL_STEPS_PER_SLICE } from './future.ts';
 import type { TrialStartState } from './trial-start.ts';
 

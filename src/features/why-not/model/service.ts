@@ -1,15 +1,15 @@
-import type { Work } from '../../../base/work.ts';
+import type { Work } from '#base/work.ts';
 import {
   type ClusterAction,
   type ClusterPlacedAction,
   type FinishedOperation,
   isClientOrder,
   type World,
-} from '../../../engine/cluster/types.ts';
-import { getActionPlan } from '../../../engine/simulation/plan.ts';
-import { type Address, LEADER_PLACEHOLDER } from '../../../engine/simulation/types.ts';
-import { rangeFromJson } from '../../../scenario/json/units.ts';
-import { SCENARIO_DEFAULTS } from '../../../scenario/schema/published.ts';
+} from '#engine/cluster/types.ts';
+import { getActionPlan } from '#engine/simulation/plan.ts';
+import { type Address, LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
+import { rangeFromJson } from '#scenario/json/units.ts';
+import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
 import { type ObservedCommand, RunObservation } from './run-observation.ts';
 import { withActions, withExtraClient } from './steady-state.ts';
 import type { TrialStartState } from './trial-start.ts';

@@ -1,17 +1,17 @@
-import { createClient } from '../../../engine/cluster/client.ts';
+import { createClient } from '#engine/cluster/client.ts';
 import {
   type ClusterAction,
   type ClusterPlacedAction,
   isClientOrder,
   TIMER_NAMES,
   type World,
-} from '../../../engine/cluster/types.ts';
-import { createHost, insertHostIntoMatrix } from '../../../engine/simulation/join.ts';
-import { getActionPlan, listTakenActionsUnexpanded } from '../../../engine/simulation/plan.ts';
-import { type Address, CLIENT_ADDRESS_BASE, type NetworkLink } from '../../../engine/simulation/types.ts';
-import { INITIAL_PLAN_PROGRESS } from '../../../engine/simulation/world.ts';
-import { rangeFromJson } from '../../../scenario/json/units.ts';
-import { SCENARIO_DEFAULTS } from '../../../scenario/schema/published.ts';
+} from '#engine/cluster/types.ts';
+import { createHost, insertHostIntoMatrix } from '#engine/simulation/join.ts';
+import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
+import { type Address, CLIENT_ADDRESS_BASE, type NetworkLink } from '#engine/simulation/types.ts';
+import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
+import { rangeFromJson } from '#scenario/json/units.ts';
+import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
 import type { TrialStartState } from './trial-start.ts';
 
 /**

@@ -1,8 +1,8 @@
-import type { LeadershipStatus } from '../../../analysis/preconditions/stall.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import { INITIAL_PLAN_PROGRESS } from '../../../engine/simulation/world.ts';
-import type { ServerId } from '../../../raft/configuration.ts';
-import { ClusterView } from '../../../timeline/cluster-view.ts';
+import type { LeadershipStatus } from '#analysis/preconditions/stall.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 
 /** A follower that exchanges messages with its leader, and lacks entries that the leader believes it to have. */
 export interface StuckFollower {

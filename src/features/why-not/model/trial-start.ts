@@ -1,8 +1,8 @@
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import type { ClusterSpec, World } from '../../../engine/cluster/types.ts';
-import { runActionNow } from '../../../engine/simulation/actions.ts';
-import { INITIAL_PLAN_PROGRESS } from '../../../engine/simulation/world.ts';
-import { isWithinScript, listScriptReleases } from '../../../timeline/source-map.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
+import { isWithinScript, listScriptReleases } from '#timeline/source-map.ts';
 
 /** The state from which a trial run is simulated, with the spec's remaining scripted actions. */
 export interface TrialStartState {

@@ -4,8 +4,8 @@ import {
   type FinishedOperation,
   isClientOrder,
   type World,
-} from '../../../engine/cluster/types.ts';
-import { getActionPlan, listTakenActionsUnexpanded } from '../../../engine/simulation/plan.ts';
+} from '#engine/cluster/types.ts';
+import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import { LONG_WAIT_US, listEndingsSince } from './service.ts';
 import type { TrialStartState } from './trial-start.ts';
 

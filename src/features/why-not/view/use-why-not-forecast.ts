@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import type { WhyNotQuestion } from '../../../analysis/preconditions/question.ts';
-import { useWork } from '../../../page/loading/use-work.ts';
-import { isRunLong } from '../../../page/store/store.ts';
-import { SLICE_MS } from '../../../scheduler/run-work.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
+import { useWork } from '#page/loading/use-work.ts';
+import { isRunLong } from '#page/store/store.ts';
+import { SLICE_MS } from '#scheduler/run-work.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { WhyNotForecast } from '../model/forecast.ts';
 
 /** Forecasts, in time slices, what happens if nobody intervenes. Null for questions about votes and candidacy. */

@@ -4,25 +4,25 @@ import {
   filterUnmetConditions,
   getConditionId,
   type WhyNotCondition,
-} from '../../../analysis/preconditions/condition.ts';
-import { assertNever } from '../../../base/assert.ts';
-import { formatMs } from '../../../base/time.ts';
-import { type ClusterAction, HEARTBEAT_TIMER, type World } from '../../../engine/cluster/types.ts';
-import { performActions } from '../../../page/commands/action-command.ts';
-import { findMessageInFlight } from '../../../page/commands/message-commands.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { InspectorSection } from '../../../page/controls/inspector/inspector-components.tsx';
-import { useWork } from '../../../page/loading/use-work.ts';
-import { useWorldAtCursor } from '../../../page/store/hooks.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { formatStepPosition, useHostNamer, useText } from '../../../page/store/text.ts';
-import { openDialog } from '../../../page/store/view/open-dialog.ts';
-import { formatHostList } from '../../../texts/describe/events/event-context.ts';
-import { getMessageNoun } from '../../../texts/describe/phrases.ts';
-import { describeCondition } from '../../../texts/describe/why-not.ts';
-import type { Messages } from '../../../texts/index.ts';
-import type { HostNamer } from '../../../texts/types.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+} from '#analysis/preconditions/condition.ts';
+import { assertNever } from '#base/assert.ts';
+import { formatMs } from '#base/time.ts';
+import { type ClusterAction, HEARTBEAT_TIMER, type World } from '#engine/cluster/types.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { findMessageInFlight } from '#page/commands/message-commands.ts';
+import { Button } from '#page/controls/button.tsx';
+import { InspectorSection } from '#page/controls/inspector/inspector-components.tsx';
+import { useWork } from '#page/loading/use-work.ts';
+import { useWorldAtCursor } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { formatStepPosition, useHostNamer, useText } from '#page/store/text.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { formatHostList } from '#texts/describe/events/event-context.ts';
+import { getMessageNoun } from '#texts/describe/phrases.ts';
+import { describeCondition } from '#texts/describe/why-not.ts';
+import type { Messages } from '#texts/index.ts';
+import type { HostNamer } from '#texts/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getActionsLabel } from '../describe/repairs.ts';
 import { ConditionLastChangeFinder } from '../model/condition-history.ts';
 import {

@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react';
-import type { PanelQuestion, WhyNotQuestion } from '../../../analysis/preconditions/question.ts';
-import { formatMs } from '../../../base/time.ts';
-import { performActions } from '../../../page/commands/action-command.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
+import type { PanelQuestion, WhyNotQuestion } from '#analysis/preconditions/question.ts';
+import { formatMs } from '#base/time.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
 import { describeWhyNotDetails } from '../describe/outlook.ts';
 import { describeExperiment, type ExperimentReport } from '../describe/repairs.ts';
 import { describeWhyNotAnswer } from '../describe/why-answer.ts';

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { explainDefeat, explainWhoCanWin } from '../../../analysis/driver/procedures/winners.ts';
-import type { Remark } from '../../../analysis/driver/remarks.ts';
-import { startDriver } from '../../../analysis/driver/start.ts';
-import { useDisplayedStep } from '../../../page/hooks/displayed-step.ts';
-import { useHostNamer, useText } from '../../../page/store/text.ts';
-import { describeRemark } from '../../../texts/describe/script/script.ts';
+import { explainDefeat, explainWhoCanWin } from '#analysis/driver/procedures/winners.ts';
+import type { Remark } from '#analysis/driver/remarks.ts';
+import { startDriver } from '#analysis/driver/start.ts';
+import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { useHostNamer, useText } from '#page/store/text.ts';
+import { describeRemark } from '#texts/describe/script/script.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 
 /** Says who can win an election, and why each other running server cannot, as a script would at this moment. */

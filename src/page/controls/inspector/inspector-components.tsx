@@ -1,7 +1,7 @@
 import '../../styles/controls.css';
 import './inspector.css';
 import { type ReactNode, useState } from 'react';
-import { formatMs } from '../../../base/time.ts';
+import { formatMs } from '#base/time.ts';
 import { appStore } from '../../store/store.ts';
 import { useText } from '../../store/text.ts';
 import { Button } from '../button.tsx';

@@ -1,6 +1,6 @@
 import { createPortal } from 'react-dom';
-import { type DiagramMoment, drawDiagramAccents } from '../../../picture/protocols/diagram-marks.ts';
-import { SvgMarks } from '../../../picture/svg/drawing.tsx';
+import { type DiagramMoment, drawDiagramAccents } from '#picture/protocols/diagram-marks.ts';
+import { SvgMarks } from '#picture/svg/drawing.tsx';
 import { getHiddenValues } from '../../scene/focus.ts';
 import { useAppState } from '../../store/hooks.ts';
 import { useHostNamer, useText } from '../../store/text.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { type FileSharingCosts, measureFileSharingCosts } from '../../../engine/safety/file-costs.ts';
-import { loadSceneScenario } from '../../../scenario/library/scene.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
+import { type FileSharingCosts, measureFileSharingCosts } from '#engine/safety/file-costs.ts';
+import { loadSceneScenario } from '#scenario/library/scene.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { LoadingPlaceholder } from '../../loading/error-boundary.tsx';
 import { useText } from '../../store/text.ts';
 

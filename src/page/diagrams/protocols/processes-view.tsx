@@ -1,7 +1,7 @@
-import type { World } from '../../../engine/cluster/types.ts';
-import { messagesInFlight } from '../../../engine/simulation/world.ts';
-import { buildProcessTable } from '../../../picture/protocols/processes.ts';
-import { getLessonFormatters } from '../../../texts/protocols/formatters.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { buildProcessTable } from '#picture/protocols/processes.ts';
+import { getLessonFormatters } from '#texts/protocols/formatters.ts';
 import { useDisplayedStep } from '../../hooks/displayed-step.ts';
 import { useLayout } from '../../layout/use-layout.ts';
 import { lazyComponent } from '../../loading/lazy-component.ts';

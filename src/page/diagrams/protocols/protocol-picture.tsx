@@ -1,11 +1,11 @@
 import '../pictures.css';
 import { useMemo, useSyncExternalStore } from 'react';
-import { US_PER_MS } from '../../../base/time.ts';
-import type { Size } from '../../../picture/layout/point.ts';
-import type { Figure } from '../../../picture/marks/mark.ts';
-import { buildClockChart } from '../../../picture/protocols/clock-chart.ts';
-import { buildPaxosTallies } from '../../../picture/protocols/paxos-tallies.ts';
-import { SvgCanvas, SvgMarks } from '../../../picture/svg/drawing.tsx';
+import { US_PER_MS } from '#base/time.ts';
+import type { Size } from '#picture/layout/point.ts';
+import type { Figure } from '#picture/marks/mark.ts';
+import { buildClockChart } from '#picture/protocols/clock-chart.ts';
+import { buildPaxosTallies } from '#picture/protocols/paxos-tallies.ts';
+import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useDisplayedStep } from '../../hooks/displayed-step.ts';
 import { useElementSize } from '../../hooks/use-size.ts';
 import { ariaRoleProps, openClickedMark } from '../../input/pointing.ts';

@@ -1,11 +1,11 @@
-import type { ClusterAction, ClusterPlacedAction } from '../../../engine/cluster/types.ts';
-import { runWork } from '../../../scheduler/run-work.ts';
-import { describeLapsedAction } from '../../../texts/describe/actions.ts';
-import { getHostNamer } from '../../../texts/host-namer.ts';
-import { getMessages } from '../../../texts/index.ts';
-import { type ActionReplacements, replaceActionsInRun } from '../../../timeline/editing/edit.ts';
-import { findLapsedActions, toLeftOutLapse } from '../../../timeline/editing/lapsed-actions.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { ClusterAction, ClusterPlacedAction } from '#engine/cluster/types.ts';
+import { runWork } from '#scheduler/run-work.ts';
+import { describeLapsedAction } from '#texts/describe/actions.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
+import { getMessages } from '#texts/index.ts';
+import { type ActionReplacements, replaceActionsInRun } from '#timeline/editing/edit.ts';
+import { findLapsedActions, toLeftOutLapse } from '#timeline/editing/lapsed-actions.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { appStore, currentBranch, currentTimeline } from '../store.ts';
 import { listStopsKept } from './branching.ts';
 

@@ -1,10 +1,10 @@
-import type { ClusterAction } from '../../../engine/cluster/types.ts';
-import type { ActionTrigger } from '../../../engine/simulation/types.ts';
-import { getStops, type Scenario, type StopJson } from '../../../scenario/types.ts';
-import { canReplayAfter, insertActions } from '../../../timeline/editing/edit.ts';
-import type { Variant } from '../../../timeline/editing/variant.ts';
-import { findScriptEnd, listScriptReleases } from '../../../timeline/source-map.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { ClusterAction } from '#engine/cluster/types.ts';
+import type { ActionTrigger } from '#engine/simulation/types.ts';
+import { getStops, type Scenario, type StopJson } from '#scenario/types.ts';
+import { canReplayAfter, insertActions } from '#timeline/editing/edit.ts';
+import type { Variant } from '#timeline/editing/variant.ts';
+import { findScriptEnd, listScriptReleases } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getRunRules, getSnapshotBranch } from '../current-run.ts';
 import { findStopList, withStopsOrNone } from '../scene/stop-list.ts';
 import type { AppState, Branch, RunCursor, UndoSnapshot } from '../types.ts';

@@ -1,8 +1,8 @@
-import { weakMemoize } from '../../../base/memoize.ts';
-import { scheduledActionToJson } from '../../../scenario/json/action-json.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import type { Scenario, ScheduledActionJson } from '../../../scenario/types.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import { scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** Cached by action, because a timeline retains one spec for each live action, and those specs share their actions. */
 const serializeAction = weakMemoize(scheduledActionToJson);

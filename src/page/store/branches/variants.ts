@@ -1,7 +1,7 @@
-import type { ScenarioProblem } from '../../../scenario/problem.ts';
-import type { Scenario } from '../../../scenario/types.ts';
-import { getMessages } from '../../../texts/index.ts';
-import { createVariant } from '../../../timeline/editing/variant.ts';
+import type { ScenarioProblem } from '#scenario/problem.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { getMessages } from '#texts/index.ts';
+import { createVariant } from '#timeline/editing/variant.ts';
 import { findOriginalSceneBranch } from '../current-run.ts';
 import { appStore, currentBranch, currentTimeline } from '../store.ts';
 import type { ScenarioOrigin } from '../types.ts';

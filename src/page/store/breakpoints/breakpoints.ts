@@ -1,10 +1,10 @@
-import type { Work } from '../../../base/work.ts';
-import type { Query } from '../../../scenario/conditions/compile.ts';
-import { listChangingFields, listOperands } from '../../../scenario/conditions/operands.ts';
-import { listServerNames } from '../../../scenario/conditions/server-names.ts';
-import { getMessages } from '../../../texts/index.ts';
-import { findHitsBetween, getHitScan, getQueryScopeAt, type QueryHit } from '../../../timeline/query-scan.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { Work } from '#base/work.ts';
+import type { Query } from '#scenario/conditions/compile.ts';
+import { listChangingFields, listOperands } from '#scenario/conditions/operands.ts';
+import { listServerNames } from '#scenario/conditions/server-names.ts';
+import { getMessages } from '#texts/index.ts';
+import { findHitsBetween, getHitScan, getQueryScopeAt, type QueryHit } from '#timeline/query-scan.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { appStore, currentTimeline } from '../store.ts';
 import { getCurrentNamer } from '../text.ts';
 import type { Breakpoint } from '../types.ts';

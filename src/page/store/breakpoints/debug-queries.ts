@@ -1,4 +1,4 @@
-import type { Query } from '../../../scenario/conditions/compile.ts';
+import type { Query } from '#scenario/conditions/compile.ts';
 import { appStore } from '../store.ts';
 import type { AppState, Breakpoint } from '../types.ts';
 

@@ -1,7 +1,7 @@
-import { formatAddress } from '../../../engine/cluster/names.ts';
-import type { QueryServers } from '../../../scenario/conditions/server-names.ts';
-import type { HostNamer } from '../../../texts/types.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { QueryServers } from '#scenario/conditions/server-names.ts';
+import type { HostNamer } from '#texts/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /**
  * Returns how queries refer to the servers of a run. A script's servers go by its names, and those of a recorded run by

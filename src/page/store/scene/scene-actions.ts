@@ -1,5 +1,5 @@
-import type { StopJson } from '../../../scenario/types.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { StopJson } from '#scenario/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { withNewBranch } from '../branches/branching.ts';
 import { appStore } from '../store.ts';
 import type { AppState, Branch, GuessesByStop, RunCursor, ScenarioOrigin } from '../types.ts';

@@ -1,11 +1,11 @@
-import type { RunStop } from '../../../analysis/questions/answer.ts';
-import type { ClusterSpec } from '../../../engine/cluster/types.ts';
-import { triggerFromJson } from '../../../scenario/json/action-json.ts';
-import { getStops, type Scenario, type StopJson, type TriggerJson } from '../../../scenario/types.ts';
-import type { Language } from '../../../texts/index.ts';
-import { findScriptLine } from '../../../timeline/source-map.ts';
-import { type SceneStop, StopFinder } from '../../../timeline/stop-finder.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { RunStop } from '#analysis/questions/answer.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { getStops, type Scenario, type StopJson, type TriggerJson } from '#scenario/types.ts';
+import type { Language } from '#texts/index.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
+import { type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getSnapshotBranch, hasStops } from '../current-run.ts';
 import type { AppState } from '../types.ts';
 

@@ -1,4 +1,4 @@
-import { type Scenario, type StopJson, withStops } from '../../../scenario/types.ts';
+import { type Scenario, type StopJson, withStops } from '#scenario/types.ts';
 
 /** Unlike `getStops`, these tell free play, which has no list of stops, from a scene whose list is empty. */
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../scenario/types.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { appStore } from '../store.ts';
 import { closeRoute } from '../view/route.ts';
 import { showScriptDraft } from './script.ts';

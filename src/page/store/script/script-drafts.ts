@@ -1,9 +1,9 @@
-import { assert } from '../../../base/assert.ts';
-import type { Work } from '../../../base/work.ts';
-import { delay, runSlice, runWork } from '../../../scheduler/run-work.ts';
-import { readDraft } from '../../../script/draft.ts';
-import { type DescribedDraft, describeDraft } from '../../../texts/describe/script/script-draft.ts';
-import { getMessages, type Language } from '../../../texts/index.ts';
+import { assert } from '#base/assert.ts';
+import type { Work } from '#base/work.ts';
+import { delay, runSlice, runWork } from '#scheduler/run-work.ts';
+import { readDraft } from '#script/draft.ts';
+import { type DescribedDraft, describeDraft } from '#texts/describe/script/script-draft.ts';
+import { getMessages, type Language } from '#texts/index.ts';
 import { withProgressBar } from '../resource-loading.ts';
 import { appStore } from '../store.ts';
 

@@ -1,4 +1,4 @@
-import { findScriptLine } from '../../../timeline/source-map.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../current-run.ts';
 import { getLastReachedStop, getRunningLineStop } from '../scene/scene-stops.ts';
 import { appStore, currentTimeline, isAudienceWindow, isEmbedded, isPresentationMode } from '../store.ts';

@@ -1,5 +1,5 @@
-import { isDeepEqual } from '../../../base/deep-equal.ts';
-import type { PointedMark } from '../../../picture/marks/drawn-marks.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import type { PointedMark } from '#picture/marks/drawn-marks.ts';
 import { appStore } from '../store.ts';
 import type { MenuRequest, MenuTarget, Selection } from './view-types.ts';
 

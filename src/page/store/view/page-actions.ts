@@ -1,5 +1,5 @@
-import type { LinkViewOptions } from '../../../scenario/links/scene-link.ts';
-import type { Language } from '../../../texts/index.ts';
+import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
+import type { Language } from '#texts/index.ts';
 import { appStore } from '../store.ts';
 import { readStoredView, type ViewState } from './view.ts';
 import type { RouteLocation, Viewport } from './view-types.ts';

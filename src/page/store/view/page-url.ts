@@ -1,4 +1,4 @@
-import { escapeHtml } from '../../../base/escape-html.ts';
+import { escapeHtml } from '#base/escape-html.ts';
 
 /** The page's URL without the hash, used as the base of share links. */
 export interface PageBaseUrl {

@@ -1,4 +1,4 @@
-import { type Language, matchLanguageTag } from '../../../texts/index.ts';
+import { type Language, matchLanguageTag } from '#texts/index.ts';
 import { persistedValue } from '../persisted.ts';
 
 export interface Preferences {

@@ -1,7 +1,7 @@
-import type { PanelQuestion } from '../../../analysis/preconditions/question.ts';
-import type { ColumnChoices } from '../../../picture/logs/logs.ts';
-import type { RuleName } from '../../../raft/rules/catalog.ts';
-import type { LogicalClockKind, PictureName } from '../../../scenario/types.ts';
+import type { PanelQuestion } from '#analysis/preconditions/question.ts';
+import type { ColumnChoices } from '#picture/logs/logs.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';
 import type { DebuggerArea, PaneChoice } from './pane-choice.ts';
 import type { ToolViewField, ViewState } from './view.ts';

@@ -1,5 +1,5 @@
-import type { Address, MessageRef } from '../../../engine/simulation/types.ts';
-import type { PointedMark } from '../../../picture/marks/drawn-marks.ts';
+import type { Address, MessageRef } from '#engine/simulation/types.ts';
+import type { PointedMark } from '#picture/marks/drawn-marks.ts';
 
 /** The types of the fields of the view state (view.ts). */
 

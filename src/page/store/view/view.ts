@@ -1,10 +1,10 @@
-import type { PanelQuestion } from '../../../analysis/preconditions/question.ts';
-import type { RunPosition } from '../../../picture/figure-input.ts';
-import type { ColumnChoices } from '../../../picture/logs/logs.ts';
-import type { RuleName } from '../../../raft/rules/catalog.ts';
-import type { LinkViewOptions } from '../../../scenario/links/scene-link.ts';
-import type { LogicalClockKind, PictureName } from '../../../scenario/types.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import type { PanelQuestion } from '#analysis/preconditions/question.ts';
+import type { RunPosition } from '#picture/figure-input.ts';
+import type { ColumnChoices } from '#picture/logs/logs.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
+import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { Persisted } from '../persisted.ts';
 import type { DebuggerArea, PaneChoice } from './pane-choice.ts';
 import { persistedPanes } from './pane-choice.ts';

@@ -1,4 +1,4 @@
-import { formatOperation } from '../../../engine/cluster/command-text.ts';
+import { formatOperation } from '#engine/cluster/command-text.ts';
 import { chooseEventText, type EventDescriberMap } from './event-context.ts';
 import { formatCommandResult } from './message.ts';
 

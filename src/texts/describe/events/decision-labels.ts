@@ -1,14 +1,14 @@
-import { formatMs } from '../../../base/time.ts';
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import { findRaftState, listRaftStates } from '../../../engine/cluster/hosts.ts';
-import { type ClusterEnvelope, ELECTION_TIMER, type Fact } from '../../../engine/cluster/types.ts';
-import type { AppendEntriesRequest } from '../../../raft/messages.ts';
-import { findVoteObjection } from '../../../raft/rules/votes.ts';
-import type { Server } from '../../../raft/server.ts';
-import type { MomentView } from '../../../story/moment/moment-view.ts';
-import { isRefusedForLeader } from '../../../story/moment/subject.ts';
-import { ClusterView } from '../../../timeline/cluster-view.ts';
-import type { Timeline } from '../../../timeline/timeline.ts';
+import { formatMs } from '#base/time.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { findRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import { type ClusterEnvelope, ELECTION_TIMER, type Fact } from '#engine/cluster/types.ts';
+import type { AppendEntriesRequest } from '#raft/messages.ts';
+import { findVoteObjection } from '#raft/rules/votes.ts';
+import type { Server } from '#raft/server.ts';
+import type { MomentView } from '#story/moment/moment-view.ts';
+import { isRefusedForLeader } from '#story/moment/subject.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { Messages } from '../../index.ts';
 import type { HostNamer } from '../../types.ts';
 

@@ -1,5 +1,5 @@
-import type { Fact, FactType } from '../../../engine/cluster/types.ts';
-import type { Address } from '../../../engine/simulation/types.ts';
+import type { Fact, FactType } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { fillTemplate, type PlaceholderNames, type TemplateValues } from '../../text.ts';
 import type { TextTemplates } from '../../texts.ts';
 import type { HostNamer } from '../../types.ts';

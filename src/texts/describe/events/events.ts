@@ -1,5 +1,5 @@
-import type { RaftGuaranteeCaveats } from '../../../analysis/broken-rules/deviations.ts';
-import type { Fact, FactType, TraceEvent } from '../../../engine/cluster/types.ts';
+import type { RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts';
+import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
 import { getLessonFormatters } from '../../protocols/formatters.ts';
 import { fillTemplateUnchecked } from '../../text.ts';
 import type { TextTemplates } from '../../texts.ts';

@@ -1,7 +1,7 @@
-import { assertNever } from '../../../base/assert.ts';
-import { formatOperation } from '../../../engine/cluster/command-text.ts';
-import type { CommandResult } from '../../../engine/cluster/sessions.ts';
-import type { WireMessage } from '../../../engine/cluster/types.ts';
+import { assertNever } from '#base/assert.ts';
+import { formatOperation } from '#engine/cluster/command-text.ts';
+import type { CommandResult } from '#engine/cluster/sessions.ts';
+import type { WireMessage } from '#engine/cluster/types.ts';
 import type { words as english } from '../../en/words.ts';
 import { fillTemplate } from '../../text.ts';
 

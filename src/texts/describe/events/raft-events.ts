@@ -1,4 +1,4 @@
-import type { VoteCount } from '../../../raft/rules/basic.ts';
+import type { VoteCount } from '#raft/rules/basic.ts';
 import type { TextTemplates } from '../../texts.ts';
 import { describeConfiguration, describeLogCommand, describeServerOrder } from '../phrases.ts';
 import { formatDurationMs, toTemplateValues } from '../template-values.ts';

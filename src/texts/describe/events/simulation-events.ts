@@ -1,5 +1,5 @@
-import { type ClusterEnvelope, type ClusterOrder, isClientOrder } from '../../../engine/cluster/types.ts';
-import { isClient } from '../../../engine/simulation/types.ts';
+import { type ClusterEnvelope, type ClusterOrder, isClientOrder } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
 import type { TemplateValues } from '../../text.ts';
 import {
   describeClockRate,

@@ -4,9 +4,9 @@ import {
   type EntryFate,
   isEndingReachable,
   type Refusals,
-} from '../../../analysis/driver/fate-types.ts';
-import type { EntryCopies } from '../../../analysis/logs/entry-copies.ts';
-import { formatLine } from '../../../script/writing/format-instructions.ts';
+} from '#analysis/driver/fate-types.ts';
+import type { EntryCopies } from '#analysis/logs/entry-copies.ts';
+import { formatLine } from '#script/writing/format-instructions.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
 import { type EventTextContext, formatHostList } from '../events/event-context.ts';
 

@@ -1,6 +1,6 @@
-import type { LogTable, LogTableRow } from '../../../analysis/driver/fate-types.ts';
-import type { EntryVerdict } from '../../../analysis/logs/entry-verdict.ts';
-import { listVoters } from '../../../analysis/tallies/tally.ts';
+import type { LogTable, LogTableRow } from '#analysis/driver/fate-types.ts';
+import type { EntryVerdict } from '#analysis/logs/entry-verdict.ts';
+import { listVoters } from '#analysis/tallies/tally.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
 import { type EventTextContext, formatHostList, formatListWithAnd } from '../events/event-context.ts';
 import { formatTally } from '../tally.ts';

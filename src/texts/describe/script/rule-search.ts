@@ -1,4 +1,4 @@
-import { BROKEN_RULE_NAMES } from '../../../engine/broken-rules/broken-rules.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
 import type { TextTemplates } from '../../texts.ts';
 
 /** A setup line of a script, and what servers then do. */

@@ -1,10 +1,10 @@
-import { stripMarkdownFence } from '../../../scenario/parse.ts';
-import type { ScenarioProblem } from '../../../scenario/problem.ts';
-import { scenarioToSpec } from '../../../scenario/spec.ts';
-import type { ScriptDraft } from '../../../script/draft.ts';
-import { stripVerdict } from '../../../script/source-lines.ts';
-import { findScriptLine } from '../../../timeline/source-map.ts';
-import { Timeline } from '../../../timeline/timeline.ts';
+import { stripMarkdownFence } from '#scenario/parse.ts';
+import type { ScenarioProblem } from '#scenario/problem.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { ScriptDraft } from '#script/draft.ts';
+import { stripVerdict } from '#script/source-lines.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { getNamerAt } from '../../host-namer.ts';
 import { fillTemplate } from '../../text.ts';
 import type { TextTemplates } from '../../texts.ts';

@@ -1,8 +1,8 @@
-import { listNotes } from '../../../story/facts/notes.ts';
-import { listUnusualArrivalFacts } from '../../../story/facts/step-facts.ts';
-import type { StoryFact } from '../../../story/facts/types.ts';
-import { getCopyReceivers } from '../../../story/headlines.ts';
-import type { Objection } from '../../../story/reasons.ts';
+import { listNotes } from '#story/facts/notes.ts';
+import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
+import type { StoryFact } from '#story/facts/types.ts';
+import { getCopyReceivers } from '#story/headlines.ts';
+import type { Objection } from '#story/reasons.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
 import { describeEvent } from '../events/events.ts';
 import { toTemplateValues } from '../template-values.ts';

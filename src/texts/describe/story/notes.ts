@@ -1,6 +1,6 @@
-import { groupBy } from '../../../base/arrays.ts';
-import type { Violation } from '../../../engine/safety/invariants.ts';
-import type { StoryNote } from '../../../story/facts/notes.ts';
+import { groupBy } from '#base/arrays.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import type { StoryNote } from '#story/facts/notes.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../../text.ts';
 import { describeViolationDetails } from '../violations.ts';
 import {

@@ -1,9 +1,9 @@
-import { US_PER_MS } from '../../../base/time.ts';
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import { listServerHosts } from '../../../engine/cluster/hosts.ts';
-import { entriesOf, type Log } from '../../../raft/log.ts';
-import { getMainStep } from '../../../story/facts/row-facts.ts';
-import type { Story } from '../../../story/story.ts';
+import { US_PER_MS } from '#base/time.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listServerHosts } from '#engine/cluster/hosts.ts';
+import { entriesOf, type Log } from '#raft/log.ts';
+import { getMainStep } from '#story/facts/row-facts.ts';
+import type { Story } from '#story/story.ts';
 import { fillTemplate } from '../../text.ts';
 import type { StoryTextContext } from './context.ts';
 import { describeViolations } from './notes.ts';

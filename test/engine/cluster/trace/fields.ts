@@ -1,5 +1,5 @@
-import type { ClusterHost, Fact, FactType } from '../../../../src/engine/cluster/types.ts';
-import type { Server } from '../../../../src/raft/server.ts';
+import type { ClusterHost, Fact, FactType } from '#engine/cluster/types.ts';
+import type { Server } from '#raft/server.ts';
 
 /**
  * Lists which events can change each field of a host, and to which value. An event that does not account for the new

@@ -1,4 +1,4 @@
-import type { RuleId, RuleValue } from '../../../../src/raft/rules.ts';
+import type { RuleId, RuleValue } from '#raft/rules.ts';
 
 /**
  * An independent implementation of every decision rule, written from docs/reference/raft.md and using only the recorded

@@ -1,10 +1,10 @@
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
-import type { ClusterSpec, Fact, FactType } from '../../../../src/engine/cluster/types.ts';
-import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
-import type { Decision } from '../../../../src/raft/rules.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import type { TriggerJson } from '../../../../src/scenario/types.ts';
+import type { ClusterSpec, Fact, FactType } from '#engine/cluster/types.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import type { Decision } from '#raft/rules.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { TriggerJson } from '#scenario/types.ts';
 import { GOLDEN_LINK_SOURCES } from '../../../golden/links.ts';
 import { sampleCases, sampleSize } from '../../../level.ts';
 import { loadScene } from '../../../scenes/support.ts';

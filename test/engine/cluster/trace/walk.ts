@@ -1,6 +1,6 @@
-import { getCitedRule } from '../../../../src/engine/cluster/cited-rule.ts';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import { formatAddress, formatMessageRef } from '../../../../src/engine/cluster/names.ts';
+import { getCitedRule } from '#engine/cluster/cited-rule.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { formatAddress, formatMessageRef } from '#engine/cluster/names.ts';
 import {
   type ClusterHost,
   type ClusterRun,
@@ -8,10 +8,10 @@ import {
   type Fact,
   TIMER_NAMES,
   type TraceEvent,
-} from '../../../../src/engine/cluster/types.ts';
-import { messagesInFlight } from '../../../../src/engine/simulation/world.ts';
-import type { Entry, Log } from '../../../../src/raft/log.ts';
-import { getValuesByName } from '../../../../src/raft/rules.ts';
+} from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Entry, Log } from '#raft/log.ts';
+import { getValuesByName } from '#raft/rules.ts';
 import {
   BOOKKEEPING_FIELDS,
   type ChangeExplanation,

@@ -1,8 +1,8 @@
-import { listRaftStates } from '../../../../src/engine/cluster/hosts.ts';
-import { findCurrentLeader } from '../../../../src/engine/cluster/leader.ts';
-import type { Operation } from '../../../../src/raft/command.ts';
-import { type ConfigurationChange, membersOf, type ServerId } from '../../../../src/raft/configuration.ts';
-import type { Leader } from '../../../../src/raft/server.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { Operation } from '#raft/command.ts';
+import { type ConfigurationChange, membersOf, type ServerId } from '#raft/configuration.ts';
+import type { Leader } from '#raft/server.ts';
 import { CLIENT, Outage } from './outage.ts';
 
 /**

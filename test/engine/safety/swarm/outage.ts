@@ -1,16 +1,16 @@
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import { listRaftStates } from '../../../../src/engine/cluster/hosts.ts';
-import { findCurrentLeader } from '../../../../src/engine/cluster/leader.ts';
-import type { ClusterAction, ClusterRun, ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import { listRepairActions } from '../../../../src/engine/safety/healing.ts';
-import type { Violation } from '../../../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor, type InvariantMonitor } from '../../../../src/engine/safety/monitor.ts';
-import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
-import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
-import { runActionNow } from '../../../../src/engine/simulation/actions.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../../src/engine/simulation/types.ts';
-import type { Operation, Order } from '../../../../src/raft/command.ts';
-import { type Configuration, isQuorum, type ServerId } from '../../../../src/raft/configuration.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import { listRepairActions } from '#engine/safety/healing.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor, type InvariantMonitor } from '#engine/safety/monitor.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import type { Operation, Order } from '#raft/command.ts';
+import { type Configuration, isQuorum, type ServerId } from '#raft/configuration.ts';
 
 /** A random stream of its own, so that the swarm's runs stay as they are. */
 const OUTAGE_STREAM = 30;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SWARM_FAULTS } from '../../../../src/engine/safety/swarm/faults.ts';
-import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
+import { SWARM_FAULTS } from '#engine/safety/swarm/faults.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { sampleSeeds } from '../../../level.ts';
 import { COVERAGE_SITUATIONS, CoverageTally } from './tally.ts';
 

@@ -1,4 +1,4 @@
-import { at } from '../../../../src/base/assert.ts';
+import { at } from '#base/assert.ts';
 import type {
   ClientResponse,
   ClusterEnvelope,
@@ -7,12 +7,12 @@ import type {
   FinishedOperation,
   ServerMember,
   WireMessage,
-} from '../../../../src/engine/cluster/types.ts';
-import { firstChangedLogIndex } from '../../../../src/engine/safety/change.ts';
-import { StepKind } from '../../../../src/engine/simulation/simulation-core.ts';
-import { isVoter } from '../../../../src/raft/configuration.ts';
-import { flowOf } from '../../../../src/raft/extensions/state.ts';
-import type { Leader, Server } from '../../../../src/raft/server.ts';
+} from '#engine/cluster/types.ts';
+import { firstChangedLogIndex } from '#engine/safety/change.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import { isVoter } from '#raft/configuration.ts';
+import { flowOf } from '#raft/extensions/state.ts';
+import type { Leader, Server } from '#raft/server.ts';
 
 /** The situations in which protocols tend to go wrong. They are counted to check that the swarm tests cover them. */
 export const COVERAGE_SITUATIONS = [

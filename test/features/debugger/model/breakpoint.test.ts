@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { parseBreakpoint } from '../../../../src/features/debugger/model/breakpoint.ts';
-import { parseCondition, parseSceneQuery } from '../../../../src/scenario/conditions/compile.ts';
-import { getQueryCompletions } from '../../../../src/scenario/conditions/complete.ts';
-import { findHitsBetween } from '../../../../src/timeline/query-scan.ts';
+import { parseBreakpoint } from '#features/debugger/model/breakpoint.ts';
+import { parseCondition, parseSceneQuery } from '#scenario/conditions/compile.ts';
+import { getQueryCompletions } from '#scenario/conditions/complete.ts';
+import { findHitsBetween } from '#timeline/query-scan.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 
 it.each([

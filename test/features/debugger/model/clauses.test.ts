@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '../../../../src/base/work.ts';
+import { runToCompletion } from '#base/work.ts';
 import {
   CLAUSE_IDS,
   type ClauseId,
   findClauseForRule,
   listActiveClauses,
   listClauseBoxes,
-} from '../../../../src/engine/cluster/clauses.ts';
-import { ClauseTally } from '../../../../src/features/debugger/model/clause-tally.ts';
-import { rules } from '../../../../src/raft/rules.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import { summary } from '../../../../src/texts/en/summary.ts';
-import { Timeline } from '../../../../src/timeline/timeline.ts';
+} from '#engine/cluster/clauses.ts';
+import { ClauseTally } from '#features/debugger/model/clause-tally.ts';
+import { rules } from '#raft/rules.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { summary } from '#texts/en/summary.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { COVERAGE_STEP_EVENTS } from '../../../every-step.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 import { loadScene, simulateScene } from '../../../scenes/support.ts';

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { runToCompletion } from '../../../../src/base/work.ts';
-import { stateHash, stateHashIncrementally } from '../../../../src/engine/cluster/encode.ts';
-import { SamplingSearch } from '../../../../src/features/debugger/model/sampling-search.ts';
-import { parseCondition } from '../../../../src/scenario/conditions/compile.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import { findHitsBetween } from '../../../../src/timeline/query-scan.ts';
-import { Timeline } from '../../../../src/timeline/timeline.ts';
+import { runToCompletion } from '#base/work.ts';
+import { stateHash, stateHashIncrementally } from '#engine/cluster/encode.ts';
+import { SamplingSearch } from '#features/debugger/model/sampling-search.ts';
+import { parseCondition } from '#scenario/conditions/compile.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { findHitsBetween } from '#timeline/query-scan.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 const timeline = Timeline.of(
   scenarioToSpec({

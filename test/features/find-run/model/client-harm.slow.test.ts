@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { SCRIPTED_CLIENT_ADDRESS } from '../../../../src/analysis/driver/run-driver.ts';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import type { FoundRun } from '../../../../src/features/find-run/model/moves.ts';
-import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
-import { mergeSpecIntoScenario, scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../../src/scenario/types.ts';
-import { Timeline } from '../../../../src/timeline/timeline.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { FoundRun } from '#features/find-run/model/moves.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { checkFoundRun } from '../../../texts/describe/truth/search-facts.ts';
 import { createRandomHarmSearch } from './harm.ts';
 

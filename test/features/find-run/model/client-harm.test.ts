@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { createRandomHarmSearch } from './harm.ts';
 
 test('the bug of 2015: changes of two leaders break a safety rule, although no rule is broken on purpose', () => {

@@ -1,7 +1,7 @@
 import { assert, describe, expect, test } from 'vitest';
-import { runToCompletion } from '../../../../src/base/work.ts';
-import { writeCounterexample } from '../../../../src/features/find-run/model/counterexample-script.ts';
-import type { Scenario } from '../../../../src/scenario/types.ts';
+import { runToCompletion } from '#base/work.ts';
+import { writeCounterexample } from '#features/find-run/model/counterexample-script.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { sampleCases } from '../../../level.ts';
 import { runCliInMemory } from '../../../package/cli/memory-io.ts';
 import FOUND_RUNS from './testdata/found-runs.json' with { type: 'json' };

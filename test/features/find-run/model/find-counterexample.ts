@@ -1,17 +1,17 @@
-import { runToCompletion } from '../../../../src/base/work.ts';
-import { stateHash } from '../../../../src/engine/cluster/encode.ts';
-import { formatAddress } from '../../../../src/engine/cluster/names.ts';
-import { formatCounterexample } from '../../../../src/features/find-run/describe/counterexample-transcript.ts';
-import { tellCounterexample } from '../../../../src/features/find-run/model/counterexample-stories.ts';
-import { judgeRules, type RuleVerdict } from '../../../../src/features/find-run/model/rule-verdict.ts';
-import { tryStoredScripts } from '../../../../src/features/find-run/model/stored-scripts.ts';
-import { encodeRunLink, parseLink } from '../../../../src/scenario/links/link.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../../src/scenario/types.ts';
-import { deflateCompression } from '../../../../src/scheduler/compression.ts';
-import type { RuleSources } from '../../../../src/story/custom-rules.ts';
-import { en } from '../../../../src/texts/en/index.ts';
-import { Timeline } from '../../../../src/timeline/timeline.ts';
+import { runToCompletion } from '#base/work.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { formatCounterexample } from '#features/find-run/describe/counterexample-transcript.ts';
+import { tellCounterexample } from '#features/find-run/model/counterexample-stories.ts';
+import { judgeRules, type RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
+import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
+import { encodeRunLink, parseLink } from '#scenario/links/link.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import type { RuleSources } from '#story/custom-rules.ts';
+import { en } from '#texts/en/index.ts';
+import { Timeline } from '#timeline/timeline.ts';
 
 type Counterexample = Extract<RuleVerdict, { step: number }>;
 

@@ -1,12 +1,12 @@
-import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import type { ClusterRun } from '../../../../src/engine/cluster/types.ts';
-import { SEARCH_METHODS } from '../../../../src/features/find-run/model/methods.ts';
-import type { FoundRun } from '../../../../src/features/find-run/model/moves.ts';
-import type { IncrementalSearch } from '../../../../src/features/find-run/model/search.ts';
-import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
-import { mergeSpecIntoScenario, scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../../src/scenario/types.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterRun } from '#engine/cluster/types.ts';
+import { SEARCH_METHODS } from '#features/find-run/model/methods.ts';
+import type { FoundRun } from '#features/find-run/model/moves.ts';
+import type { IncrementalSearch } from '#features/find-run/model/search.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 
 /**
  * Creates the page's random search for a harmful run, in the given scenario or in a new cluster with the given rule

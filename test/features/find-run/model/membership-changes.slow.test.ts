@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { IterativeWideningSearch } from '../../../../src/features/find-run/model/methods.ts';
-import { DEFAULT_SWITCHES } from '../../../../src/raft/switches.ts';
+import { IterativeWideningSearch } from '#features/find-run/model/methods.ts';
+import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { createTestSpec } from '../../../engine/safety/spec.ts';
 
 test('clusters that allow membership changes also change in the searched runs', () => {

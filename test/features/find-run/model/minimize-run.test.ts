@@ -1,10 +1,7 @@
 import { expect, test } from 'vitest';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import type { ClusterRun, ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import {
-  type MinimizationTarget,
-  minimizeRunPreserving,
-} from '../../../../src/features/find-run/model/minimize-run.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import { type MinimizationTarget, minimizeRunPreserving } from '#features/find-run/model/minimize-run.ts';
 import { actionAtMs, createTestSpec, submitAtMs } from '../../../engine/safety/spec.ts';
 
 function runAt(spec: ClusterSpec, step: number): ClusterRun {

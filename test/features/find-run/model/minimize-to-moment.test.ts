@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import { minimizeRunForGoal, minimizeRunPreserving } from '../../../../src/features/find-run/model/minimize-run.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { minimizeRunForGoal, minimizeRunPreserving } from '#features/find-run/model/minimize-run.ts';
 import { actionAtMs, createTestSpec, submitAtMs } from '../../../engine/safety/spec.ts';
 
 /**

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { assert } from '../../../../src/base/assert.ts';
-import { runToCompletion } from '../../../../src/base/work.ts';
-import type { InvariantName } from '../../../../src/engine/safety/invariants.ts';
-import { compareScriptRuns } from '../../../../src/features/find-run/describe/compared-runs.ts';
+import { assert } from '#base/assert.ts';
+import { runToCompletion } from '#base/work.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { compareScriptRuns } from '#features/find-run/describe/compared-runs.ts';
 import {
   explainCounterexample,
   formatScriptedCounterexample,
-} from '../../../../src/features/find-run/describe/scripted-counterexample.ts';
-import { playCounterexample } from '../../../../src/features/find-run/model/played-counterexample.ts';
-import { findRaftDifference } from '../../../../src/features/find-run/model/raft-difference.ts';
-import { compileScript } from '../../../../src/script/compile.ts';
-import { texts } from '../../../../src/texts/en/texts.ts';
+} from '#features/find-run/describe/scripted-counterexample.ts';
+import { playCounterexample } from '#features/find-run/model/played-counterexample.ts';
+import { findRaftDifference } from '#features/find-run/model/raft-difference.ts';
+import { compileScript } from '#script/compile.ts';
+import { texts } from '#texts/en/texts.ts';
 
 const toText = (lines: string): string => lines.replaceAll(' / ', '\n');
 

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import type { Violation } from '../../../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../../../src/engine/safety/monitor.ts';
-import type { FoundRun } from '../../../../src/features/find-run/model/moves.ts';
-import { createBrokenRuleSearch, createRandomSearch } from '../../../../src/features/find-run/model/random.ts';
-import { listStartPointsForBrokenRule } from '../../../../src/features/find-run/model/starts.ts';
-import { createGoalChecker } from '../../../../src/scenario/conditions/goal.ts';
-import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import type { FoundRun } from '#features/find-run/model/moves.ts';
+import { createBrokenRuleSearch, createRandomSearch } from '#features/find-run/model/random.ts';
+import { listStartPointsForBrokenRule } from '#features/find-run/model/starts.ts';
+import { createGoalChecker } from '#scenario/conditions/goal.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { createTestSpec } from '../../../engine/safety/spec.ts';
 import { atLevel, sampleSize } from '../../../level.ts';
 

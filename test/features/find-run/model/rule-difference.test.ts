@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findRuleDifference } from '../../../../src/features/find-run/model/rule-difference.ts';
+import { findRuleDifference } from '#features/find-run/model/rule-difference.ts';
 
 test.each([
   [

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { assert } from '../../../../src/base/assert.ts';
-import { runToCompletion } from '../../../../src/base/work.ts';
-import { formatScriptedCounterexample } from '../../../../src/features/find-run/describe/scripted-counterexample.ts';
-import { playCounterexample } from '../../../../src/features/find-run/model/played-counterexample.ts';
-import { tryStoredScripts } from '../../../../src/features/find-run/model/stored-scripts.ts';
-import { writeVerdictScript } from '../../../../src/features/find-run/model/verdict-script.ts';
-import { en } from '../../../../src/texts/en/index.ts';
+import { assert } from '#base/assert.ts';
+import { runToCompletion } from '#base/work.ts';
+import { formatScriptedCounterexample } from '#features/find-run/describe/scripted-counterexample.ts';
+import { playCounterexample } from '#features/find-run/model/played-counterexample.ts';
+import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
+import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
+import { en } from '#texts/en/index.ts';
 import { atLevel } from '../../../level.ts';
 import { anyOf } from '../../../message-patterns.ts';
 import { findCounterexample, tell } from './find-counterexample.ts';

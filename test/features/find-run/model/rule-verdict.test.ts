@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseRule } from '../../../../src/scenario/conditions/rule.ts';
+import { parseRule } from '#scenario/conditions/rule.ts';
 
 test('a rule names the comparisons that settle its answer, with their values', () => {
   const rule = parseRule('win', 'not votes < 2 and (servers == 1 or Votes >= servers / 2)');

@@ -1,15 +1,11 @@
 import { expect, test } from 'vitest';
-import {
-  BROKEN_RULE_NAMES,
-  getBrokenRule,
-  preservesLiveness,
-} from '../../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import { describeDecisiveEvent } from '../../../../src/features/find-run/describe/search.ts';
-import { detectPermanentStall, THOROUGH_STALL_CHECK } from '../../../../src/features/find-run/model/lasting-harm.ts';
-import { emptyClusterScenario } from '../../../../src/scenario/defaults.ts';
-import { mergeSpecIntoScenario, scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import type { Scenario, ScheduledActionJson } from '../../../../src/scenario/types.ts';
+import { BROKEN_RULE_NAMES, getBrokenRule, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { describeDecisiveEvent } from '#features/find-run/describe/search.ts';
+import { detectPermanentStall, THOROUGH_STALL_CHECK } from '#features/find-run/model/lasting-harm.ts';
+import { emptyClusterScenario } from '#scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 import { atLevel, sampleSize } from '../../../level.ts';
 import { patternOf } from '../../../message-patterns.ts';
 import { checkFoundRun } from '../../../texts/describe/truth/search-facts.ts';

@@ -1,4 +1,4 @@
-import type { CustomRuleName } from '../../../../src/engine/custom-rules/definitions.ts';
+import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
 
 /** Rules as students would write them, model-made and labelled before any of them was searched. */
 export type StudentRule = readonly [label: 'unsafe' | 'tooStrict' | 'correct', name: CustomRuleName, source: string];

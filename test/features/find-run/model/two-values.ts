@@ -1,5 +1,5 @@
-import { createRandomSearch } from '../../../../src/features/find-run/model/random.ts';
-import type { IncrementalSearch } from '../../../../src/features/find-run/model/search.ts';
+import { createRandomSearch } from '#features/find-run/model/random.ts';
+import type { IncrementalSearch } from '#features/find-run/model/search.ts';
 import {
   type LessonParameters,
   listChosenValues,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { en } from '../../../../src/texts/en/index.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { anyOf, patternOf, startingWith } from '../../../message-patterns.ts';
 import { runCliInMemory } from '../../../package/cli/memory-io.ts';
 import { runTimeline } from '../../../run-timeline.ts';

@@ -1,10 +1,10 @@
-import { getConditionId, type WhyNotCondition } from '../../../../src/analysis/preconditions/condition.ts';
-import type { WhyNotQuestion } from '../../../../src/analysis/preconditions/question.ts';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec, World } from '../../../../src/engine/cluster/types.ts';
-import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
-import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
-import { answerWhyNotQuestion } from '../../../../src/features/why-not/model/why-not.ts';
+import { getConditionId, type WhyNotCondition } from '#analysis/preconditions/condition.ts';
+import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
 import {
   areConditionsFulfillable,
   ConditionFulfiller,

@@ -1,7 +1,7 @@
-import type { ConditionClaim } from '../../../../src/analysis/preconditions/condition.ts';
-import type { World } from '../../../../src/engine/cluster/types.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../../src/engine/simulation/types.ts';
-import type { Server } from '../../../../src/raft/server.ts';
+import type { ConditionClaim } from '#analysis/preconditions/condition.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import type { Server } from '#raft/server.ts';
 
 const isOpen = (link: World['links'][number] | undefined): boolean => link?.cut === false && link.lossPpm < 1_000_000;
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { getConditionId, type WhyNotCondition } from '../../../../src/analysis/preconditions/condition.ts';
-import { runToCompletion } from '../../../../src/base/work.ts';
-import { ConditionLastChangeFinder } from '../../../../src/features/why-not/model/condition-history.ts';
-import { answerWhyNotQuestion } from '../../../../src/features/why-not/model/why-not.ts';
-import { defaultScenario } from '../../../../src/scenario/defaults.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import { Timeline } from '../../../../src/timeline/timeline.ts';
+import { getConditionId, type WhyNotCondition } from '#analysis/preconditions/condition.ts';
+import { runToCompletion } from '#base/work.ts';
+import { ConditionLastChangeFinder } from '#features/why-not/model/condition-history.ts';
+import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 
 function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {

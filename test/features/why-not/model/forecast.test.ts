@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { runToCompletion } from '../../../../src/base/work.ts';
-import { WhyNotForecast } from '../../../../src/features/why-not/model/forecast.ts';
+import { runToCompletion } from '#base/work.ts';
+import { WhyNotForecast } from '#features/why-not/model/forecast.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 
 function forecastAt(ms: number, members: object) {

@@ -1,4 +1,4 @@
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -9,12 +9,12 @@ import {
   TIMER_NAMES,
   type WireMessage,
   type World,
-} from '../../../../src/engine/cluster/types.ts';
-import { runActionNow } from '../../../../src/engine/simulation/actions.ts';
-import { localToVirtualTime } from '../../../../src/engine/simulation/clock.ts';
-import { type Address, CLIENT_ADDRESS_BASE } from '../../../../src/engine/simulation/types.ts';
-import { INITIAL_PLAN_PROGRESS } from '../../../../src/engine/simulation/world.ts';
-import type { Server } from '../../../../src/raft/server.ts';
+} from '#engine/cluster/types.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { localToVirtualTime } from '#engine/simulation/clock.ts';
+import { type Address, CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
+import type { Server } from '#raft/server.ts';
 
 type MessageFilter = (message: WireMessage) => boolean;
 const ANY_MESSAGE: MessageFilter = () => true;

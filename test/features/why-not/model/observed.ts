@@ -1,9 +1,9 @@
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterRun, ClusterSpec, World } from '../../../../src/engine/cluster/types.ts';
-import { runActionNow } from '../../../../src/engine/simulation/actions.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../../src/engine/simulation/types.ts';
-import type { Server } from '../../../../src/raft/server.ts';
-import type { Timeline } from '../../../../src/timeline/timeline.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterAction, ClusterRun, ClusterSpec, World } from '#engine/cluster/types.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import type { Server } from '#raft/server.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /**
  * Observes how a run continues by reading the server states after every step. Deliberately independent of

@@ -1,6 +1,6 @@
-import type { ClusterAction, ClusterSpec } from '../../../../src/engine/cluster/types.ts';
-import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
-import type { Timeline } from '../../../../src/timeline/timeline.ts';
+import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 import { sampleReachableState } from './brute-force.ts';
 import {

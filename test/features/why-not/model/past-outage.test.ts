@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import { OutageTracker } from '../../../../src/features/why-not/model/past-outage.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { OutageTracker } from '#features/why-not/model/past-outage.ts';
 import { playScriptForStory } from '../../../story/samples.ts';
 
 it('names the half of a joint configuration that had too few voters', () => {

@@ -1,6 +1,6 @@
-import type { WhyNotQuestion } from '../../../../src/analysis/preconditions/question.ts';
-import type { World } from '../../../../src/engine/cluster/types.ts';
-import { peersOf, type Server } from '../../../../src/raft/server.ts';
+import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { peersOf, type Server } from '#raft/server.ts';
 import type { ManuallyDrivenCluster } from './manual-cluster.ts';
 
 /** Returns every "why not" question that a user could ask about this world. */

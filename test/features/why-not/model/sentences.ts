@@ -1,8 +1,8 @@
-import type { WhyNotQuestion } from '../../../../src/analysis/preconditions/question.ts';
-import type { World } from '../../../../src/engine/cluster/types.ts';
-import type { Server } from '../../../../src/raft/server.ts';
-import { en } from '../../../../src/texts/en/index.ts';
-import type { Timeline } from '../../../../src/timeline/timeline.ts';
+import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { Server } from '#raft/server.ts';
+import { en } from '#texts/en/index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { anyOf, patternOf } from '../../../message-patterns.ts';
 import { ANSWER_FACTS, checkAnswer } from '../../../texts/describe/truth/answers/check-answer.ts';
 import { OBSTACLE_FACTS } from '../../../texts/describe/truth/answers/obstacle-facts.ts';

@@ -1,9 +1,9 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import SpaceTimeView from '../../../../src/page/diagrams/space-time-view.tsx';
-import LivePicture from '../../../../src/page/shell/live-picture.tsx';
-import { lessonTexts } from '../../../../src/texts/en/protocols/index.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+import SpaceTimeView from '#page/diagrams/space-time-view.tsx';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { openSceneAt, seekToMs } from '../../page.tsx';
 import { stubElementSize } from '../../stub-element-size.ts';
 

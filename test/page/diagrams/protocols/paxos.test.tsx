@@ -1,8 +1,8 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import LessonPicture from '../../../../src/page/diagrams/protocols/protocol-picture.tsx';
-import { lessonTexts } from '../../../../src/texts/en/protocols/index.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+import LessonPicture from '#page/diagrams/protocols/protocol-picture.tsx';
+import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { patternOf, startingWith } from '../../../message-patterns.ts';
 import { openSceneAt, seekToMs } from '../../page.tsx';
 

@@ -1,10 +1,10 @@
 import { act, render, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { listCommands } from '../../../../src/page/commands/commands.ts';
-import ProcessesView from '../../../../src/page/diagrams/protocols/processes-view.tsx';
-import { createCommandContext } from '../../../../src/page/store/command.ts';
-import { lessonTexts } from '../../../../src/texts/en/protocols/index.ts';
-import { fillTemplate } from '../../../../src/texts/text.ts';
+import { listCommands } from '#page/commands/commands.ts';
+import ProcessesView from '#page/diagrams/protocols/processes-view.tsx';
+import { createCommandContext } from '#page/store/command.ts';
+import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { fillTemplate } from '#texts/text.ts';
 import { startingWith } from '../../../message-patterns.ts';
 import { app, goToNextStop, openSceneAt, timeline, world } from '../../page.tsx';
 

@@ -1,23 +1,19 @@
-import { getGuaranteeCaveatsAt } from '../../../../src/analysis/broken-rules/deviations.ts';
-import {
-  BROKEN_RULE_GROUPS,
-  BROKEN_RULE_NAMES,
-  type BrokenRuleName,
-} from '../../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import { stateHash } from '../../../../src/engine/cluster/encode.ts';
-import { formatAddress } from '../../../../src/engine/cluster/names.ts';
-import type { ClusterRun, ClusterSpec, TraceEvent } from '../../../../src/engine/cluster/types.ts';
-import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
-import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
-import { listFaults } from '../../../../src/features/debugger/event/handler-steps.ts';
-import type { Decision } from '../../../../src/raft/rules.ts';
-import { getValuesByName } from '../../../../src/raft/rules.ts';
-import type { Switches } from '../../../../src/raft/switches.ts';
-import { traceEventToJson } from '../../../../src/scenario/json/trace-json.ts';
-import { describeEvent } from '../../../../src/texts/describe/events/events.ts';
-import { en } from '../../../../src/texts/en/index.ts';
-import type { Timeline } from '../../../../src/timeline/timeline.ts';
+import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
+import { BROKEN_RULE_GROUPS, BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { ClusterRun, ClusterSpec, TraceEvent } from '#engine/cluster/types.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { listFaults } from '#features/debugger/event/handler-steps.ts';
+import type { Decision } from '#raft/rules.ts';
+import { getValuesByName } from '#raft/rules.ts';
+import type { Switches } from '#raft/switches.ts';
+import { traceEventToJson } from '#scenario/json/trace-json.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { en } from '#texts/en/index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { evaluateReferenceRule } from '../../../engine/cluster/trace/reference-rules.ts';
 import { anyOf, patternOf } from '../../../message-patterns.ts';
 import { runTimeline } from '../../../run-timeline.ts';

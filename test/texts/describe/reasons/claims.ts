@@ -1,6 +1,6 @@
-import type { Fact, WireMessage } from '../../../../src/engine/cluster/types.ts';
-import type { Server } from '../../../../src/raft/server.ts';
-import { en } from '../../../../src/texts/en/index.ts';
+import type { Fact, WireMessage } from '#engine/cluster/types.ts';
+import type { Server } from '#raft/server.ts';
+import { en } from '#texts/en/index.ts';
 
 /**
  * Every message that the Details panel may show about a decision in a run with a broken rule, and the condition under

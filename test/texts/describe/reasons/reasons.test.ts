@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { getGuaranteeCaveatsAt } from '../../../../src/analysis/broken-rules/deviations.ts';
-import { formatAddress } from '../../../../src/engine/cluster/names.ts';
-import type { Fact } from '../../../../src/engine/cluster/types.ts';
-import { listFaults } from '../../../../src/features/debugger/event/handler-steps.ts';
-import { describeEvent } from '../../../../src/texts/describe/events/events.ts';
-import { en } from '../../../../src/texts/en/index.ts';
+import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { Fact } from '#engine/cluster/types.ts';
+import { listFaults } from '#features/debugger/event/handler-steps.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { en } from '#texts/en/index.ts';
 import { anyOf, patternOf } from '../../../message-patterns.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { at } from '../../../../src/base/assert.ts';
-import { formatAddress } from '../../../../src/engine/cluster/names.ts';
-import { Log } from '../../../../src/raft/log.ts';
-import type { Statement, StatementOf, StoryFact } from '../../../../src/story/facts/types.ts';
-import { getFirstStep, listStoryRows } from '../../../../src/story/rows.ts';
-import { describeFact } from '../../../../src/texts/describe/story/facts.ts';
-import { describeHeadline } from '../../../../src/texts/describe/story/headline.ts';
-import { en } from '../../../../src/texts/en/index.ts';
-import { messages as zhHans } from '../../../../src/texts/zh-Hans/index.ts';
+import { at } from '#base/assert.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { Log } from '#raft/log.ts';
+import type { Statement, StatementOf, StoryFact } from '#story/facts/types.ts';
+import { getFirstStep, listStoryRows } from '#story/rows.ts';
+import { describeFact } from '#texts/describe/story/facts.ts';
+import { describeHeadline } from '#texts/describe/story/headline.ts';
+import { en } from '#texts/en/index.ts';
+import { messages as zhHans } from '#texts/zh-Hans/index.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 
 const timeline = runTimeline({ raftlight: 1, servers: 3, timers: { scriptMs: { S2: [10] } } }, { steps: 1 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { WhyNotQuestion } from '../../../../src/analysis/preconditions/question.ts';
-import type { InvariantName } from '../../../../src/engine/safety/invariants.ts';
-import { messages } from '../../../../src/features/rules/texts/en/index.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../../src/scenario/types.ts';
-import { fillTemplate as fill } from '../../../../src/texts/text.ts';
+import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { messages } from '#features/rules/texts/en/index.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { fillTemplate as fill } from '#texts/text.ts';
 import { en } from '../../../features/find-run/texts.ts';
 import { getMomentAtStep } from '../../../features/why-not/model/observed.ts';
 import { runTimeline } from '../../../run-timeline.ts';

@@ -1,5 +1,5 @@
-import { messages } from '../../../../src/features/rules/texts/en/index.ts';
-import { en } from '../../../../src/texts/en/index.ts';
+import { messages } from '#features/rules/texts/en/index.ts';
+import { en } from '#texts/en/index.ts';
 import { placeholder } from '../../../message-patterns.ts';
 
 /** The only messages that may go unchecked, because they state no fact about a run. */

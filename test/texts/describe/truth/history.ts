@@ -1,7 +1,7 @@
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import type { ClusterSpec, World } from '../../../../src/engine/cluster/types.ts';
-import type { Entry } from '../../../../src/raft/log.ts';
-import type { Server } from '../../../../src/raft/server.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import type { Entry } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
 import { listRaftServerStates, listRunningLeaders } from '../../../features/why-not/model/observed.ts';
 import { readStep, type Step } from './step.ts';
 

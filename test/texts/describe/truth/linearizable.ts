@@ -1,5 +1,5 @@
-import type { World } from '../../../../src/engine/cluster/types.ts';
-import type { Operation, Value } from '../../../../src/raft/command.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { Operation, Value } from '#raft/command.ts';
 
 /** A linearizability checker by exhaustive search, for histories of `set`, `add` and `get`. */
 

@@ -1,11 +1,11 @@
-import { createServerBehaviour } from '../../../../src/engine/broken-rules/behaviour.ts';
-import { getServerRaftConfig } from '../../../../src/engine/cluster/cluster.ts';
-import type { ClusterHost, ClusterSpec, FinishedOperation } from '../../../../src/engine/cluster/types.ts';
-import { readClockAt } from '../../../../src/engine/simulation/clock.ts';
-import type { NetworkLink } from '../../../../src/engine/simulation/types.ts';
-import type { Input } from '../../../../src/raft/inputs-and-effects.ts';
-import type { Server } from '../../../../src/raft/server.ts';
-import type { Flags } from '../../../../src/raft/switches.ts';
+import { createServerBehaviour } from '#engine/broken-rules/behaviour.ts';
+import { getServerRaftConfig } from '#engine/cluster/cluster.ts';
+import type { ClusterHost, ClusterSpec, FinishedOperation } from '#engine/cluster/types.ts';
+import { readClockAt } from '#engine/simulation/clock.ts';
+import type { NetworkLink } from '#engine/simulation/types.ts';
+import type { Input } from '#raft/inputs-and-effects.ts';
+import type { Server } from '#raft/server.ts';
+import type { Flags } from '#raft/switches.ts';
 import {
   isMajorityOfVoters,
   listRaftServerStates,

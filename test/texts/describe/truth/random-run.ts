@@ -1,4 +1,4 @@
-import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { generateScenario } from '../../../features/why-not/model/outages.ts';
 
 /** Wrong rules that students write: too strict, too lax, or just different. */

@@ -1,6 +1,6 @@
-import { CLIENT_ADDRESS_BASE } from '../../../../src/engine/simulation/types.ts';
-import { en } from '../../../../src/texts/en/index.ts';
-import { selectWording } from '../../../../src/texts/text.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { en } from '#texts/en/index.ts';
+import { selectWording } from '#texts/text.ts';
 import { type PlaceholdersOf, toPatternSource } from '../../../message-patterns.ts';
 
 /** Finds the messages of the English tables in a text, and reads the values that fill their placeholders. */

@@ -1,12 +1,8 @@
-import {
-  CUSTOM_RULE_NAMES,
-  type CustomRuleName,
-  type RuleInputs,
-} from '../../../../src/engine/custom-rules/definitions.ts';
-import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '../../../../src/features/find-run/model/rule-difference.ts';
-import { messages } from '../../../../src/features/rules/texts/en/index.ts';
-import { scenarioToSpec } from '../../../../src/scenario/spec.ts';
-import type { RuleSources } from '../../../../src/story/custom-rules.ts';
+import { CUSTOM_RULE_NAMES, type CustomRuleName, type RuleInputs } from '#engine/custom-rules/definitions.ts';
+import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '#features/find-run/model/rule-difference.ts';
+import { messages } from '#features/rules/texts/en/index.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { RuleSources } from '#story/custom-rules.ts';
 import { placeholder } from '../../../message-patterns.ts';
 import { checkFacts, type FactCheck, fact, type MessageFact } from './facts.ts';
 

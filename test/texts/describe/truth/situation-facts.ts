@@ -1,7 +1,7 @@
-import { openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
-import type { Log } from '../../../../src/raft/log.ts';
-import type { Server } from '../../../../src/raft/server.ts';
-import { en } from '../../../../src/texts/en/index.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import { en } from '#texts/en/index.ts';
 import { isMajorityOfVoters, listRunningLeaders } from '../../../features/why-not/model/observed.ts';
 import { placeholder } from '../../../message-patterns.ts';
 import { checkFacts, type FactCheck, fact, type MessageFact } from './facts.ts';

@@ -7,8 +7,8 @@ import type {
   FinishedOperation,
   WireMessage,
   World,
-} from '../../../../src/engine/cluster/types.ts';
-import type { Server } from '../../../../src/raft/server.ts';
+} from '#engine/cluster/types.ts';
+import type { Server } from '#raft/server.ts';
 
 /** One step of a run. `hosts` and `links` are those after it. */
 export interface Step extends Pick<World, 'hosts' | 'links'> {

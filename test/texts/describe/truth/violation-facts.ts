@@ -1,10 +1,10 @@
-import { groupBy } from '../../../../src/base/arrays.ts';
-import { at as getItem } from '../../../../src/base/assert.ts';
-import { listSortedKeyValues, machineFromSnapshotData } from '../../../../src/engine/cluster/machine.ts';
-import type { InvariantName } from '../../../../src/engine/safety/invariants.ts';
-import { type Log, latestConfiguration } from '../../../../src/raft/log.ts';
-import type { Server } from '../../../../src/raft/server.ts';
-import { en } from '../../../../src/texts/en/index.ts';
+import { groupBy } from '#base/arrays.ts';
+import { at as getItem } from '#base/assert.ts';
+import { listSortedKeyValues, machineFromSnapshotData } from '#engine/cluster/machine.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { type Log, latestConfiguration } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import { en } from '#texts/en/index.ts';
 import { isMajorityOfVoters } from '../../../features/why-not/model/observed.ts';
 import { checkFacts, type FactCheck, fact, type MessageFact } from './facts.ts';
 import { type History, listEntries, stores } from './history.ts';

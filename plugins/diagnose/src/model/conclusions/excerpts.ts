@@ -1,4 +1,4 @@
-import { at } from '../../../../../src/base/assert.ts';
+import { at } from '#base/assert.ts';
 import { isConnectionRefused, showsPeerUnreachable } from '../evidence/contact-signals.ts';
 import { type ClusterLogEvent, entersRole, isEventType, type LogEventList } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';

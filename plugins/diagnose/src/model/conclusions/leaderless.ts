@@ -1,4 +1,4 @@
-import { US_PER_SECOND } from '../../../../../src/base/time.ts';
+import { US_PER_SECOND } from '#base/time.ts';
 import { type ClusterLogEvent, entersRole, isEventType, type LogEventList, sliceByTime } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import type { ServerKey } from '../recording.ts';

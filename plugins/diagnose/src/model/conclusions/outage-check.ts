@@ -1,4 +1,4 @@
-import { US_PER_SECOND } from '../../../../../src/base/time.ts';
+import { US_PER_SECOND } from '#base/time.ts';
 import { showsLeaderOrQuorumTimeout } from '../evidence/contact-signals.ts';
 import { isEventType, sliceByTime } from '../evidence/events.ts';
 import type { ServerKey } from '../recording.ts';

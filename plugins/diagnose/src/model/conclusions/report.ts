@@ -1,4 +1,4 @@
-import { weakMemoize } from '../../../../../src/base/memoize.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import type {
   ElectionLineCounts,
   LogFileInfo,

@@ -1,4 +1,4 @@
-import { clamp } from '../../../../../src/base/clamp.ts';
+import { clamp } from '#base/clamp.ts';
 import type { LoggedServerIdentity, ParsedClusterLogs, ServerKey } from '../recording.ts';
 import { type ClockSkewBounds, computeClockSkewBounds, estimateClockOffsets, isClockSkewKnown } from './clocks.ts';
 import { type ElectionTimeoutEstimates, groupEventsByMentionedServer } from './contact-signals.ts';

@@ -1,5 +1,5 @@
-import { findClosestName } from '../../../../../src/base/closest-name.ts';
-import { fail, ok, type Result } from '../../../../../src/base/result.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import { isRecord, type UnknownJsonObject } from '../read/server-line.ts';
 import { findTimestampEndOffsets, type LogTimeUnit, US_PER_LOG_TIME_UNIT } from '../read/time.ts';
 import {

@@ -1,4 +1,4 @@
-import { isAtLeastAsUpToDate } from '../../../../../src/raft/rules/votes.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import type { LogObservationCollector } from '../read/observation-collector.ts';
 import type { LoggedRaftRole, LoggedVoteDecision, SelfReportedState, VoteRefusalReason } from '../recording.ts';
 

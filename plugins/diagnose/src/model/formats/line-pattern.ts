@@ -1,5 +1,5 @@
-import { findClosestName } from '../../../../../src/base/closest-name.ts';
-import { fail, ok, type Result } from '../../../../../src/base/result.ts';
+import { findClosestName } from '#base/closest-name.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import { findTimestampEndOffsets } from '../read/time.ts';
 
 /** The placeholders allowed in a line pattern. `any` matches variable text that is ignored. */

@@ -1,5 +1,5 @@
-import { type Configuration, isQuorum } from '../../../../../src/raft/configuration.ts';
-import { cloneServer, createDurableState, restoreFromDisk, type Server } from '../../../../../src/raft/server.ts';
+import { type Configuration, isQuorum } from '#raft/configuration.ts';
+import { cloneServer, createDurableState, restoreFromDisk, type Server } from '#raft/server.ts';
 import { checkSentRequest, compareStepWithRaft, isHarmlessDeviation, type StepCheckFinding } from './compare.ts';
 import {
   type ClusterTraceResult,

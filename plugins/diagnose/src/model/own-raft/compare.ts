@@ -1,8 +1,8 @@
-import { voteValues } from '../../../../../src/raft/basic/request-vote.ts';
-import { differingVoters, isQuorum } from '../../../../../src/raft/configuration.ts';
-import { configurationAt } from '../../../../../src/raft/log.ts';
-import type { AppendEntriesRequest } from '../../../../../src/raft/messages.ts';
-import { logIsUpToDate } from '../../../../../src/raft/rules/basic.ts';
+import { voteValues } from '#raft/basic/request-vote.ts';
+import { differingVoters, isQuorum } from '#raft/configuration.ts';
+import { configurationAt } from '#raft/log.ts';
+import type { AppendEntriesRequest } from '#raft/messages.ts';
+import { logIsUpToDate } from '#raft/rules/basic.ts';
 import { type DeviationValues, isDangerousDeviation, type RaftDeviationKind, type TraceDefect } from './findings.ts';
 import { isPositiveResponse, type RaftRpcMessage, type TracedServerState } from './line-parser.ts';
 import {

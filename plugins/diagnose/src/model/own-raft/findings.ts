@@ -1,5 +1,5 @@
-import type { RuleName } from '../../../../../src/raft/rules/catalog.ts';
-import type { Server } from '../../../../../src/raft/server.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+import type { Server } from '#raft/server.ts';
 
 const TERMS = ['messageTerm', 'currentTerm', 'newTerm'] as const;
 const VOTE = ['messageTerm', 'currentTerm', 'votedFor', 'newVote'] as const;

@@ -1,4 +1,4 @@
-import { isQuorum } from '../../../../../src/raft/configuration.ts';
+import { isQuorum } from '#raft/configuration.ts';
 import type { RaftDeviation, TraceLoggerCall } from './findings.ts';
 import type { ParsedTraceLine, RaftRpcMessage } from './line-parser.ts';
 import {

@@ -1,9 +1,9 @@
-import { createSnapshotData } from '../../../../../src/engine/cluster/machine.ts';
-import { type Command, NO_OP } from '../../../../../src/raft/command.ts';
-import { type Configuration, configurationOfVoters, union } from '../../../../../src/raft/configuration.ts';
-import { type Entry, Log } from '../../../../../src/raft/log.ts';
-import type { Message } from '../../../../../src/raft/messages.ts';
-import type { Role } from '../../../../../src/raft/server.ts';
+import { createSnapshotData } from '#engine/cluster/machine.ts';
+import { type Command, NO_OP } from '#raft/command.ts';
+import { type Configuration, configurationOfVoters, union } from '#raft/configuration.ts';
+import { type Entry, Log } from '#raft/log.ts';
+import type { Message } from '#raft/messages.ts';
+import type { Role } from '#raft/server.ts';
 import type { UnknownJsonObject } from '../read/server-line.ts';
 import type { TraceLineLocation, TraceLoggerCall } from './findings.ts';
 import {

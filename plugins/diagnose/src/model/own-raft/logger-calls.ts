@@ -1,5 +1,5 @@
-import { isQuorum } from '../../../../../src/raft/configuration.ts';
-import type { Server } from '../../../../../src/raft/server.ts';
+import { isQuorum } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
 import type { StepCheckFinding } from './compare.ts';
 import type { LocatedTraceDefect, TraceDefect, TraceLineLocation, TraceLoggerCall } from './findings.ts';
 import type { TraceLineParser } from './line-parser.ts';

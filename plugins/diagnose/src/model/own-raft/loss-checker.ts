@@ -1,4 +1,4 @@
-import type { Entry } from '../../../../../src/raft/log.ts';
+import type { Entry } from '#raft/log.ts';
 import type { DataLoss } from './findings.ts';
 import { areLogEntriesEqual, type TraceStepComparison } from './steps.ts';
 

@@ -1,7 +1,7 @@
-import { isQuorum, quorumIndex } from '../../../../../src/raft/configuration.ts';
-import type { AppendEntriesRequest } from '../../../../../src/raft/messages.ts';
-import { isAtLeastAsUpToDate } from '../../../../../src/raft/rules/votes.ts';
-import type { Server } from '../../../../../src/raft/server.ts';
+import { isQuorum, quorumIndex } from '#raft/configuration.ts';
+import type { AppendEntriesRequest } from '#raft/messages.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
+import type { Server } from '#raft/server.ts';
 import type { StepCheckFinding } from './compare.ts';
 import { compareByTraceLocation, type RunEnding, type Stall, type StallKind } from './findings.ts';
 import { isPositiveResponse, type ParsedTraceLine } from './line-parser.ts';

@@ -1,5 +1,5 @@
-import type { AsyncWork } from '../../../../../src/base/work.ts';
-import type { Server } from '../../../../../src/raft/server.ts';
+import type { AsyncWork } from '#base/work.ts';
+import type { Server } from '#raft/server.ts';
 import { LineSplitter } from '../read/file-lines.ts';
 import type { UnknownJsonObject } from '../read/server-line.ts';
 import { ClusterTraceChecker } from './cluster-check.ts';

@@ -1,9 +1,9 @@
-import type { AsyncWork } from '../../../../../src/base/work.ts';
-import { type ClusterAction, type ClusterSpec, ELECTION_TIMER } from '../../../../../src/engine/cluster/types.ts';
-import { NO_CONFIGURATION } from '../../../../../src/raft/configuration.ts';
-import { createDurableState, restoreFromDisk } from '../../../../../src/raft/server.ts';
-import { scenarioToSpec } from '../../../../../src/scenario/spec.ts';
-import type { Scenario } from '../../../../../src/scenario/types.ts';
+import type { AsyncWork } from '#base/work.ts';
+import { type ClusterAction, type ClusterSpec, ELECTION_TIMER } from '#engine/cluster/types.ts';
+import { NO_CONFIGURATION } from '#raft/configuration.ts';
+import { createDurableState, restoreFromDisk } from '#raft/server.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 import type { ClusterTraceResult, TraceLineLocation } from './findings.ts';
 import { checkTraces, type TraceFileReader } from './read-trace.ts';
 import {

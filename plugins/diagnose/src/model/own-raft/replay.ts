@@ -1,5 +1,5 @@
-import type { Work } from '../../../../../src/base/work.ts';
-import { createServerMember } from '../../../../../src/engine/cluster/member.ts';
+import type { Work } from '#base/work.ts';
+import { createServerMember } from '#engine/cluster/member.ts';
 import {
   type ClusterMember,
   type ClusterNote,
@@ -9,11 +9,11 @@ import {
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
   type WireMessage,
-} from '../../../../../src/engine/cluster/types.ts';
-import { refsToFirstEvents, refToSendEvent } from '../../../../../src/engine/simulation/events.ts';
-import { Simulation } from '../../../../../src/engine/simulation/simulation.ts';
-import { StepKind } from '../../../../../src/engine/simulation/simulation-core.ts';
-import { extractDurableState, restoreFromDisk, type Server } from '../../../../../src/raft/server.ts';
+} from '#engine/cluster/types.ts';
+import { refsToFirstEvents, refToSendEvent } from '#engine/simulation/events.ts';
+import { Simulation } from '#engine/simulation/simulation.ts';
+import { StepKind } from '#engine/simulation/simulation-core.ts';
+import { extractDurableState, restoreFromDisk, type Server } from '#raft/server.ts';
 import { getRpcMatchKey } from './handled-requests.ts';
 import { isPositiveResponse, type ParsedTraceLine, type RaftRpcMessage } from './line-parser.ts';
 import { TRACE_LINES_PER_SLICE } from './read-trace.ts';

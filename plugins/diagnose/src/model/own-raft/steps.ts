@@ -1,24 +1,12 @@
-import { formatCommandLabel } from '../../../../../src/engine/cluster/command-text.ts';
-import { asLeader } from '../../../../../src/raft/basic/leader.ts';
-import {
-  type Configuration,
-  countVotersAmong,
-  isQuorum,
-  quorumIndex,
-  union,
-} from '../../../../../src/raft/configuration.ts';
-import type { Input } from '../../../../../src/raft/inputs-and-effects.ts';
-import { configurationAt, type Entry, type Log, latestConfiguration } from '../../../../../src/raft/log.ts';
-import type { Message } from '../../../../../src/raft/messages.ts';
-import {
-  cloneServer,
-  MutableCandidate,
-  MutableFollower,
-  MutablePreCandidate,
-  type Server,
-} from '../../../../../src/raft/server.ts';
-import { step } from '../../../../../src/raft/step.ts';
-import { DEFAULT_SWITCHES } from '../../../../../src/raft/switches.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { asLeader } from '#raft/basic/leader.ts';
+import { type Configuration, countVotersAmong, isQuorum, quorumIndex, union } from '#raft/configuration.ts';
+import type { Input } from '#raft/inputs-and-effects.ts';
+import { configurationAt, type Entry, type Log, latestConfiguration } from '#raft/log.ts';
+import type { Message } from '#raft/messages.ts';
+import { cloneServer, MutableCandidate, MutableFollower, MutablePreCandidate, type Server } from '#raft/server.ts';
+import { step } from '#raft/step.ts';
+import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import type { DeviationValues } from './findings.ts';
 import {
   EMPTY_SNAPSHOT_DATA,

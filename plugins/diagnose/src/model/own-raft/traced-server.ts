@@ -1,5 +1,5 @@
-import { formatCommandLabel } from '../../../../../src/engine/cluster/command-text.ts';
-import type { Durable, Server } from '../../../../../src/raft/server.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { Durable, Server } from '#raft/server.ts';
 import type { StepCheckFinding } from './compare.ts';
 import type { DeviationValues, TraceLoggerCall } from './findings.ts';
 import type { ParsedTraceLine, RaftRpcMessage, TracedServerState } from './line-parser.ts';

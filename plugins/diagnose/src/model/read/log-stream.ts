@@ -1,4 +1,4 @@
-import { US_PER_SECOND } from '../../../../../src/base/time.ts';
+import { US_PER_SECOND } from '#base/time.ts';
 import { getOrCreate, type LogFact, type LogLineLocation, type SelfReportedState } from '../recording.ts';
 import type { ServerNameResolver } from './names.ts';
 import { type LogTimestamp, timestampLacksYear } from './time.ts';

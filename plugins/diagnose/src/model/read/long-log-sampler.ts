@@ -1,4 +1,4 @@
-import { US_PER_SECOND } from '../../../../../src/base/time.ts';
+import { US_PER_SECOND } from '#base/time.ts';
 import { type ElectionLineCounts, getOrCreate, type LogFact, sumElectionLineCounts } from '../recording.ts';
 import { getProcessServer, type LogStream, type PendingObservation } from './log-stream.ts';
 

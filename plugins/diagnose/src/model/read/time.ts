@@ -1,4 +1,4 @@
-import { US_PER_SECOND } from '../../../../../src/base/time.ts';
+import { US_PER_SECOND } from '#base/time.ts';
 
 /** A timestamp parsed from a log line. */
 export interface LogTimestamp {

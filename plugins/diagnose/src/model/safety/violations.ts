@@ -1,4 +1,4 @@
-import { US_PER_SECOND } from '../../../../../src/base/time.ts';
+import { US_PER_SECOND } from '#base/time.ts';
 import { type LogLineLocation, type LogObservation, type ServerKey, toLineLocation } from '../recording.ts';
 
 /** The result of checking a cluster's logs and traces against Raft's invariants. */

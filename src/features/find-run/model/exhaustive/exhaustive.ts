@@ -1,9 +1,9 @@
-import { at } from '../../../../base/assert.ts';
-import { listServerHosts } from '../../../../engine/cluster/hosts.ts';
-import { isClient } from '../../../../engine/simulation/types.ts';
-import type { ConfigurationChange } from '../../../../raft/configuration.ts';
-import type { Message } from '../../../../raft/messages.ts';
-import { cloneServer, type Server } from '../../../../raft/server.ts';
+import { at } from '#base/assert.ts';
+import { listServerHosts } from '#engine/cluster/hosts.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import type { ConfigurationChange } from '#raft/configuration.ts';
+import type { Message } from '#raft/messages.ts';
+import { cloneServer, type Server } from '#raft/server.ts';
 import {
   type FoundRun,
   replayMovesUntilGoal,

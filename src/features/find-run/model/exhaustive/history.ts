@@ -1,9 +1,9 @@
-import { replacedAt } from '../../../../base/arrays.ts';
-import { canonicalJson, type Json } from '../../../../base/canonical.ts';
-import { formatAddress } from '../../../../engine/cluster/names.ts';
-import type { ServerId } from '../../../../raft/configuration.ts';
-import type { Entry } from '../../../../raft/log.ts';
-import type { Server } from '../../../../raft/server.ts';
+import { replacedAt } from '#base/arrays.ts';
+import { canonicalJson, type Json } from '#base/canonical.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import type { Entry } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
 import { encodeEntryForHashing } from './state-parts.ts';
 
 /**

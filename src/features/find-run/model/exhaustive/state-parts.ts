@@ -1,15 +1,10 @@
-import type { Json, JsonRecord } from '../../../../base/canonical.ts';
-import {
-  encodeDurableState,
-  encodeEntry,
-  encodeMessage,
-  encodeVolatileState,
-} from '../../../../engine/cluster/encode.ts';
-import { formatAddress } from '../../../../engine/cluster/names.ts';
-import type { Configuration, ServerId } from '../../../../raft/configuration.ts';
-import { type Entry, entriesOf } from '../../../../raft/log.ts';
-import type { Message } from '../../../../raft/messages.ts';
-import { extractDurableState, type Server } from '../../../../raft/server.ts';
+import type { Json, JsonRecord } from '#base/canonical.ts';
+import { encodeDurableState, encodeEntry, encodeMessage, encodeVolatileState } from '#engine/cluster/encode.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { Configuration, ServerId } from '#raft/configuration.ts';
+import { type Entry, entriesOf } from '#raft/log.ts';
+import type { Message } from '#raft/messages.ts';
+import { extractDurableState, type Server } from '#raft/server.ts';
 
 /**
  * Encodes the parts of a state for comparison. Details that can no longer matter are omitted, so parts with equal

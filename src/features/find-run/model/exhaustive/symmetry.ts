@@ -1,4 +1,4 @@
-import { canonicalJson, type Json } from '../../../../base/canonical.ts';
+import { canonicalJson, type Json } from '#base/canonical.ts';
 import { GrowableInt32Array, type StateFingerprintSet } from './tables.ts';
 
 /**

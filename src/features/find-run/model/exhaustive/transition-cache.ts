@@ -1,14 +1,14 @@
-import { at } from '../../../../base/assert.ts';
-import { createServerBehaviour, type ServerBehaviour } from '../../../../engine/broken-rules/behaviour.ts';
-import { getServerRaftConfig } from '../../../../engine/cluster/cluster.ts';
-import { type ClusterSpec, ELECTION_TIMER, HEARTBEAT_TIMER } from '../../../../engine/cluster/types.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../../engine/simulation/types.ts';
-import type { Command } from '../../../../raft/command.ts';
-import type { ConfigurationChange, ServerId } from '../../../../raft/configuration.ts';
-import { rememberStart } from '../../../../raft/extensions/contact.ts';
-import type { Input } from '../../../../raft/inputs-and-effects.ts';
-import { cloneServer, extractDurableState, type Server } from '../../../../raft/server.ts';
-import type { RaftConfig } from '../../../../raft/switches.ts';
+import { at } from '#base/assert.ts';
+import { createServerBehaviour, type ServerBehaviour } from '#engine/broken-rules/behaviour.ts';
+import { getServerRaftConfig } from '#engine/cluster/cluster.ts';
+import { type ClusterSpec, ELECTION_TIMER, HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import type { Command } from '#raft/command.ts';
+import type { ConfigurationChange, ServerId } from '#raft/configuration.ts';
+import { rememberStart } from '#raft/extensions/contact.ts';
+import type { Input } from '#raft/inputs-and-effects.ts';
+import { cloneServer, extractDurableState, type Server } from '#raft/server.ts';
+import type { RaftConfig } from '#raft/switches.ts';
 import type { SearchMove } from '../moves.ts';
 import { affectsHistory, encodeHistory, extendHistory, type LeaderAndCommitHistory } from './history.ts';
 import {

@@ -1,4 +1,4 @@
-import type { BrokenRuleName } from '../../../../engine/broken-rules/broken-rules.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 
 /** How each mistake shows in an implementation, and what to check in its code. */
 export const causes: Record<BrokenRuleName, { readonly sign: string; readonly check: string }> = {

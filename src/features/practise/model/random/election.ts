@@ -1,9 +1,9 @@
-import type { TermPlan } from '../../../../analysis/reachability/reachability.ts';
-import type { LogEntryTerms } from '../../../../analysis/reachability/tree.ts';
-import { getLogEnd } from '../../../../analysis/reachability/tree.ts';
-import type { RandomStream } from '../../../../engine/safety/swarm/random-stream.ts';
-import { majorityOf } from '../../../../raft/configuration.ts';
-import { isAtLeastAsUpToDate } from '../../../../raft/rules/votes.ts';
+import type { TermPlan } from '#analysis/reachability/reachability.ts';
+import type { LogEntryTerms } from '#analysis/reachability/tree.ts';
+import { getLogEnd } from '#analysis/reachability/tree.ts';
+import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { majorityOf } from '#raft/configuration.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 
 /** The cluster's state just after a server has become leader. */
 export interface PostElectionState {

@@ -1,8 +1,8 @@
-import { countSafeEntries } from '../../../../analysis/logs/future-leaders.ts';
-import { buildLogPrefixTree, type LogEntryTerms } from '../../../../analysis/reachability/tree.ts';
-import { at } from '../../../../base/assert.ts';
-import { RandomStream } from '../../../../engine/safety/swarm/random-stream.ts';
-import { majorityOf } from '../../../../raft/configuration.ts';
+import { countSafeEntries } from '#analysis/logs/future-leaders.ts';
+import { buildLogPrefixTree, type LogEntryTerms } from '#analysis/reachability/tree.ts';
+import { at } from '#base/assert.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { majorityOf } from '#raft/configuration.ts';
 import {
   commonLogPrefixLength,
   findRivalCandidateAt,

@@ -1,4 +1,4 @@
-import type { ExhaustiveSearchBounds } from '../../../../../src/features/find-run/model/exhaustive/exhaustive.ts';
+import type { ExhaustiveSearchBounds } from '#features/find-run/model/exhaustive/exhaustive.ts';
 
 /** Search bounds that allow one election and nothing else. */
 export const SINGLE_ELECTION_BOUNDS: ExhaustiveSearchBounds = {

@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
-import type { BrokenRuleName } from '../../../../../src/engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../../../src/engine/cluster/cluster.ts';
-import type { InvariantName } from '../../../../../src/engine/safety/invariants.ts';
-import { createInvariantMonitor } from '../../../../../src/engine/safety/monitor.ts';
-import {
-  ExhaustiveSearch,
-  type ExhaustiveSearchBounds,
-} from '../../../../../src/features/find-run/model/exhaustive/exhaustive.ts';
-import type { SearchGoalPredicate } from '../../../../../src/features/find-run/model/moves.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { InvariantName } from '#engine/safety/invariants.ts';
+import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { ExhaustiveSearch, type ExhaustiveSearchBounds } from '#features/find-run/model/exhaustive/exhaustive.ts';
+import type { SearchGoalPredicate } from '#features/find-run/model/moves.ts';
 import { createTestSpec } from '../../../../engine/safety/spec.ts';
 import { atLevel, sampleCases } from '../../../../level.ts';
 import { SINGLE_ELECTION_BOUNDS } from './bounds.ts';

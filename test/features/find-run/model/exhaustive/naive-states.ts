@@ -1,29 +1,29 @@
-import { canonicalJson, type Json } from '../../../../../src/base/canonical.ts';
-import { createEngine } from '../../../../../src/engine/cluster/cluster.ts';
+import { canonicalJson, type Json } from '#base/canonical.ts';
+import { createEngine } from '#engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterRun,
   type ClusterSpec,
   ELECTION_TIMER,
   type World,
-} from '../../../../../src/engine/cluster/types.ts';
-import { runActionNow } from '../../../../../src/engine/simulation/actions.ts';
-import { CLIENT_ADDRESS_BASE } from '../../../../../src/engine/simulation/types.ts';
+} from '#engine/cluster/types.ts';
+import { runActionNow } from '#engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import {
   EMPTY_LEADER_AND_COMMIT_HISTORY,
   encodeHistory,
   extendHistory,
   type LeaderAndCommitHistory,
-} from '../../../../../src/features/find-run/model/exhaustive/history.ts';
+} from '#features/find-run/model/exhaustive/history.ts';
 import {
   canMessageAffectReceiver,
   encodeMessageForHashing,
   encodeServerForHashing,
   packMessageTrait,
   packServerTermAndRole,
-} from '../../../../../src/features/find-run/model/exhaustive/state-parts.ts';
-import { resolveMoveToAction, type SearchMove } from '../../../../../src/features/find-run/model/moves.ts';
-import type { Server } from '../../../../../src/raft/server.ts';
+} from '#features/find-run/model/exhaustive/state-parts.ts';
+import { resolveMoveToAction, type SearchMove } from '#features/find-run/model/moves.ts';
+import type { Server } from '#raft/server.ts';
 
 /**
  * Counts the reachable states of a small cluster in the simplest possible way: each event is a step of the regular

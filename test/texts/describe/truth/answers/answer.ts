@@ -1,7 +1,7 @@
-import type { WhyNotQuestion } from '../../../../../src/analysis/preconditions/question.ts';
-import type { ClientMember } from '../../../../../src/engine/cluster/types.ts';
-import type { Log } from '../../../../../src/raft/log.ts';
-import type { Server } from '../../../../../src/raft/server.ts';
+import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
+import type { ClientMember } from '#engine/cluster/types.ts';
+import type { Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
 import type { RunMoment } from '../../../../features/why-not/model/observed.ts';
 import { Moment } from '../moment.ts';
 

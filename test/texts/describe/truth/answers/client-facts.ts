@@ -1,7 +1,7 @@
-import { openClusterRun } from '../../../../../src/engine/cluster/cluster.ts';
-import type { WireMessage } from '../../../../../src/engine/cluster/types.ts';
-import { messagesInFlight } from '../../../../../src/engine/simulation/world.ts';
-import { en } from '../../../../../src/texts/en/index.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { WireMessage } from '#engine/cluster/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { en } from '#texts/en/index.ts';
 import { fact, type MessageFact } from '../facts.ts';
 import { History } from '../history.ts';
 import type { Answer } from './answer.ts';

@@ -1,6 +1,6 @@
-import { readClockAt } from '../../../../../src/engine/simulation/clock.ts';
-import { messagesInFlight } from '../../../../../src/engine/simulation/world.ts';
-import { en } from '../../../../../src/texts/en/index.ts';
+import { readClockAt } from '#engine/simulation/clock.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import { en } from '#texts/en/index.ts';
 import { isMajorityOfVoters } from '../../../../features/why-not/model/observed.ts';
 import { fact, type MessageFact } from '../facts.ts';
 import { parseHosts } from '../reading.ts';

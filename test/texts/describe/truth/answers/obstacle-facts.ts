@@ -1,8 +1,8 @@
-import { at as getItem } from '../../../../../src/base/assert.ts';
-import { toClause } from '../../../../../src/features/why-not/describe/repairs.ts';
-import type { Leader, Server } from '../../../../../src/raft/server.ts';
-import { en } from '../../../../../src/texts/en/index.ts';
-import { Timeline } from '../../../../../src/timeline/timeline.ts';
+import { at as getItem } from '#base/assert.ts';
+import { toClause } from '#features/why-not/describe/repairs.ts';
+import type { Leader, Server } from '#raft/server.ts';
+import { en } from '#texts/en/index.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { patternOf, placeholder } from '../../../../message-patterns.ts';
 import { fact, factAboutEach, type MessageFact } from '../facts.ts';
 import type { Moment } from '../moment.ts';

@@ -1,5 +1,5 @@
-import type { ClusterEnvelope } from '../../../../../src/engine/cluster/types.ts';
-import type { StoryFact } from '../../../../../src/story/facts/types.ts';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import type { StoryFact } from '#story/facts/types.ts';
 import type { History } from '../history.ts';
 import { listEndedOperations, type Step } from '../step.ts';
 import { matches } from './evidence.ts';

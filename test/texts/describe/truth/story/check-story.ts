@@ -1,7 +1,7 @@
-import { at } from '../../../../../src/base/assert.ts';
-import type { Arrow } from '../../../../../src/picture/story/arrows.ts';
-import type { ShownLog } from '../../../../../src/picture/story/logs.ts';
-import type { StoryFact } from '../../../../../src/story/facts/types.ts';
+import { at } from '#base/assert.ts';
+import type { Arrow } from '#picture/story/arrows.ts';
+import type { ShownLog } from '#picture/story/logs.ts';
+import type { StoryFact } from '#story/facts/types.ts';
 import type { History } from '../history.ts';
 import { isServerStep, type Step, wins } from '../step.ts';
 import { findUntoldCauses } from './cause-checks.ts';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Server } from '../../../../../src/raft/server.ts';
-import type { Objection } from '../../../../../src/story/reasons.ts';
-import type { EntrySpan, SenderChange } from '../../../../../src/story/story-step.ts';
+import type { Server } from '#raft/server.ts';
+import type { Objection } from '#story/reasons.ts';
+import type { EntrySpan, SenderChange } from '#story/story-step.ts';
 import { type History, listEntries } from '../history.ts';
 import type { ServerStep, Step } from '../step.ts';
 

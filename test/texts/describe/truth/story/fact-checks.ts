@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Statement, StatementOf } from '../../../../../src/story/facts/types.ts';
+import type { Statement, StatementOf } from '#story/facts/types.ts';
 import type { History } from '../history.ts';
 import { isServerStep, listEndedOperations, type ServerStep, type Step, wins } from '../step.ts';
 import {

@@ -1,6 +1,6 @@
-import { openClusterRun } from '../../../../../src/engine/cluster/cluster.ts';
-import type { StoryNote } from '../../../../../src/story/facts/notes.ts';
-import type { Timeline } from '../../../../../src/timeline/timeline.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { StoryNote } from '#story/facts/notes.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { History } from '../history.ts';
 import { withRaftRules } from '../moment.ts';
 import { isServerStep, readStep, type Step, wins } from '../step.ts';
