@@ -11,7 +11,7 @@ export default {
     'plugins/*/scripts/*',
     '{test,plugins}/**/*.spec.ts',
     // Imported by a path that contains the language.
-    'src/texts/*/lesson-texts.ts',
+    'src/texts/*/protocols/index.ts',
     // Its exports are spread into the message table.
     'src/texts/*/tables.ts',
   ],

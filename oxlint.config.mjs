@@ -2,7 +2,11 @@
  * Code in these layers must be deterministic across JavaScript engines, machines and years: see
  * docs/contributing/architecture.md.
  */
-const pureLayers = ['src/{base,raft,engine,run}/**', 'src/features/*/model/**', 'plugins/*/src/model/**'];
+const pureLayers = [
+  'src/{base,raft,engine,scenario,timeline,analysis,story,script}/**',
+  'src/features/*/model/**',
+  'plugins/*/src/model/**',
+];
 
 const nondeterministicGlobals = {
   clock: ['Date', 'performance', 'Temporal'],

@@ -4,33 +4,31 @@ import { readFileSync } from 'node:fs';
 import { relative, sep } from 'node:path';
 import { resolveImport } from './lib/imports.mjs';
 
-const readNames = (file) => Object.keys(JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8')));
-
-/** The folders of src, src/page and src/run, from the lowest to the highest. */
-const LAYERS = readNames('layers.json');
-const FOLDERS = { page: readNames('page-folders.json'), run: readNames('run-folders.json') };
+/** For src and some of its layers, their folders from the lowest to the highest. */
+const FOLDERS = JSON.parse(readFileSync(new URL('layers.json', import.meta.url), 'utf8'));
+const LAYERS = Object.keys(FOLDERS.src);
 
 /** The entry points wire the tools into the page and the command line, so they may import any layer. */
 const ENTRY_POINTS = ['src/page/main.tsx', 'src/package/cli/main.ts'];
 
 /** The plugins and folders of src that may import each npm package. No other package may be imported there. */
 const allowedImporters = {
-  react: ['picture/marks', 'page', 'features', 'plugins'],
+  react: ['picture/svg', 'page', 'features', 'plugins'],
   'react-dom': ['page', 'features', 'plugins'],
   'framer-motion': ['page', 'features', 'plugins'],
-  d3: ['picture/layout', 'page/controls', 'features', 'plugins'],
-  'react-resizable-panels': ['page/debugger'],
-  '@codemirror': ['page/editor'],
+  d3: ['picture', 'page/input', 'page/hooks', 'features', 'plugins'],
+  'react-resizable-panels': ['page/shell'],
+  '@codemirror': ['features/editor'],
   zustand: ['page', 'features', 'plugins'],
-  valibot: ['run/scenario', 'run/timeline', 'plugins/class'],
-  'jsonc-parser': ['run/scenario'],
+  valibot: ['scenario', 'timeline', 'plugins/class'],
+  'jsonc-parser': ['scenario'],
   fflate: ['plugins/diagnose'],
   minisearch: ['page/search'],
   stemmer: ['page/search'],
   uqr: ['page'],
-  gifenc: ['features/pictures'],
+  gifenc: ['features/export'],
   marked: ['features/article'],
-  mediabunny: ['features/pictures'],
+  mediabunny: ['features/export'],
   '@fontsource': ['page'],
   '@fontsource-variable': ['page'],
 };
@@ -38,27 +36,30 @@ const allowedImporters = {
 /** Only the command line and the tools' commands run in Node. */
 const mayUseNode = (file) => /^(src\/package\/cli|(src\/features\/[^/]+|plugins\/[^/]+\/src)\/command)/.test(file);
 
-/** A plugin follows the same rules as a feature. The page calls both tools. */
-const isPluginSource = (path) => /^plugins\/[^/]+\/src\//.test(path);
-const layerOf = (path) =>
-  isPluginSource(path) ? 'features' : LAYERS.find((layer) => path.startsWith(`src/${layer}/`));
-const toolOf = (path) => /^(?:src\/features|plugins)\/([^/]+)\//.exec(path)?.[1];
+/** A plugin is a feature outside src. */
+const pluginOf = (path) => /^plugins\/([^/]+)\/src\//.exec(path)?.[1];
+const layerOf = (path) => (pluginOf(path) ? 'features' : LAYERS.find((layer) => path.startsWith(`src/${layer}/`)));
 const folderOf = (path) => /^src\/[^/]+\/([^/]+)\//.exec(path)?.[1];
 
-/** Returns why a tool may not import this file of the page, or undefined if it may. */
-function toolViolation(target) {
-  const to = folderOf(target);
-  const isOffered = to === 'api' || (to === 'controls' && target.endsWith('.css'));
-  return isOffered ? undefined : 'A tool imports the page through src/page/api. Export the name there.';
+/** Returns why a plugin may not import this file, or undefined if it may. */
+function pluginViolation(plugin, target) {
+  const layer = layerOf(target);
+  if (layer === 'features' && pluginOf(target) !== plugin) return 'A plugin may not import another feature.';
+  if (layer === 'page' && !['api', 'styles'].includes(folderOf(target)))
+    return 'A plugin imports the page through src/page/api. Export the name there.';
+  return undefined;
 }
 
 /** Returns why a file may not import another of the same layer, or undefined if it may. */
 function folderViolation(layer, file, target) {
-  const folders = FOLDERS[layer];
+  const folders = Object.keys(FOLDERS[`src/${layer}`] ?? {});
   const from = folderOf(file);
   const to = folderOf(target);
+  const isListOfFeatures = layer === 'features' && from === undefined;
+  if (folders.length === 0 || isListOfFeatures) return undefined;
+
   if (!folders.includes(from) || !folders.includes(to))
-    return `Both files must be in a folder that scripts/${layer}-folders.json lists.`;
+    return 'Both files must be in a folder that scripts/layers.json lists.';
   const isUpward = folders.indexOf(to) > folders.indexOf(from);
   return isUpward ? `${layer}/${from} may not import the higher folder ${layer}/${to}.` : undefined;
 }
@@ -73,17 +74,21 @@ function layerViolation(file, target) {
   if (ENTRY_POINTS.includes(file)) return undefined;
   if (LAYERS.indexOf(to) > LAYERS.indexOf(from)) return `${from} may not import the higher layer ${to}.`;
   if (to === 'page' && (from === 'package' || mayUseNode(file))) return 'The package and commands may not import page.';
-  if (to === 'features' && toolOf(file) !== undefined && toolOf(file) !== toolOf(target))
-    return 'A tool may not import another tool or the lists of tools.';
-  if (isPluginSource(file) && to === 'page') return toolViolation(target);
-  return from === to && to in FOLDERS ? folderViolation(to, file, target) : undefined;
+  if (pluginOf(file)) return pluginViolation(pluginOf(file), target);
+  return from === to ? folderViolation(to, file, target) : undefined;
+}
+
+function spellingViolation(file, imported, target) {
+  const crossesLayers = target.startsWith('src/') && layerOf(file) !== layerOf(target);
+  if (!crossesLayers || imported.startsWith('#')) return undefined;
+  return `An import across layers names its layer: ${target.replace('src/', '#')}`;
 }
 
 /** Returns why the file may not have this import, or undefined if it may. `file` is relative to the project root. */
 function importViolation(file, imported) {
   if (layerOf(file) === undefined) return `${file} is in no layer: see scripts/layers.json.`;
   const target = resolveImport(file, imported);
-  if (target !== null) return layerViolation(file, target);
+  if (target !== null) return layerViolation(file, target) ?? spellingViolation(file, imported, target);
   if (imported.startsWith('virtual:')) return undefined; // generated by scripts/lib/scenes.mjs
   if (imported.startsWith('node:')) return mayUseNode(file) ? undefined : 'Only commands run in Node.';
   const name = imported.split('/')[0];
@@ -97,7 +102,7 @@ function importViolation(file, imported) {
 const layers = {
   create(context) {
     const file = relative(context.cwd, context.filename).split(sep).join('/');
-    if (!file.startsWith('src/') && !isPluginSource(file)) return {};
+    if (!file.startsWith('src/') && !pluginOf(file)) return {};
     const check = ({ source }) => {
       const message = typeof source?.value === 'string' ? importViolation(file, source.value) : undefined;
       if (message) context.report({ node: source, message });

@@ -22,7 +22,9 @@ const TABLES: { readonly [name: string]: () => string } = {
   switches: switchesTable,
   presets: presetsTable,
   events: eventsTable,
-  layers: layersTable,
+  layers: () => foldersTable('src'),
+  page: () => foldersTable('src/page'),
+  features: () => foldersTable('src/features'),
   marks: marksTable,
   setup: () => scriptTable(Object.values(SETUP_LINES)),
   narration: () => scriptTable(Object.values(NARRATION_LINES)),
@@ -44,10 +46,10 @@ function scriptTable(lines: readonly { readonly examples: readonly string[]; rea
   );
 }
 
-function layersTable(): string {
+function foldersTable(parent: keyof typeof LAYERS): string {
   return table(
-    ['Layer', 'Contents'],
-    Object.entries(LAYERS).map(([name, contents]) => [`\`${name}\``, contents]),
+    [`In \`${parent}\``, 'Contents'],
+    Object.entries(LAYERS[parent]).map(([name, contents]) => [`\`${name}\``, contents]),
   );
 }
 

@@ -20,11 +20,17 @@ export interface ScriptRecord {
   readonly marks: string;
 }
 
+/** Releases up to 0.8.0 have the script language in a folder `run`. */
+function locateInRelease(release: string, top: 'src' | 'test', path: string): string {
+  const root = join(releaseFolder(release), top);
+  return existsSync(join(root, 'run')) ? join(root, 'run', path) : join(root, path);
+}
+
 /** Returns the scripts of a release's manual and transcripts, today's transcripts, and random ones with odd names. */
 function listScripts(release: string): string[] {
   const fromManual = manualBlocks(release).filter(({ file }) => file.endsWith('.raft'));
 
-  const folders = [CURRENT, releaseFolder(release)].map((root) => join(root, 'test/script/testdata'));
+  const folders = [join(CURRENT, 'test/script/testdata'), locateInRelease(release, 'test', 'script/testdata')];
   const paths = folders.filter(existsSync).flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
   const fromTests = paths.flatMap(readCases).map(({ script }) => script);
 
@@ -77,7 +83,7 @@ export function observeMarks({ compileScript }: typeof Compiler, script: string)
 async function importCompiler(release: string): Promise<typeof Compiler | null> {
   if (!isSince(release, '781c9155')) return null;
 
-  const file = join(releaseFolder(release), 'src/script/compile.ts');
+  const file = locateInRelease(release, 'src', 'script/compile.ts');
   return (await runnerImport<typeof Compiler>(file, { plugins: [scenes()] })).module;
 }
 

@@ -3,56 +3,60 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { resolveImport } from '../../scripts/lib/imports.mjs';
 
 /** Forbidden imports: the importing file, and what it imports. */
 const forbiddenImports: readonly (readonly [file: string, imported: string])[] = [
-  ['src/base/up.ts', '../raft/a.ts'],
-  ['src/raft/up.ts', '../engine/simulation/a.ts'],
-  ['src/engine/safety/up.ts', '../../run/scenario/a.ts'],
-  ['src/run/questions/up.ts', '../../texts/a.ts'],
-  ['src/texts/up.ts', '../picture/layout/a.ts'],
-  ['src/picture/marks/up.ts', '../../page/store/a.ts'],
+  ['src/base/up.ts', '#raft/a.ts'],
+  ['src/raft/up.ts', '#engine/simulation/a.ts'],
+  ['src/engine/safety/up.ts', '#scenario/a.ts'],
+  ['src/analysis/questions/up.ts', '#texts/a.ts'],
+  ['src/texts/up.ts', '#picture/layout/a.ts'],
+  ['src/picture/marks/up.ts', '#page/store/a.ts'],
   ['src/picture/marks/store.ts', 'zustand'],
-  ['src/package/to-page.ts', '../page/store/a.ts'],
-  ['src/page/to-tool.ts', '../features/search/a.ts'],
-  ['src/run/timeline/to-tool.ts', '../../features/search/a.ts'],
-  ['src/features/search/to-other.ts', '../learn/a.ts'],
-  ['src/features/search/to-list.ts', '../list.ts'],
-  ['src/features/find-run/command.ts', '../../page/api/a.ts'],
-  ['src/features/search/into-page.ts', '../../page/store/a.ts'],
-  ['src/features/search/to-plugin.ts', '../../../plugins/class/src/a.ts'],
-  ['plugins/class/src/into-page.ts', '../../../src/page/store/a.ts'],
-  ['src/run/driver/up.ts', '../script/a.ts'],
-  ['src/run/unlisted/down.ts', '../query/a.ts'],
-  ['src/page/store/up.ts', '../debugger/a.ts'],
+  ['src/package/to-page.ts', '#page/store/a.ts'],
+  ['src/page/to-tool.ts', '#features/find-run/a.ts'],
+  ['src/timeline/to-tool.ts', '#features/find-run/a.ts'],
+  ['src/features/find-run/to-other.ts', '../learn/a.ts'],
+  ['src/features/find-run/to-list.ts', '../list.ts'],
+  ['src/features/find-run/command.ts', '#page/api/a.ts'],
+  ['plugins/class/src/to-feature.ts', '#features/learn/a.ts'],
+  ['src/raft/unnamed-layer.ts', '../base/a.ts'],
+  ['src/features/find-run/to-plugin.ts', '../../../plugins/class/src/a.ts'],
+  ['plugins/class/src/into-page.ts', '#page/store/a.ts'],
+  ['src/analysis/driver/up.ts', '../questions/a.ts'],
+  ['src/analysis/unlisted/down.ts', '../logs/a.ts'],
+  ['src/page/store/up.ts', '../shell/a.ts'],
   ['src/page/shell/to-api.ts', '../api/a.ts'],
   ['src/page/unlisted/down.ts', '../store/a.ts'],
   ['src/raft/to-test.ts', '../../test/a.ts'],
-  ['src/elsewhere/a.ts', '../base/a.ts'],
-  ['src/run/react.ts', 'react'],
+  ['src/elsewhere/a.ts', '#base/a.ts'],
+  ['src/story/react.ts', 'react'],
   ['src/picture/layout/motion.ts', 'framer-motion'],
   ['src/page/d3.ts', 'd3'],
-  ['src/run/zustand.ts', 'zustand/vanilla'],
+  ['src/story/zustand.ts', 'zustand/vanilla'],
   ['src/raft/valibot.ts', 'valibot'],
-  ['src/run/timeline/node.ts', 'node:fs'],
+  ['src/timeline/node.ts', 'node:fs'],
   ['src/raft/test-library.ts', 'fast-check'],
 ];
 
 const allowedImports: typeof forbiddenImports = [
-  ['src/page/view.ts', '../picture/layout/a.ts'],
-  ['src/features/search/of-page.ts', '../../page/api/a.ts'],
-  ['src/run/script/down.ts', '../driver/a.ts'],
-  ['src/page/debugger/down.ts', '../store/a.ts'],
-  ['src/features/a-list.ts', './search/a.ts'],
+  ['src/page/view.ts', '#picture/layout/a.ts'],
+  ['src/features/find-run/of-page.ts', '#page/store/a.ts'],
+  ['src/features/rules/down.ts', '#features/find-run/a.ts'],
+  ['plugins/class/src/of-page.ts', '#page/api/a.ts'],
+  ['src/analysis/driver/down.ts', '../logs/a.ts'],
+  ['src/page/shell/down.ts', '../store/a.ts'],
+  ['src/features/a-list.ts', './find-run/a.ts'],
   ['src/features/registry.ts', '../../plugins/class/src/a.ts'],
-  ['src/page/main.tsx', '../features/a.ts'],
+  ['src/page/main.tsx', '#features/a.ts'],
   ['src/page/component.ts', 'react'],
   ['src/page/input/zoom.ts', 'd3'],
   ['src/picture/layout/scale.ts', 'd3'],
   ['src/page/store/store.ts', 'zustand/vanilla'],
   ['src/package/cli/file.ts', 'node:fs'],
   ['src/scenario/schema/schema.ts', 'valibot'],
-  ['src/run/timeline/checked.ts', '../../engine/safety/a.ts'],
+  ['src/timeline/checked.ts', '#engine/safety/a.ts'],
 ];
 
 const impure = [
@@ -83,7 +87,22 @@ const pure = [
   'export const label = { Date: 1 };',
 ];
 
-const pureLayers = ['base', 'raft', 'engine/simulation', 'engine/cluster', 'run/timeline', 'features/practise/model'];
+const pureLayers = [
+  'base',
+  'raft',
+  'engine/simulation',
+  'engine/cluster',
+  'scenario',
+  'timeline',
+  'analysis/driver',
+  'story',
+  'script',
+  'features/practise/model',
+  'features/find-run/model',
+  'features/why-not/model',
+  'features/debugger/model',
+  'features/editor/model',
+];
 
 const tooLong = {
   'src/raft/long-file.ts': `export const x = [\n${'1,\n'.repeat(700)}];\n`,
@@ -105,7 +124,8 @@ beforeAll(() => {
     writeFileSync(join(root, file), text);
   };
   for (const [file, imported] of [...forbiddenImports, ...allowedImports]) {
-    if (imported.endsWith('a.ts')) write(join(dirname(file), imported), 'export const a = 1;\n');
+    const target = resolveImport(file, imported);
+    if (target !== null) write(target, 'export const a = 1;\n');
     write(file, `import '${imported}';\n`);
   }
   impure.forEach((code, nth) => {
@@ -118,14 +138,7 @@ beforeAll(() => {
   write('plugins/class/src/model/chance.ts', 'export const x = Date.now();');
   for (const [file, code] of Object.entries(tooLong)) write(file, code);
 
-  for (const file of [
-    'oxlint.config.mjs',
-    'scripts/lint-rules.mjs',
-    'scripts/lib/imports.mjs',
-    'scripts/layers.json',
-    'scripts/page-folders.json',
-    'scripts/run-folders.json',
-  ])
+  for (const file of ['oxlint.config.mjs', 'scripts/lint-rules.mjs', 'scripts/lib/imports.mjs', 'scripts/layers.json'])
     cpSync(file, join(root, file));
   const args = [resolveOxlint(), '-c', 'oxlint.config.mjs', '-f', 'json'];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });

@@ -9,7 +9,7 @@ let isNeeded = false;
 export async function loadLessonTexts(language: Language): Promise<void> {
   isNeeded = true;
   const [own, translations] = await Promise.all([
-    import(`./${language}/lesson-texts.ts`) as Promise<{ readonly lessonTexts: LessonTexts }>,
+    import(`../${language}/protocols/index.ts`) as Promise<{ readonly lessonTexts: LessonTexts }>,
     SCENE_TRANSLATIONS[language]?.lessons(),
     loadLessonFormatters(),
     loadMessages(language),

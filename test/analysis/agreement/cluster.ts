@@ -23,7 +23,7 @@ export interface Moment {
 
 type Listener = (before: Server, after: Server) => void;
 
-/** The judge's handle on the engine. It uses nothing from `src/run`, which is what it judges. */
+/** The judge's handle on the engine. It uses nothing from `src/analysis`, which is what it judges. */
 export class Cluster {
   readonly run: ClusterRun;
   readonly ids: readonly number[];
