@@ -4,7 +4,7 @@ import type { LinkScreen } from '#scenario/links/link-screen.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { describeLinkMistakes, summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getMessages, loadMessages, type Messages } from '#texts/index.ts';
-import { hasRecountedRound } from '#timeline/older-links/corrected-run.ts';
+import { isCorrectedRun } from '#timeline/older-links/corrected-run.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { FIRST_MOMENT_US, isFirstRunUnchanged } from '../scene/first-run.ts';
 import { getPlaylistLinkView } from '../scene/playlist.ts';
@@ -431,9 +431,9 @@ async function reportCorrectedRun(navigation: Navigation): Promise<void> {
   const state = appStore.getState();
   if (state.source.kind === 'scene') return;
 
-  const isCorrected = await runWork(hasRecountedRound(currentTimeline(state).spec, state.cursor.step));
+  const isCorrected = await runWork(isCorrectedRun(currentTimeline(state).spec, state.cursor.step));
   if (isCorrected && !navigation.isSuperseded())
-    state.setNotice({ kind: 'info', text: getMessages(state.language).links.roundCorrected });
+    state.setNotice({ kind: 'info', text: getMessages(state.language).links.runCorrected });
 }
 
 /** Whether the link has something that this version does not know: a route, a scene, a parameter or a scenario member. */

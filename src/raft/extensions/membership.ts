@@ -173,7 +173,7 @@ export function newcomerAnswered(turn: Turn, before: Server, from: ServerId): vo
 function endRounds(turn: LeaderTurn, leader: Leader, change: PendingChange, catchUp: CatchUp): void {
   let current = catchUp;
   while (current.servers.every((_, position) => hasCaughtUp(leader, current, position))) {
-    const decision = decideSlowness(turn, leader, current);
+    const decision = decideSlowness(turn, current, turn.localUs);
     const { round, startedUs } = current;
     note(turn, () => ({ type: 'CatchUpRoundEnded', round, tookUs: turn.localUs - startedUs, decision }));
     if (decision.outcome) {
@@ -194,7 +194,12 @@ export function giveUpSlowNewcomers(turn: LeaderTurn): void {
   const leader = turn.server;
   const catchUp = leader.change?.catchUp ?? null;
   if (catchUp === null) return;
-  const decision = decideSlowness(turn, leader, catchUp);
+
+  // A learner can be up to date from the start. Its first round still ends only with an answer, which may never come.
+  const behind = catchUp.progressUs.filter((_, position) => !hasCaughtUp(leader, catchUp, position));
+  const lastProgressUs = behind.length === 0 ? catchUp.startedUs : Math.min(...behind);
+
+  const decision = decideSlowness(turn, catchUp, lastProgressUs);
   const { values, brokenBy, outcome } = decision;
   // A round that takes too long is judged only when it ends.
   const isStalled = values.sinceProgressUs >= values.electionTimeoutUs;
@@ -205,13 +210,12 @@ function hasCaughtUp(leader: Leader, { servers, endIndex }: CatchUp, position: n
   return (leader.matchIndex[servers[position] ?? 0] ?? 0) >= endIndex;
 }
 
-function decideSlowness(turn: Turn, leader: Leader, catchUp: CatchUp): Decision<'catchUpRule'> {
-  const behind = catchUp.progressUs.filter((_, position) => !hasCaughtUp(leader, catchUp, position));
+function decideSlowness(turn: Turn, catchUp: CatchUp, lastProgressUs: number): Decision<'catchUpRule'> {
   return decideBy(turn, 'catchUpRule', {
     round: catchUp.round,
     rounds: turn.config.catchUpRounds,
     tookUs: turn.localUs - catchUp.startedUs,
-    sinceProgressUs: turn.localUs - Math.min(turn.localUs, ...behind),
+    sinceProgressUs: Math.max(0, turn.localUs - lastProgressUs),
     electionTimeoutUs: turn.config.electionTimeoutUs,
   });
 }

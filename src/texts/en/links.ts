@@ -1,7 +1,7 @@
 /** Messages about a link or file that was opened. */
 export const links = {
-  roundCorrected:
-    'If this link is from version 0.8.0 or earlier, it may run differently now. In those versions, a read could wait forever after a membership change.',
+  runCorrected:
+    'If this link is from version 0.8.0 or earlier, it may run differently now. In those versions, a read or a membership change could wait forever.',
   differs: (step: number) =>
     `This link was created by a different version of the engine, which computed a different state at event ${step}. You are seeing the current version’s result.`,
   /** Errors for a link that cannot be opened. Each says what is wrong and what to do. */

@@ -23,10 +23,16 @@ function linkToRemoval(servers: string, reads: string): string {
 }
 
 it('says that a link ran differently if a removal completes a round, even after the link’s moment', async () => {
-  expect(await openAndReadNotice(linkToRemoval('P Q', 'readIndex'))).toBe(en.links.roundCorrected);
+  expect(await openAndReadNotice(linkToRemoval('P Q', 'readIndex'))).toBe(en.links.runCorrected);
 });
 
 it('says nothing if no round waited for the removal', async () => {
   expect(await openAndReadNotice(linkToRemoval('P Q R', 'readIndex'))).toBeUndefined();
   expect(await openAndReadNotice(linkToRemoval('P Q', 'log'))).toBeUndefined();
+});
+
+it('says so if the leader gives up a learner that is up to date but down', async () => {
+  const script =
+    'with: catchUpRounds=2\nS1 wins\nS1 commits k=1\nS1 adds S4 as a learner\ntime passes\nS4 crashes\nS1 tries to promote S4';
+  expect(await openAndReadNotice(`#/run?script=${encodeURIComponent(script)}`)).toBe(en.links.runCorrected);
 });

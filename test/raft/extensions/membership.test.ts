@@ -296,3 +296,11 @@ describe('learners and catching up', () => {
     ]);
   });
 });
+
+test('a leader gives up promoting a learner that is up to date but down, and accepts the next change', () => {
+  const cluster = ledByS1WithVoters(3, 4, { raft: { ...singleChanges, catchUpRounds: 3 } });
+  cluster.change(1, { kind: 'addLearner', server: 4 }).until(600);
+  cluster.crash(4).change(1, { kind: 'promote', server: 4 }).until(1200);
+  cluster.change(1, { kind: 'removeServer', server: 4 }).until(1400);
+  expect(changeStatuses(cluster)).toEqual(['OK', 'TIMEOUT', 'OK']);
+});
