@@ -3,8 +3,8 @@ import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
 import { TOOLS } from '#features/list.ts';
 import { narrator } from '#page/scene/narration.ts';
+import { registerTools } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
-import { registerTools } from '#page/store/tool.ts';
 import { createViewState } from '#page/store/view/view.ts';
 
 // Simulates a large screen with a mouse. Modules query this when they load, so it is set before the imports.

@@ -1,5 +1,5 @@
 import { listLanguages } from '#texts/languages.ts';
-import { fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplateUnchecked } from '#texts/template.ts';
 import { buildLanguageMatcher, readHtmlTexts } from './html-texts.ts';
 
 /** The oldest supported browsers: the first versions with the Popover API, which is the newest feature that the page needs. */

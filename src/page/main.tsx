@@ -20,9 +20,9 @@ import {
 import { startFrameLoop } from './shell/frame-loop.ts';
 import { AppShell } from './shell/shell.tsx';
 import { applyPreferencesToDocument, retryFailedStylesheets } from './shell/theme.ts';
+import { registerTools } from './store/feature.ts';
 import { loadWithRetry } from './store/resource-loading.ts';
 import { appStore, isEmbedded } from './store/store.ts';
-import { registerTools } from './store/tool.ts';
 import { followUrlRoute, showInLanguage, startOpeningLink } from './store/view/page-actions.ts';
 import { parseRouteHash } from './store/view/route.ts';
 

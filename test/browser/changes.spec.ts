@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { ANY, startingWith } from '../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { ANY, startingWith } from '../text-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { testWithInputMethod } from './each-input-method.ts';
 import { expect, test } from './fixture.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
-import { ANY, patternOf, startingWith } from '../message-patterns.ts';
+import { ANY, patternOf, startingWith } from '../text-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { runPaletteCommand } from './palette.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { anyOf, patternOf } from '../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { anyOf, patternOf } from '../text-patterns.ts';
 import { saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorStep, openPage } from './raftlight.ts';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
 import { firstSeed, sampleCases, sampleSize } from '../level.ts';
-import { ANY, anyOf, exactly, patternOf, startingWith } from '../message-patterns.ts';
+import { ANY, anyOf, exactly, patternOf, startingWith } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
 import {

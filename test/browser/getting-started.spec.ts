@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
-import { patternOf } from '../message-patterns.ts';
+import { patternOf } from '../text-patterns.ts';
 import { saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorStep, getStateHash, openPage } from './raftlight.ts';

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { hash64 } from '#base/hash.ts';
 import { en } from '#texts/en/index.ts';
 import { sampleCases } from '../level.ts';
-import { patternOf } from '../message-patterns.ts';
+import { patternOf } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
-import { patternOf } from '../message-patterns.ts';
+import { patternOf } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { pressUntil, waitUntilIdle } from './idle.ts';
 import { createInputMethod } from './input-methods.ts';

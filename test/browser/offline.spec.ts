@@ -6,7 +6,7 @@ import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
 import { messages as experimentTexts } from '../../plugins/experiment/src/texts/en/index.ts';
 import { startCounterexampleSearch } from '../features/find-run/start-search.ts';
-import { patternOf } from '../message-patterns.ts';
+import { patternOf } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';

@@ -1,5 +1,5 @@
 import { en } from '#texts/en/index.ts';
-import { ANY, anyOf, startingWith } from '../message-patterns.ts';
+import { ANY, anyOf, startingWith } from '../text-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { runPaletteCommand } from './palette.ts';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { patternOf, startingWith } from '../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { patternOf, startingWith } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
 import { getCursorPosition, getStateHash, openMoment, openScenePage } from './raftlight.ts';

@@ -7,7 +7,7 @@ import { messages as rulesTexts } from '#features/rules/texts/en/index.ts';
 import type { RouteName } from '#page/store/view/view-types.ts';
 import { en } from '#texts/en/index.ts';
 import { sampleCases } from '../level.ts';
-import { patternOf } from '../message-patterns.ts';
+import { patternOf } from '../text-patterns.ts';
 import { findAxeViolations, findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorPosition, getCursorStep, getStateHash } from './raftlight.ts';

@@ -10,7 +10,7 @@ import { en } from '#texts/en/index.ts';
 import type { SceneStop } from '#timeline/stop-finder.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { sampleCases } from '../level.ts';
-import { startingWith } from '../message-patterns.ts';
+import { startingWith } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { listVisibleText, type VisibleText } from './low-contrast.ts';

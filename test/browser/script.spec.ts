@@ -1,9 +1,9 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { sampleCases } from '../level.ts';
-import { ANY, inOrder, patternOf, startingWith } from '../message-patterns.ts';
+import { ANY, inOrder, patternOf, startingWith } from '../text-patterns.ts';
 import { findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { runPaletteCommand } from './palette.ts';

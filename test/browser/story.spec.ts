@@ -1,5 +1,5 @@
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
 import { runPaletteCommand } from './palette.ts';

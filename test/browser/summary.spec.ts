@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { formatSceneLink } from '#scenario/links/scene-link.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, patternOf } from '../message-patterns.ts';
+import { ANY, patternOf } from '../text-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorPosition, getCursorStep, openPage } from './raftlight.ts';

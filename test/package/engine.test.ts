@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { openRun, parseScenario, type ServerState } from '#package/index.ts';
 import { en } from '#texts/en/index.ts';
 import { lessonTexts } from '#texts/en/protocols/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 
 const THREE = { raftlight: 1, servers: 3 };
 const CRASH = { do: 'crash', server: 'S1' } as const;

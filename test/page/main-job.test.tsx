@@ -9,7 +9,7 @@ import { DialogHost } from '#page/shell/dialog-host.tsx';
 import { TopBar } from '#page/shell/top-bar.tsx';
 import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
 import { en } from '#texts/en/index.ts';
-import { ANY, exactly, patternOf } from '../message-patterns.ts';
+import { ANY, exactly, patternOf } from '../text-patterns.ts';
 import { app, getRaftState, openDefaultRun, replaceFieldText, seekToMs, serverUpStates, world } from './page.tsx';
 
 /** The visualizer's main job, done through its controls. Each test starts with five servers, led by S1. */

@@ -9,7 +9,7 @@ import { parseLine } from '#script/parse.ts';
 import { parseSetupLine } from '#script/setup/lines.ts';
 import { listWords } from '#script/spelling.ts';
 import { scriptTexts as english } from '#texts/en/script.ts';
-import { fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplateUnchecked } from '#texts/template.ts';
 import { scriptTexts as chinese } from '#texts/zh-Hans/script.ts';
 import { sampleSize } from '../level.ts';
 import { writeRandomClause } from './random-lines.ts';

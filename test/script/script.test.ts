@@ -13,7 +13,7 @@ import { parseLine } from '#script/parse.ts';
 import { type DescribedScript, readScript } from '#texts/describe/script/script.ts';
 import { describeDraft, formatScriptAsMarkdown } from '#texts/describe/script/script-draft.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { findScriptEnd, findScriptLine, isScaffoldingStep } from '#timeline/source-map.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 

@@ -7,10 +7,10 @@ import { findStoryStep, listStoryRows } from '#story/rows.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeFact } from '#texts/describe/story/facts.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { patternOf } from '../message-patterns.ts';
 import { runTimeline } from '../run-timeline.ts';
+import { patternOf } from '../text-patterns.ts';
 
 /** S1 leads from 30 ms on. */
 const THREE = { raftlight: 1, servers: 3, network: { latencyMs: 10 }, timers: { scriptMs: { S1: [10] } } };

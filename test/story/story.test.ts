@@ -7,9 +7,9 @@ import { startsElection } from '#story/story-step.ts';
 import { nameEntries } from '#texts/describe/story/context.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { messages as zhHans } from '#texts/zh-Hans/index.ts';
-import { inOrder, patternOf } from '../message-patterns.ts';
+import { inOrder, patternOf } from '../text-patterns.ts';
 import { playForStory, SAMPLE_RUNS } from './samples.ts';
 
 function tell(scenario: object, untilMs: number, options: Partial<StoryOptions> = {}): Story {

@@ -5,7 +5,7 @@ import { stateHash } from '#engine/cluster/encode.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { speaker as speakerTexts } from '#features/lecture/texts/en/speaker.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { MAKES_PICTURES } from '../../../test/browser/doc-picture.ts';

@@ -5,7 +5,7 @@ import { openSceneByRef } from '#page/scene/playlist.ts';
 import { findOriginalSceneBranch } from '#page/store/current-run.ts';
 import { appStore, currentTimeline, seekToCursor } from '#page/store/store.ts';
 import { loadMessages } from '#texts/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { getRoundPosition, NO_OPTION, YES_OPTION } from '../src/model/decisions.ts';
 import type { AnswerCounts } from '../src/model/protocol.ts';
 import { classroomStore, INITIAL_CLASSROOM_STATE } from '../src/state/class-store.ts';

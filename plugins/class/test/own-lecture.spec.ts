@@ -7,7 +7,7 @@ import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { pressUntil } from '../../../test/browser/idle.ts';
 import { getPageScenario, getStateHash } from '../../../test/browser/raftlight.ts';
-import { startingWith } from '../../../test/message-patterns.ts';
+import { startingWith } from '../../../test/text-patterns.ts';
 import { labels as classLabels } from '../src/texts/en/labels.ts';
 import { ClassServerProcess } from './class-harness.ts';
 import { en } from './texts.ts';

@@ -4,7 +4,7 @@ import { messages } from '#features/rules/texts/en/index.ts';
 import { labels } from '#features/rules/texts/en/labels.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { getCursorPosition } from '../../../test/browser/raftlight.ts';
-import { patternOf } from '../../../test/message-patterns.ts';
+import { patternOf } from '../../../test/text-patterns.ts';
 import { ClassServerProcess } from './class-harness.ts';
 import { en } from './texts.ts';
 

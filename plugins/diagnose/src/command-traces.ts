@@ -1,7 +1,7 @@
 import { joinLines } from '#base/escape-controls.ts';
 import { runToCompletionAsync } from '#base/work.ts';
 import { type CliIo, ExitCode, printDiagnostics } from '#package/cli/io.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import {
   describeEnding,
   describeHarm,

@@ -3,7 +3,7 @@ import { type CliIo, ExitCode, printDiagnostics } from '#package/cli/io.ts';
 import { describeReadError, formatScenarioProblems } from '#package/cli/source.ts';
 import { parseArguments, type Subcommand, UsageError } from '#package/cli/subcommand.ts';
 import { parseLenientJsonFile } from '#scenario/json/json-text.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { checkFilesIfTraces } from './command-traces.ts';
 import { parseLogFormatWithMessages } from './describe/custom-format.ts';
 import { formatIsoTimestamp, outagesToJson } from './describe/outages.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { measureCpuMs } from '../../../test/cpu-ms.ts';
 import { diagnoseClusterLogs } from '../src/model/conclusions/investigate.ts';
 import {

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { waitUntilIdle } from '../../../test/browser/idle.ts';
-import { anyOf, consecutive, patternOf } from '../../../test/message-patterns.ts';
+import { anyOf, consecutive, patternOf } from '../../../test/text-patterns.ts';
 import { en } from './texts.ts';
 
 const { form } = en.logFormat;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { sampleCases, sampleSeeds } from '../../../test/level.ts';
-import { anyOf, consecutive, patternOf, startingWith } from '../../../test/message-patterns.ts';
+import { anyOf, consecutive, patternOf, startingWith } from '../../../test/text-patterns.ts';
 import { localizeLogReport } from '../src/describe/report.ts';
 import type { DiagnoseTexts } from '../src/texts/index.ts';
 import { findFalseReportClaims } from './compare-reports.ts';

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { ANY, patternOf, startingWith } from '../../../test/message-patterns.ts';
 import { getFirstPaletteResult, openDefaultRun } from '../../../test/page/page.tsx';
+import { ANY, patternOf, startingWith } from '../../../test/text-patterns.ts';
 import { diagnoseClusterLogs } from '../src/model/conclusions/investigate.ts';
 import { ClusterLogReader } from '../src/model/read/log-reader.ts';
 import { buildClusterDiagramData } from '../src/state/lanes.ts';

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { saveDocScreenshot } from '../../../test/browser/doc-picture.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { waitUntilIdle } from '../../../test/browser/idle.ts';
 import { getPageScenario } from '../../../test/browser/raftlight.ts';
 import { sampleCases } from '../../../test/level.ts';
-import { ANY, consecutive, patternOf, startingWith } from '../../../test/message-patterns.ts';
+import { ANY, consecutive, patternOf, startingWith } from '../../../test/text-patterns.ts';
 import { en } from './texts.ts';
 
 const { logsWindow } = en;

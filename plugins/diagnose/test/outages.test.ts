@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '#texts/text.ts';
-import { consecutive, inOrder, patternOf } from '../../../test/message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { consecutive, inOrder, patternOf } from '../../../test/text-patterns.ts';
 import { outagesToJson } from '../src/describe/outages.ts';
 import {
   analyzeSampleLogs,

@@ -1,8 +1,8 @@
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { findAxeViolations } from '../../../test/browser/axe.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
 import { runPaletteCommand } from '../../../test/browser/palette.ts';
-import { ANY, exactly, patternOf } from '../../../test/message-patterns.ts';
+import { ANY, exactly, patternOf } from '../../../test/text-patterns.ts';
 import { createSampleTrace } from './own-raft/samples.ts';
 import { ScriptedCluster, scriptDeadlock } from './own-raft/scripted-cluster.ts';
 import { toJsonLines } from './own-raft/trace-writer.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { anyOf, inOrder, patternOf } from '../../../test/message-patterns.ts';
+import { anyOf, inOrder, patternOf } from '../../../test/text-patterns.ts';
 import { analyzeSampleLogs, toEnglishReportText } from './samples.ts';
 import { en } from './texts.ts';
 

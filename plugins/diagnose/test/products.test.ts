@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '#texts/text.ts';
-import { anyOf, consecutive, inOrder, patternOf } from '../../../test/message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { anyOf, consecutive, inOrder, patternOf } from '../../../test/text-patterns.ts';
 import { listOutages } from '../src/model/conclusions/report.ts';
 import { buildClusterDiagramData, getLaneStatesAt } from '../src/state/lanes.ts';
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '#texts/text.ts';
-import { anyOf, consecutive, patternOf, startingWith } from '../../../test/message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { anyOf, consecutive, patternOf, startingWith } from '../../../test/text-patterns.ts';
 import {
   analyzeSampleLogs,
   listFindingSentences,

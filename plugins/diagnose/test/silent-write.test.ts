@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { consecutive, patternOf } from '../../../test/message-patterns.ts';
+import { consecutive, patternOf } from '../../../test/text-patterns.ts';
 import { listOutages } from '../src/model/conclusions/report.ts';
 import { analyzeSampleLogs, listFindingSentences } from './samples.ts';
 import { en } from './texts.ts';

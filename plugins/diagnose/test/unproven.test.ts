@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { fillTemplate } from '#texts/text.ts';
-import { anyOf, consecutive, patternOf } from '../../../test/message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { anyOf, consecutive, patternOf } from '../../../test/text-patterns.ts';
 import { damageLogs } from './damage.ts';
 import {
   analyzeSampleLogs,

@@ -5,7 +5,7 @@ import { formatUnusedMembers, listUnusedMembers } from '#package/cli/source.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from '#package/cli/subcommand.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { describeExperimentError, describePreVoteComparison, describeTimeoutAdvice } from './describe.ts';
 import {
   type Experiment,

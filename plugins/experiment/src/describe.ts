@@ -1,4 +1,4 @@
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { PreVoteComparison } from './model/results.ts';
 import { type ExperimentError, formatSettingValue, type SettingValue } from './model/settings.ts';
 import {

@@ -2,7 +2,7 @@ import { clamp } from '#base/clamp.ts';
 import type { Point, Size } from '#picture/layout/point.ts';
 import { estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';
 import type { ColourToken, Figure, FigureMark, ShapeStyle, TextMark } from '#picture/marks/mark.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { createAxisWithTicksAt, createCategoryAxis, createNumericAxis, type PlotAxis } from './axes.ts';
 import { formatCurveLabel, formatLegendCaption, formatLongDuration, getSettingLabel } from './describe.ts';
 import type { Experiment } from './model/experiment.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { fillTemplate } from '#texts/text.ts';
-import { consecutive, inOrder, patternOf, startingWith } from '../../../test/message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { runCliInMemory } from '../../../test/package/cli/memory-io.ts';
+import { consecutive, inOrder, patternOf, startingWith } from '../../../test/text-patterns.ts';
 import { en } from './texts.ts';
 
 const CLUSTER = { 'cluster.json': { servers: 5 } };

@@ -2,9 +2,9 @@ import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { appStore } from '#page/store/store.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { patternOf } from '../../../test/message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { openDefaultRun, renderRoute, replaceFieldText } from '../../../test/page/page.tsx';
+import { patternOf } from '../../../test/text-patterns.ts';
 import { en } from './texts.ts';
 
 beforeEach(() => openDefaultRun({}, 0));

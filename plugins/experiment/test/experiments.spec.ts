@@ -4,7 +4,7 @@ import { expect, test } from '../../../test/browser/fixture.ts';
 import { createMomentLink, defaultScenarioWith } from '../../../test/browser/moments.ts';
 import { runPaletteCommand } from '../../../test/browser/palette.ts';
 import { openMoment } from '../../../test/browser/raftlight.ts';
-import { patternOf } from '../../../test/message-patterns.ts';
+import { patternOf } from '../../../test/text-patterns.ts';
 import { en } from './texts.ts';
 
 test('an experiment runs in the background, and can be exported', async ({ page, context }) => {

@@ -18,7 +18,7 @@ import { findChange, saveScript } from '#page/script/saved-scripts.ts';
 import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '#page/script/typing.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
-import { useText } from '#page/store/text.ts';
+import { useText } from '#page/store/texts.ts';
 import { normalizeLineBreaks } from '#script/source-lines.ts';
 import { searchRuleLines } from '#texts/describe/script/rule-search.ts';
 import type { Messages } from '#texts/index.ts';

@@ -11,15 +11,15 @@ import { findLatestConfiguration } from '#analysis/preconditions/stall.ts';
 import { EndingCards } from '#features/why-not/view/ending-cards.tsx';
 import { Button } from '#page/controls/button.tsx';
 import { useElementSize } from '#page/hooks/use-size.ts';
+import { useWork } from '#page/hooks/use-work.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
-import { useWork } from '#page/loading/use-work.ts';
 import { insertAtCurrentLine } from '#page/script/inserting.ts';
 import { getRunScript, hasUnreadLogs, isLogAnswerHidden, revealAnswers } from '#page/script/log-answer-state.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { buildVerdictTable } from '#picture/logs/verdict-table.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
@@ -34,7 +34,7 @@ import {
   describeTableWinners,
   getOutlookHeading,
 } from '#texts/describe/script/log-table.ts';
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 

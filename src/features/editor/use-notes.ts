@@ -7,7 +7,7 @@ import { useAppState, useAppStateShallow, useCurrentTimeline } from '#page/store
 import { withProgressBar } from '#page/store/resource-loading.ts';
 import { getDraft } from '#page/store/script/script-drafts.ts';
 import { currentTimeline } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { whileBusy } from '#scheduler/busy.ts';
 import { delay, runWork } from '#scheduler/run-work.ts';
 import { splitLines } from '#script/source-lines.ts';
@@ -15,7 +15,7 @@ import { writeTermPlans } from '#script/writing/from-plan.ts';
 import { type DescribedLine, type DescribedScript, VERDICT_MARKS } from '#texts/describe/script/script.ts';
 import { describeLineViolations } from '#texts/describe/script/script-draft.ts';
 import type { Messages } from '#texts/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { LineNote, NoteAction } from './decorations.ts';
 import { type ChangedScript, findAllowingRule, findForcedLine } from './model/allow-line.ts';
 

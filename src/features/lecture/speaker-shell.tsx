@@ -37,7 +37,7 @@ import { Button, PresentationPicture, ToolSlot } from '#page/api/ui.ts';
 import { formatSceneRef } from '#scenario/library/playlist.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { getLectureTexts } from './texts/index.ts';
 
 /** The speaker's window: a preview of the audience's display, notes, the expected answer, the next stop and a clock. */

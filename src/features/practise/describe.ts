@@ -1,6 +1,6 @@
 import { formatAddress } from '#engine/cluster/names.ts';
 import { majorityOf } from '#raft/configuration.ts';
-import { fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplateUnchecked } from '#texts/template.ts';
 import {
   formatLogTerms,
   type LogAnswerChoice,

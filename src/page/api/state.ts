@@ -17,6 +17,7 @@ export {
   type UiCommand,
 } from '../store/command.ts';
 export { getCurrentRun, hasStops, isOwnRun } from '../store/current-run.ts';
+export { getTools, notifyToolsChanged, type ToolPlugin, type ToolSlotProps } from '../store/feature.ts';
 export { getWorldAtCursor, useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 export { beginNavigation } from '../store/navigation.ts';
 export { getStorageKey, persistedValue } from '../store/persisted.ts';
@@ -57,8 +58,7 @@ export {
   useText,
   useTextContext,
   useToolTexts,
-} from '../store/text.ts';
-export { getTools, notifyToolsChanged, type ToolPlugin, type ToolSlotProps } from '../store/tool.ts';
+} from '../store/texts.ts';
 /** @public Tools add their kinds of run to `ScenarioOriginParams`. */
 export type { AppState, RunCursor, ScenarioOrigin, ScenarioOriginParams } from '../store/types.ts';
 export { closeDialog, openDialog } from '../store/view/open-dialog.ts';

@@ -11,7 +11,7 @@ import { useLayout } from '../layout/use-layout.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { getCurrentNamer, useTextContext } from '../store/text.ts';
+import { getCurrentNamer, useTextContext } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { cancelMenu, closeMenu } from '../store/view/open-menu.ts';
 import type { MenuRequest } from '../store/view/view-types.ts';

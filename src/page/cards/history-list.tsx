@@ -17,9 +17,9 @@ import {
 import type { ValueChange } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { Button } from '../controls/button.tsx';
-import { useWork } from '../loading/use-work.ts';
+import { useWork } from '../hooks/use-work.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
-import { useTextContext } from '../store/text.ts';
+import { useTextContext } from '../store/texts.ts';
 import { closeMenu } from '../store/view/open-menu.ts';
 import { jumpToStep } from '../store/view/view-actions.ts';
 

@@ -16,7 +16,7 @@ import { showsVotersAsSeats } from '../logs/table-layers.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { getTopic, narrator } from '../scene/narration.ts';
 import { useAppState } from '../store/hooks.ts';
-import { useSceneTextLocalizer } from '../store/text.ts';
+import { useSceneTextLocalizer } from '../store/texts.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { GaugeNode, HostNode } from './host-node.tsx';
 

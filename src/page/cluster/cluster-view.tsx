@@ -24,11 +24,11 @@ import {
 } from '../input/pointing.ts';
 import type { ZoomController } from '../input/zoom.ts';
 import { getStopFocus } from '../scene/focus.ts';
+import { useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/text.ts';
-import { useHasStarted } from '../store/tool.ts';
+import { useText } from '../store/texts.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import type { MenuTarget, Selection } from '../store/view/view-types.ts';
 import { ClusterAnimator } from './cluster-animator.ts';

@@ -10,7 +10,7 @@ import { labelAt } from '#picture/marks/mark.ts';
 import { SvgMarks } from '#picture/svg/drawing.tsx';
 import { performActions } from '../commands/action-command.ts';
 import { type ServerDrag, watchServerDrag } from '../input/drag-server.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 
 type Groups = readonly (readonly Address[])[];
 

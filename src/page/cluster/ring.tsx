@@ -15,7 +15,7 @@ import { getHiddenValues, type StopFocus } from '../scene/focus.ts';
 import { getSceneSurvey, listIdleClients } from '../scene/survey.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import ClusterAnnotations from './cluster-annotations.tsx';
 import { HostNode } from './host-node.tsx';

@@ -6,9 +6,9 @@ import { withScriptRuntime } from '../script/open.ts';
 import type { CommandOptions } from '../store/command.ts';
 import { type CommandContext, createCommand, createCommandContext, type UiCommand } from '../store/command.ts';
 import { findOriginalSceneBranch, getRunRules } from '../store/current-run.ts';
+import { getTools } from '../store/feature.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { getTools } from '../store/tool.ts';
 
 /** Returns why the current task does not allow one of the actions, or null if all are allowed. */
 export function findActionRefusal(context: CommandContext, actions: readonly ClusterAction[]): string | null {

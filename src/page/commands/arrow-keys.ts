@@ -3,9 +3,9 @@ import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findStopAtOrBeforeCursor, stepByStop } from '../scene/presenting.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
+import { getTools } from '../store/feature.ts';
 import { getSteppedLine } from '../store/script/script.ts';
 import { appStore, seekToCursor } from '../store/store.ts';
-import { getTools } from '../store/tool.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 
 /** The keys that move through a run: the arrows, R, and the playback bar's buttons. */

@@ -26,7 +26,7 @@ import { listStopsKept } from '../store/branches/branching.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
 import { findMovableLine } from '../store/script/script.ts';
 import { appStore, currentTimeline, pointAtStep } from '../store/store.ts';
-import type { TextContext } from '../store/text.ts';
+import type { TextContext } from '../store/texts.ts';
 import { findActionRefusal } from './action-command.ts';
 import { applySettings } from './apply-settings.ts';
 import { listMessageCommands } from './message-commands.ts';

@@ -32,10 +32,10 @@ import {
   withOptions,
 } from '../store/command.ts';
 import { hasStops } from '../store/current-run.ts';
+import { getTools } from '../store/feature.ts';
 import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
-import { getTools } from '../store/tool.ts';
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';

@@ -19,7 +19,7 @@ import {
 } from '../store/breakpoints/breakpoints.ts';
 import { pauseWithNotice } from '../store/scene/scene-actions.ts';
 import { appStore, currentTimeline, findSteppingLimit, findVisibleStep, searchRunAhead } from '../store/store.ts';
-import { getCurrentNamer } from '../store/text.ts';
+import { getCurrentNamer } from '../store/texts.ts';
 
 /**
  * Seeks to the next event of the selected server or client, or else of the current event's host, skipping all others.

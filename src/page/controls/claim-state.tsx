@@ -6,7 +6,7 @@ import { type ClaimScan, getClaimScan } from '#timeline/query-scan.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { Button } from './button.tsx';
 import { ScanProgressBar, useScans } from './scan-progress.tsx';
 

@@ -1,5 +1,5 @@
 import { type ComponentProps, type ReactNode, useId } from 'react';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import type { FormFieldSpec, FormLabels, FormSchema, RawFieldInput, RawFormInput } from './form.ts';
 
 interface FieldProps {

@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { isSandboxed } from '../store/view/page-url.ts';
 import '../styles/controls.css';
 import '../styles/dialogs.css';

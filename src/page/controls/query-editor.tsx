@@ -4,7 +4,7 @@ import type { QueryCompletion } from '#scenario/conditions/complete.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import { expectsFraction } from '#scenario/conditions/tokens.ts';
 import { describeQueryError } from '#texts/describe/problems.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { Button } from './button.tsx';
 
 const MAX_COMPLETIONS = 12;

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { IncrementalScan } from '#timeline/query-scan.ts';
-import { useWork } from '../loading/use-work.ts';
-import { useText } from '../store/text.ts';
+import { useWork } from '../hooks/use-work.ts';
+import { useText } from '../store/texts.ts';
 import { Button } from './button.tsx';
 
 /** Shows the progress of a scan over the run, with a stop/resume button. Renders nothing once it is complete. */

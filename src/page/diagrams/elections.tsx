@@ -15,10 +15,10 @@ import { getTermCssVariables, getTermPatternFill } from '#picture/marks/term-pat
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { Button } from '../controls/button.tsx';
 import { useElementSize } from '../hooks/use-size.ts';
-import { useWork } from '../loading/use-work.ts';
+import { useWork } from '../hooks/use-work.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { getWorldAtCursor, useAppState, useCurrentTimeline } from '../store/hooks.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 
 /** The slider's values for the timeout T, in ms. The scenario's own value is added. */
 const TIMEOUTS_MS: readonly number[] = [15, 20, 30, 45, 60, 90, 120, 150, 225, 300, 450, 600];

@@ -9,7 +9,7 @@ import { getSceneDiagram, type SceneDiagramProps } from '../scene/diagram-option
 import { wouldDiagramSpoilQuestion } from '../scene/spoiler-guards.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 
 const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<SceneDiagramProps> } = {
   elections: lazyComponent(() => import('./elections.tsx')),

@@ -5,7 +5,7 @@ import type { RoleTransition } from '#raft/notes.ts';
 import type { Role } from '#raft/server.ts';
 import { ariaRoleProps } from '../input/pointing.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 import { useAccentedStep } from './accented-step.ts';
 
 /** The five transitions between the three roles (Figure 3.3 of the dissertation). */

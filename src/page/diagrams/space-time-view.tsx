@@ -65,7 +65,7 @@ import { getHiddenValues, getRequestedView, getStopFocus } from '../scene/focus.
 import { getDisplayedQuestion, isAwaitingAnswer, isQuestionAhead } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { getCurrentNamer, useHostNamer, useText } from '../store/text.ts';
+import { getCurrentNamer, useHostNamer, useText } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
 import { chooseTimestamps } from '../store/view/view-actions.ts';

@@ -7,7 +7,7 @@ import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 
 /** Number of steps listed up to the cursor. Limited because describing each one requires replaying the run up to it. */
 const MAX_ROWS = 80;

@@ -15,7 +15,7 @@ import type { HostNamer } from '#texts/types.ts';
 import { findLastVoteDecision, type VoteDecisionStep } from '#timeline/history/vote-step.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 
 /** The rule that each line of the Raft listing implements. */
 const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {

@@ -10,7 +10,7 @@ import { SelectField, TextField } from '../controls/fields.tsx';
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import type { DialogRequest } from '../store/view/view-types.ts';
 

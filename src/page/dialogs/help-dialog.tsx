@@ -4,7 +4,7 @@ import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 
 type Row = readonly [keys: readonly string[], what: string];
 

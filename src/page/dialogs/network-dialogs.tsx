@@ -21,7 +21,7 @@ import {
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import type { DialogRequest } from '../store/view/view-types.ts';
 

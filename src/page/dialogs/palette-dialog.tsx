@@ -17,7 +17,7 @@ import { createCommand, createCommandContext, isEnabled, withOptions } from '../
 import { useWorldAtCursor } from '../store/hooks.ts';
 import type { SearchDocument, SearchEntry } from '../store/search-entry.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeRoute } from '../store/view/route.ts';

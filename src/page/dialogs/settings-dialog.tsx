@@ -15,10 +15,10 @@ import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from '../c
 import { CheckboxField, FormFields, SelectField } from '../controls/fields.tsx';
 import { parseFormInput, type RawFormInput, toRawFormInput } from '../controls/form.ts';
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
-import { ToolSlot } from '../loading/tool-slot.tsx';
+import { ToolSlot } from '../loading/feature-slot.tsx';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { useSceneTextLocalizer, useText } from '../store/text.ts';
+import { useSceneTextLocalizer, useText } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { describeSettingChanges } from './setting-changes.ts';
 

@@ -19,7 +19,7 @@ import {
 } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useTextContext } from '../store/text.ts';
+import { useTextContext } from '../store/texts.ts';
 import { listWrongGuessFeedback } from './headline-content.ts';
 import { keepEquationsWhole } from './sentence.tsx';
 

@@ -3,7 +3,7 @@ import { Button } from '../controls/button.tsx';
 import { compareWith } from '../store/branches/comparison.ts';
 import { openVariant } from '../store/branches/variants.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 
 /** The no-op gives a new leader the entry from its own term that the fix waits for. */
 function withMembershipFix(scenario: Scenario): Scenario {

@@ -1,7 +1,7 @@
 import './first-steps.css';
 import { useLayoutEffect, useRef } from 'react';
 import type { Address } from '#engine/simulation/types.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { performActions } from '../commands/action-command.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
@@ -9,7 +9,7 @@ import { openPane } from '../layout/panes.ts';
 import { getPredictedLeader, isLeaderBetOpen, placeBet, reopenBet } from '../scene/bet.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 import { openRoute } from '../store/view/route.ts';
 import {
   chooseInvitation,

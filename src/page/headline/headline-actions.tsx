@@ -4,15 +4,15 @@ import { returnToOriginal } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { askWhyNot, openPane } from '../layout/panes.ts';
+import { ToolPane, ToolSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
-import { ToolPane, ToolSlot } from '../loading/tool-slot.tsx';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { compareWith, getBesideBranch } from '../store/branches/comparison.ts';
 import { findOriginalSceneBranch, getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { findLatestViolation, getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { sceneHasQuestions } from '../store/scene/scene-stops.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 

@@ -26,12 +26,12 @@ import {
   REVEALED_WITHOUT_GUESS,
 } from '../scene/quiz.ts';
 import { findOriginalSceneBranch, findReceivedOriginal, getCurrentRun, getRunRules } from '../store/current-run.ts';
+import { getTools } from '../store/feature.ts';
 import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { getRunningLineStop, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene/scene-stops.ts';
 import { currentTimeline, isPresentationMode } from '../store/store.ts';
-import type { TextContext } from '../store/text.ts';
-import { getTools } from '../store/tool.ts';
+import type { TextContext } from '../store/texts.ts';
 import type { AppState, AppStore } from '../store/types.ts';
 import { describeSituation, type Offer } from './situation.ts';
 

@@ -6,9 +6,9 @@ import { useFollowUp } from '../scene/follow-up.ts';
 import { getNextSceneForReader, openSceneByRef } from '../scene/playlist.ts';
 import { advanceScene, isAtSceneEnd } from '../scene/presenting.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
+import type { FollowUp } from '../store/feature.ts';
 import { useAppStateShallow } from '../store/hooks.ts';
-import { useText } from '../store/text.ts';
-import type { FollowUp } from '../store/tool.ts';
+import { useText } from '../store/texts.ts';
 
 /** It needs the titles of the whole library, for which a link should not wait. */
 const NextSceneLabel = preload(lazyComponent(() => import('./next-scene-label.tsx'), 'rest', ContinueLabel));

@@ -1,7 +1,7 @@
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import { useSceneTitle } from '../scene/playlist-schedule.ts';
 import { useAppState } from '../store/hooks.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 
 export default function NextSceneLabel({ scene }: { readonly scene: SceneRef }) {
   const { scenePlayback } = useText();

@@ -3,11 +3,11 @@ import { describeActionChanges } from '#texts/describe/action-changes.ts';
 import { findActionChanges } from '#timeline/editing/action-changes.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { describeSettingChanges } from '../dialogs/setting-changes.ts';
-import { useWork } from '../loading/use-work.ts';
+import { useWork } from '../hooks/use-work.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentBranch } from '../store/store.ts';
-import { useTextContext } from '../store/text.ts';
+import { useTextContext } from '../store/texts.ts';
 import type { Branch } from '../store/types.ts';
 
 /** Says how a what-if from a link differs from its original, since its recipient has not seen the change being made. */

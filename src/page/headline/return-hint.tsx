@@ -3,7 +3,7 @@ import { findNextWhatIfStep } from '../scene/row-stepping.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 
 const getCachedIsLast = createWeakCache<object, boolean>();

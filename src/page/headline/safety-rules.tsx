@@ -1,10 +1,10 @@
 import { useId, useState } from 'react';
 import { INVARIANTS, type InvariantName, type Violation } from '#engine/safety/invariants.ts';
 import { Button } from '../controls/button.tsx';
-import { ToolSlot } from '../loading/tool-slot.tsx';
+import { ToolSlot } from '../loading/feature-slot.tsx';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 
 const RULES = Object.keys(INVARIANTS) as InvariantName[];

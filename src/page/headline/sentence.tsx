@@ -5,7 +5,7 @@ import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer } from '../store/text.ts';
+import { useHostNamer } from '../store/texts.ts';
 import type { Selection } from '../store/view/view-types.ts';
 
 /**

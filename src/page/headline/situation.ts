@@ -8,7 +8,7 @@ import type { Server } from '#raft/server.ts';
 import { describeLeadership } from '#texts/describe/leadership.ts';
 import type { Messages } from '#texts/index.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
-import type { TextContext } from '../store/text.ts';
+import type { TextContext } from '../store/texts.ts';
 
 /** A move that resolves what the picture shows. */
 export type Offer = 'send' | 'restart' | 'heal';

@@ -1,6 +1,6 @@
 import { Button } from '../controls/button.tsx';
 import { useAppState } from '../store/hooks.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { setLegendOpen } from '../store/view/view-actions.ts';
 
 import './legend-button.css';

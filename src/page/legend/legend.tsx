@@ -9,7 +9,7 @@ import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { Icon } from '#picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { openMarkCard, restoreFocusTo } from '../store/view/open-menu.ts';
 import { setLegendOpen } from '../store/view/view-actions.ts';
 

@@ -3,7 +3,7 @@ import { createPortal } from 'react-dom';
 import { markBusy } from '#scheduler/busy.ts';
 import { Button } from '../controls/button.tsx';
 import { type LoadableResource, reloadPage, retryFailedLoads, useLoadFailures } from '../store/resource-loading.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 
 /** Id of the element that shows messages which cannot be displayed inline. */
 export const NOTICE_AREA_ID = 'notice-area';

@@ -8,7 +8,7 @@ import { PopoverMenu } from '../controls/popover-menu.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { chooseColumns, foldTable } from '../store/view/view-actions.ts';
 
 interface Props {

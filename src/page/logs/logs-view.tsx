@@ -34,7 +34,7 @@ import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { hasStopList } from '../store/scene/stop-list.ts';
 import { isScriptPresented } from '../store/script/script.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
 import { ColumnsMenu } from './columns-menu.tsx';
 import { getShownTableLayers } from './table-layers.ts';

@@ -25,7 +25,7 @@ import { useLayout } from '../layout/use-layout.ts';
 import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '../store/command.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { clearCommandDraft, editCommandDraft } from '../store/view/view-actions.ts';
 import type { ActionMenuName } from '../store/view/view-types.ts';

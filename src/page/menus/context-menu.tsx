@@ -13,7 +13,7 @@ import { Button } from '../controls/button.tsx';
 import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { appStore, isPresentationMode } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { cancelMenu, closeMenu } from '../store/view/open-menu.ts';
 import type { MenuRequest, MenuTarget } from '../store/view/view-types.ts';
 import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './menu-entries.ts';

@@ -1,5 +1,5 @@
+import { type FollowUp, useTools } from '../store/feature.ts';
 import { useAppStateShallow } from '../store/hooks.ts';
-import { type FollowUp, useTools } from '../store/tool.ts';
 
 /** Returns where a tool leads from the current scene, task or exercise, or null if none does. */
 export function useFollowUp(): FollowUp | null {

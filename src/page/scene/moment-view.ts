@@ -15,7 +15,7 @@ import { getDrawnCursor, isPictureMoving } from '../store/playback/drawn-moment.
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
-import { getCurrentNamer } from '../store/text.ts';
+import { getCurrentNamer } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { getHiddenValues } from './focus.ts';
 import type { SceneSurvey } from './survey.ts';

@@ -1,6 +1,6 @@
 import { LIBRARY } from 'virtual:library';
 import { formatPlaylist, isSelfStudyPlaylist, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
-import { useSceneTextLocalizer, useText } from '../store/text.ts';
+import { useSceneTextLocalizer, useText } from '../store/texts.ts';
 
 /** A scene of a playlist with its start and end time, in minutes from the start of the playlist. */
 interface ScheduledScene {

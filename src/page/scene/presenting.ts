@@ -3,6 +3,7 @@ import { getMessages } from '#texts/index.ts';
 import type { SceneStop } from '#timeline/stop-finder.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { getCurrentRun } from '../store/current-run.ts';
+import { findNextSceneGenerator } from '../store/feature.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { dismissAnswer, showAnswerAgain, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
@@ -16,7 +17,6 @@ import {
   searchRunAhead,
   seekToCursor,
 } from '../store/store.ts';
-import { findNextSceneGenerator } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
 import { enterViewMode, leaveViewMode } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';

@@ -8,6 +8,7 @@ import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
+import { findNextSceneGenerator, getTools } from '../store/feature.ts';
 import { schedulePause, storeGuess, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { findStopList } from '../store/scene/stop-list.ts';
@@ -21,7 +22,6 @@ import {
   seekToCursor,
   simulateUntilFound,
 } from '../store/store.ts';
-import { findNextSceneGenerator, getTools } from '../store/tool.ts';
 import type { AppState, GuessesByStop } from '../store/types.ts';
 import { saveAnswerResult } from './answers.ts';
 

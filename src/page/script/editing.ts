@@ -5,7 +5,7 @@ import type { LineEdit } from '#script/writing/edit-lines.ts';
 import { EXAMPLE_SCRIPTS, type ExampleName } from '#script/writing/examples.ts';
 import { writeStartingLogs } from '#script/writing/from-run.ts';
 import { getMessages } from '#texts/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { listScriptLines } from '#timeline/source-map.ts';
 import { getSourceSceneRef } from '../scene/playlist.ts';
 import { withCurrentBranch } from '../store/branches/branching.ts';

@@ -1,5 +1,5 @@
 import { getMessages, loadMessages } from '#texts/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { findFirstOutdatedLine } from '#timeline/source-map.ts';
 import { getDraft, prepareDraft } from '../store/script/script-drafts.ts';
 import { appStore } from '../store/store.ts';

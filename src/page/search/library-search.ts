@@ -2,8 +2,8 @@ import { LIBRARY } from 'virtual:library';
 import type { Work } from '#base/work.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { type Language, loadMessages } from '#texts/index.ts';
+import type { ToolPlugin } from '../store/feature.ts';
 import type { SearchEntry } from '../store/search-entry.ts';
-import type { ToolPlugin } from '../store/tool.ts';
 import { listBeliefEntries, loadSceneEntries, toSceneEntry } from './scene-entries.ts';
 import { compareMatches, EXACTNESS, type Match, SearchIndex } from './search-index.ts';
 

@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Language } from '#texts/index.ts';
+import { getTools, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
 import type { SearchEntry } from '../store/search-entry.ts';
-import { getTools, useHasStarted } from '../store/tool.ts';
 import type { LibrarySearch, SearchResults } from './library-search.ts';
 
 const searches = new Map<Language, Promise<LibrarySearch>>();

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { Button } from '../controls/button.tsx';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { openScenarioFile } from './share.ts';
 

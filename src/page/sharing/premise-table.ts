@@ -8,7 +8,7 @@ import { entriesOf, type Log } from '#raft/log.ts';
 import type { TableColumn } from '#scenario/types.ts';
 import { formatMembers } from '#texts/describe/premises.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
-import type { TextContext } from '../store/text.ts';
+import type { TextContext } from '../store/texts.ts';
 
 /** The servers and their logs as a table of plain text, for an exported question. */
 

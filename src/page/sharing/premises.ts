@@ -19,7 +19,7 @@ import { describeWireMessage } from '#texts/describe/events/message.ts';
 import { describeCuts } from '#texts/describe/premises.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import type { TextContext } from '../store/text.ts';
+import type { TextContext } from '../store/texts.ts';
 import { buildPremiseTable } from './premise-table.ts';
 
 /** Says what the reader of an exported question would have seen on the page. */

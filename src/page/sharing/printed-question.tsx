@@ -1,7 +1,7 @@
 import './printed-question.css';
 import { Children, type ReactNode } from 'react';
 import type { Premise, QuizItem } from '#analysis/questions/quiz-item.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { isLocalUrl } from '../store/view/page-url.ts';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 

@@ -1,6 +1,6 @@
 import { encode } from 'uqr';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { isLocalUrl } from '../store/view/page-url.ts';
 import type { DialogRequest } from '../store/view/view-types.ts';
 

@@ -12,7 +12,7 @@ import { computeCorrectAnswer, findAllSceneStops, withUnmodifiedScene } from '..
 import { loadScriptStops } from '../script/open.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
-import type { TextContext } from '../store/text.ts';
+import type { TextContext } from '../store/texts.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
 import { buildPremises } from './premises.ts';

@@ -3,7 +3,7 @@ import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';
 import { type SerializedDebugQueries, setClaims, setWatches } from '../store/breakpoints/debug-queries.ts';
 import { getQueryServers } from '../store/breakpoints/query-servers.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { getCurrentNamer } from '../store/text.ts';
+import { getCurrentNamer } from '../store/texts.ts';
 
 /** Restores the breakpoints, watches and claims after a reload, skipping any that this version cannot parse. */
 export function restoreDebugQueries({ breakpoints, watches, claims }: SerializedDebugQueries): void {

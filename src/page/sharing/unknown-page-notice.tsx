@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import { reloadIfOutdated } from './offline.ts';
 
 /** For a subpage that a tool does not know. A newer version may have it, so a page from the cache updates itself. */

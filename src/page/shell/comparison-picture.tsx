@@ -1,6 +1,6 @@
 import type { Layout } from '../layout/layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
-import { ToolPane } from '../loading/tool-slot.tsx';
+import { ToolPane } from '../loading/feature-slot.tsx';
 import { ActionBar } from '../menus/action-bar.tsx';
 import { createFixedSlot, DebuggerButton, DebuggerPanes, PaneRegion } from './panels.tsx';
 

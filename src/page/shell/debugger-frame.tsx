@@ -8,7 +8,7 @@ import type { PaneSlot } from '../layout/layout.ts';
 import { bringTabToFront } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
 import { persistedValue } from '../store/persisted.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import type { DebuggerArea } from '../store/view/pane-choice.ts';
 import { maximiseArea } from '../store/view/view-actions.ts';
 import { useGrowingEventPane } from './use-growing-event-pane.ts';

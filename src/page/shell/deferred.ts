@@ -1,9 +1,9 @@
 import { getMessages } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { openScenarioFile } from '../sharing/share.ts';
+import { getTools } from '../store/feature.ts';
 import { type LoadableResource, loadWithRetry, ResourceLoadError } from '../store/resource-loading.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
-import { getTools } from '../store/tool.ts';
 import { reloadStoredView, showInLanguage } from '../store/view/page-actions.ts';
 
 /** The code that is loaded as one chunk after the first render. */

@@ -1,8 +1,8 @@
 import { type ComponentType, useEffect } from 'react';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
+import { getTools, type ToolPlugin } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { getTools, type ToolPlugin } from '../store/tool.ts';
 import type { DialogParams, DialogRequest } from '../store/view/view-types.ts';
 
 const lazyDialog = <P extends object>(load: Parameters<typeof lazyComponent<P>>[0]) => lazyComponent(load, 'window');

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useAppState } from '../store/hooks.ts';
-import { useScenarioTitle, useText } from '../store/text.ts';
+import { useScenarioTitle, useText } from '../store/texts.ts';
 import { useRoute } from '../store/view/route.ts';
 
 /** The title of index.html. */

@@ -4,7 +4,7 @@ import { Button } from '../controls/button.tsx';
 import { toggleFullScreen } from '../scene/presenting.ts';
 import { buildShareUrl } from '../sharing/share.ts';
 import { useAppState } from '../store/hooks.ts';
-import { useScenarioTitle, useText } from '../store/text.ts';
+import { useScenarioTitle, useText } from '../store/texts.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { enableSandboxedFormSubmit, getPageBaseUrl, isSandboxed } from '../store/view/page-url.ts';
 import { NotRaftWarning } from './not-raft.tsx';

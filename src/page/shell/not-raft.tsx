@@ -1,7 +1,7 @@
 import { listNotRaftReasons } from '#picture/not-raft.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 
 /** Warns beside the title that the run is not correct Raft: a rule is broken on purpose, or a value has been edited. */
 export function NotRaftWarning() {

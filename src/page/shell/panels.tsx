@@ -10,14 +10,14 @@ import { bringTabToFront, closePane, toggleDebugger } from '../layout/panes.ts';
 import { getLessonPanes } from '../layout/protocol-panes.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
+import { ToolPane } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
-import { ToolPane } from '../loading/tool-slot.tsx';
 import { LogsView } from '../logs/logs-view.tsx';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { toggleScriptEditor } from '../script/open.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { appStore, isRunLong } from '../store/store.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
 

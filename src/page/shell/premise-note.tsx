@@ -5,7 +5,7 @@ import { ClusterView } from '#timeline/cluster-view.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
-import { useTextContext } from '../store/text.ts';
+import { useTextContext } from '../store/texts.ts';
 
 /** Stands in for the ring where a question is shown without it. */
 export default function PremiseNote() {

@@ -9,7 +9,7 @@ import { toggleScriptEditor } from '../script/open.ts';
 import { useAppState } from '../store/hooks.ts';
 import { isEditorShown } from '../store/script/script.ts';
 import { appStore, isAudienceWindow } from '../store/store.ts';
-import { useScenarioTitle, useText } from '../store/text.ts';
+import { useScenarioTitle, useText } from '../store/texts.ts';
 import { clearPenStrokes, updateOverlay } from '../store/view/presentation-overlay.ts';
 import type { OverlayPoint } from '../store/view/view-types.ts';
 import { PlaybackBar } from '../timeline/timeline-bar.tsx';

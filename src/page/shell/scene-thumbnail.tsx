@@ -6,7 +6,7 @@ import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { markBusy } from '#scheduler/busy.ts';
 import type { Messages } from '#texts/index.ts';
-import { useText } from '../store/text.ts';
+import { useText } from '../store/texts.ts';
 
 /** Thumbnails are built one at a time, so that the page stays responsive. */
 let queue: Promise<unknown> = Promise.resolve();

@@ -1,4 +1,4 @@
-import { ToolPane, ToolSlot } from '../loading/tool-slot.tsx';
+import { ToolPane, ToolSlot } from '../loading/feature-slot.tsx';
 import { useAppState } from '../store/hooks.ts';
 import { isEditorShown } from '../store/script/script.ts';
 

@@ -2,7 +2,7 @@ import type { ClusterHost, World } from '#engine/cluster/types.ts';
 import { getMessages, type Messages } from '#texts/index.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { getCurrentRun } from './current-run.ts';
-import { getCurrentNamer } from './text.ts';
+import { getCurrentNamer } from './texts.ts';
 import type { AppStore } from './types.ts';
 import { openRoute } from './view/route.ts';
 import type { RouteName } from './view/view-types.ts';

@@ -10,7 +10,7 @@ import { Button } from '../controls/button.tsx';
 import { openWhatIfs } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentBranch } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 import type { Pin } from './pin-list.ts';
 import { useLapsedActions } from './use-lapsed-actions.ts';
 import { goToPin, usePinEditing } from './use-pin-editing.ts';

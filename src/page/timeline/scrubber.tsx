@@ -13,14 +13,14 @@ import type { TermChange, Timeline } from '#timeline/timeline.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-keys.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useElementSize } from '../hooks/use-size.ts';
-import { useWork } from '../loading/use-work.ts';
+import { useWork } from '../hooks/use-work.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findOriginalSceneBranch, hasStops } from '../store/current-run.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../store/store.ts';
-import { formatStepPosition, useHostNamer, useText } from '../store/text.ts';
+import { formatStepPosition, useHostNamer, useText } from '../store/texts.ts';
 import { usePins } from './pin-list.ts';
 import { Pins } from './pins.tsx';
 

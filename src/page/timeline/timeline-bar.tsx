@@ -11,7 +11,7 @@ import { subscribeFrame } from '../store/playback/frame.ts';
 import { formatPlaybackSpeed, getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { countScriptLines, getReachedLine } from '../store/script/script.ts';
 import { appStore, currentBranch, findVisibleStep } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
 

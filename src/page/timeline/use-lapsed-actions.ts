@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { findLapsedActions, type LapsedAction } from '#timeline/editing/lapsed-actions.ts';
-import { useWork } from '../loading/use-work.ts';
+import { useWork } from '../hooks/use-work.ts';
 import { useAppState } from '../store/hooks.ts';
 import type { Branch } from '../store/types.ts';
 

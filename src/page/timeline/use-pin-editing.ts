@@ -5,7 +5,7 @@ import { describeUserAction } from '#texts/describe/actions.ts';
 import { moveActionTo } from '#timeline/editing/edit.ts';
 import { ActionEdit, editActions } from '../store/branches/action-edit.ts';
 import { appStore, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useHostNamer, useText } from '../store/texts.ts';
 import type { Pin } from './pin-list.ts';
 
 /** The pointer must travel this many px before a press becomes a drag. */

@@ -1,5 +1,5 @@
 import type { Messages } from '#texts/index.ts';
-import { fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplateUnchecked } from '#texts/template.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { MarkKind, Meaning } from '../marks/meaning.ts';
 

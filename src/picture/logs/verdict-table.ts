@@ -5,7 +5,7 @@ import { clamp } from '#base/clamp.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { describeOutlook, getOutlookHeading } from '#texts/describe/script/log-table.ts';
 import type { Messages } from '#texts/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { captionAt, type FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { expandBox, type Size } from '../layout/point.ts';

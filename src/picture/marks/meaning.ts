@@ -1,6 +1,6 @@
 import type { Address } from '#engine/simulation/types.ts';
 import type { markKinds } from '#texts/en/mark-kinds.ts';
-import type { PlaceholderNames } from '#texts/text.ts';
+import type { PlaceholderNames } from '#texts/template.ts';
 
 type MarkKinds = typeof markKinds;
 

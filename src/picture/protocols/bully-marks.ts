@@ -1,5 +1,5 @@
 import type { Address } from '#engine/simulation/types.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { LessonMoment } from '../cluster/cluster.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import type { AnnotationLayout } from '../marks/annotations.ts';

@@ -2,7 +2,7 @@ import type { TraceEvent, World } from '#engine/cluster/types.ts';
 import type { ChordNode } from '#engine/protocols/chord-ring.ts';
 import { isEmptyChordPosition } from '#engine/protocols/process-state.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { LessonMoment } from '../cluster/cluster.ts';
 import { type ClusterLayout, getHostPosition } from '../cluster/cluster-layout.ts';
 import { getRingPointerPath } from '../cluster/connections.ts';

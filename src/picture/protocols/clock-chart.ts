@@ -3,7 +3,7 @@ import type { ClusterHost, World } from '#engine/cluster/types.ts';
 import { readClockAt } from '#engine/simulation/clock.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import { captionAt, type FigureInput, horizontalLine, verticalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { distance, interpolatePoint, type Point, type Size } from '../layout/point.ts';

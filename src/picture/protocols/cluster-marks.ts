@@ -3,7 +3,7 @@ import type { ProcessValues } from '#engine/protocols/process.ts';
 import { formsRing } from '#engine/protocols/process-state.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { LessonMoment } from '../cluster/cluster.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import type { AnnotationLayout } from '../marks/annotations.ts';

@@ -1,6 +1,6 @@
 import { clamp } from '#base/clamp.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { getLogicalClocks } from '#timeline/causality/causality.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';

@@ -1,6 +1,6 @@
 import type { ClusterEnvelope, TraceEvent, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { LessonMoment } from '../cluster/cluster.ts';
 import { getPathBetweenHosts } from '../cluster/cluster-layout.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';

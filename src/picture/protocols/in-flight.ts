@@ -2,7 +2,7 @@ import { groupBy } from '#base/arrays.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { FigureInput } from '../figure-input.ts';
 
 /** Lists the messages in flight, for a picture that has no cluster beside it to show them. */

@@ -2,7 +2,7 @@ import { clamp } from '#base/clamp.ts';
 import { listPaxosChosenValues } from '#engine/protocols/process-state.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { getLessonFormatters } from '#texts/protocols/formatters.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { layOutCluster } from '../cluster/cluster-layout.ts';
 import { drawSeat, drawSeatTrack } from '../cluster/seat.ts';
 import { captionAt, type FigureInput, horizontalLine } from '../figure-input.ts';

@@ -2,7 +2,7 @@ import { getRaftState } from '#engine/cluster/hosts.ts';
 import { getFirstStep } from '#story/rows.ts';
 import { buildStory, listRowsOf, type Story, sliceStory } from '#story/story.ts';
 import { formatRoughDuration } from '#texts/describe/story/story.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { FigureInput } from '../figure-input.ts';
 import type { Figure } from '../marks/mark.ts';
 import { formatNotRaftWarning } from '../not-raft.ts';

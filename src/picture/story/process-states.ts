@@ -1,6 +1,6 @@
 import type { ClusterHost } from '#engine/cluster/types.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { drawEntryCell } from '../logs/entry-cell.ts';

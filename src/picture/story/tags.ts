@@ -8,7 +8,7 @@ import { getFirstStep, type StoryRow } from '#story/rows.ts';
 import { isUserAction } from '#story/significance.ts';
 import { findFact, findFault, getReceived, type StoryStep } from '#story/story-step.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box } from '../layout/point.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';

@@ -4,7 +4,7 @@ import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { type Address, LEADER_PLACEHOLDER, type MessageRef } from '#engine/simulation/types.ts';
 import type { Order } from '#raft/command.ts';
 import type { LapsedAction } from '#timeline/editing/lapsed-actions.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { TextTemplates } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { describeManualEdit } from './edits.ts';

@@ -1,6 +1,6 @@
 import { formatCommand } from '#engine/cluster/command-text.ts';
 import type { EditProblem, ServerEdit } from '#engine/cluster/edit.ts';
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 import { chooseEventText, type EventDescriberMap, type EventTextContext } from './events/event-context.ts';
 
 /** Describes a manual edit, such as `nextIndex[S2] = 3`. */

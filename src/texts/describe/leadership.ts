@@ -7,7 +7,7 @@ import type {
 import { groupBy } from '#base/arrays.ts';
 import { assertNever } from '#base/assert.ts';
 import { majorityOf, type ServerId } from '#raft/configuration.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';
 
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;

@@ -2,7 +2,7 @@ import type { Pair, ShownTally } from '#analysis/majorities/types.ts';
 import { meetsThreshold, type TallyHalf } from '#analysis/tallies/tally.ts';
 import { at } from '#base/assert.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { TextTemplates } from '../texts.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';
 import { formatTally } from './tally.ts';

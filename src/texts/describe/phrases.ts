@@ -6,7 +6,7 @@ import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { type HostSwitches, isClient } from '#engine/simulation/types.ts';
 import type { Command, Order } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 import type { TextTemplates } from '../texts.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';
 

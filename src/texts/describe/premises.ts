@@ -1,7 +1,7 @@
 import type { Configuration, ServerId } from '#raft/configuration.ts';
 import type { Premises } from '#story/moment/premises.ts';
 import type { Messages } from '../index.ts';
-import { fillTemplateUnchecked } from '../text.ts';
+import { fillTemplateUnchecked } from '../template.ts';
 import type { HostNamer } from '../types.ts';
 import { formatHostList, formatPartitionGroups } from './events/event-context.ts';
 

@@ -3,7 +3,7 @@ import type { UnusedInput } from '#scenario/checks/unused-input.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
 import type { ClaimVerdict } from '#timeline/query-scan.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { TextTemplates } from '../texts.ts';
 import { getActionLabelByName, translateIgnoredReason } from './phrases.ts';
 

@@ -1,6 +1,6 @@
 import type { Tally, TallyHalf } from '#analysis/tallies/tally.ts';
 import { at } from '#base/assert.ts';
-import type { TemplateValues } from '../text.ts';
+import type { TemplateValues } from '../template.ts';
 import type { TextTemplates } from '../texts.ts';
 
 /** Formats a half as "2 of 5" or "1 of 3 new". The second number is always that of the voters. */

@@ -1,5 +1,5 @@
 import { formatMs } from '#base/time.ts';
-import type { TemplateValues } from '../text.ts';
+import type { TemplateValues } from '../template.ts';
 import type { HostNamer } from '../types.ts';
 
 /** The fields of events, decisions and conditions whose value is the address of a server or client. */

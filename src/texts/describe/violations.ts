@@ -1,6 +1,6 @@
 import { BROKEN_RULES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
-import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../text.ts';
+import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../template.ts';
 import type { TextTemplates } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { type EventTextContext, formatListWithAnd } from './events/event-context.ts';

@@ -1,6 +1,6 @@
 import type { ConditionClaim, WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { TextTemplates } from '../texts.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';
 import { getTallyValues } from './tally.ts';

@@ -1,4 +1,4 @@
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 import { raftVoteCode, slideVoteCode } from '../vote-code.ts';
 
 /** The diagrams beside the cluster, and the labels of exported figures. */

@@ -1,6 +1,6 @@
 import type { ReadMode } from '#raft/command.ts';
 import type { SwitchName } from '#raft/switches.ts';
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 import { eventWords } from './event-words.ts';
 
 /** Texts of the dialogs. */

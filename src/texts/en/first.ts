@@ -1,6 +1,6 @@
 import type { FlowState } from '#raft/extensions/state.ts';
 import type { Role } from '#raft/server.ts';
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 import { words } from './words.ts';
 
 export { marks } from './marks.ts';

@@ -1,6 +1,6 @@
 import type { DirectRead } from '#raft/command.ts';
 import type { QueryScalar } from '#scenario/conditions/values.ts';
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 import { eventWords } from './event-words.ts';
 
 /** Texts for the Details panel, which shows the selection or the current event. */

@@ -1,4 +1,4 @@
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 
 /** The command palette, and the list from which the user picks the next event. */
 

@@ -1,4 +1,4 @@
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 
 /** Texts for the table of logs, and for the pictures that can replace it. */
 export const pictures = {

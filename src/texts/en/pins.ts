@@ -1,4 +1,4 @@
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 
 /** Texts for the pins that mark actions on the timeline. */
 export const pins = {

@@ -1,4 +1,4 @@
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 
 /** `Intl.ListFormat` would load its locale data during the first render, which takes a slow phone a tenth of a second. */
 function listed(things: readonly string[]): string {

@@ -1,5 +1,5 @@
 import type { ClauseBoxId, ClauseId } from '#engine/cluster/clauses.ts';
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 
 const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: string] } = {
   state: ['State', 'on disk: term, vote, log'],

@@ -1,5 +1,5 @@
 import type { RuleId } from '#raft/rules.ts';
-import { fillTemplate } from '../text.ts';
+import { fillTemplate } from '../template.ts';
 
 /** What a yes and a no of each rule mean. */
 const outcomes: { readonly [R in RuleId]: readonly [yes: string, no: string] } = {

@@ -7,7 +7,7 @@ import {
   formatListWithAnd,
 } from '../describe/events/event-context.ts';
 import { formatDurationMs } from '../describe/template-values.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { TextTemplates } from '../texts.ts';
 
 type Value = Remembered[string];

@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { normalizeCjkSpacing } from '../text.ts';
+import { normalizeCjkSpacing } from '../template.ts';
 
 /** The tree of what-ifs, what was done in each, and two of them side by side. */
 export const branches: Messages['branches'] = {

@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { normalizeCjkSpacing } from '../text.ts';
+import { normalizeCjkSpacing } from '../template.ts';
 import { eventWords } from './event-words.ts';
 
 /** Everything about the thing that is selected, or about the current event. */

@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { normalizeCjkSpacing } from '../text.ts';
+import { normalizeCjkSpacing } from '../template.ts';
 
 /** What can be done to a thing, and why it cannot be done now. */
 export const menus: Messages['menus'] = {

@@ -1,4 +1,4 @@
-import type { Translated } from '../text.ts';
+import type { Translated } from '../template.ts';
 import type { TextTemplates } from '../texts.ts';
 import * as tables from './tables.ts';
 

@@ -8,9 +8,9 @@ import { describeEvent } from '#texts/describe/events/events.ts';
 import { en } from '#texts/en/index.ts';
 import { listOverruledSteps } from '#timeline/editing/edit.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { anyOf } from '../../message-patterns.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { runTimeline } from '../../run-timeline.ts';
+import { anyOf } from '../../text-patterns.ts';
 
 /** S1 asks for votes at 10 ms and leads at 30. Its entry arrives at 60, and the answers to that at 70. */
 const BASE: Scenario = { raftlight: 1, servers: 5, network: { latencyMs: 10 }, timers: { frozen: true } };

@@ -6,7 +6,7 @@ import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 import { buildStory } from '#story/story.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { Timeline } from '#timeline/timeline.ts';
 
 const log = [1, 2, 3].map((value) => ({ term: 1, command: `set x ${value}` }));

@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { labels } from '#features/article/texts/en/labels.ts';
 import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';

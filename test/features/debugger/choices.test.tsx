@@ -5,9 +5,9 @@ import { listStepChoices } from '#engine/simulation/choice.ts';
 import StoryPane from '#features/debugger/story/story-pane.tsx';
 import { startManualScheduling, stopManualScheduling } from '#page/layout/panes.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { ANY, consecutive, inOrder, patternOf } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { app, openDefaultRun, select, timeline } from '../../page/page.tsx';
+import { ANY, consecutive, inOrder, patternOf } from '../../text-patterns.ts';
 
 // Preload the lazy panel, so that a slow import on a busy machine cannot time out the tests.
 beforeAll(() => import('#features/debugger/event/choices-panel.tsx'));

@@ -16,8 +16,7 @@ import { appStore, currentBranch } from '#page/store/store.ts';
 import { appendLinkScreen } from '#scenario/links/link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { ANY, exactly, patternOf, startingWith } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import {
   app,
   applyActions,
@@ -32,6 +31,7 @@ import {
   world,
 } from '../../page/page.tsx';
 import { stubElementSize } from '../../page/stub-element-size.ts';
+import { ANY, exactly, patternOf, startingWith } from '../../text-patterns.ts';
 
 stubElementSize(1200, 600);
 

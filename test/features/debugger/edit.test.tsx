@@ -6,8 +6,8 @@ import { DialogHost } from '#page/shell/dialog-host.tsx';
 import { NotRaftWarning } from '#page/shell/not-raft.tsx';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
 import { app, applyActions, currentLeaderId, getRaftState, openDefaultRun, select } from '../../page/page.tsx';
+import { ANY, anyOf, patternOf, startingWith } from '../../text-patterns.ts';
 
 beforeAll(() => import('#features/debugger/inspector/edit-form.tsx'));
 

@@ -4,15 +4,15 @@ import { expect, it, onTestFinished } from 'vitest';
 import { isClient } from '#engine/simulation/types.ts';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
 import { toggleDebugger } from '#page/layout/panes.ts';
+import { getTools, registerTools, type ToolPlugin } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
-import { getTools, registerTools, type ToolPlugin } from '#page/store/tool.ts';
 import { withoutIdleMessages } from '#picture/space-time/idle-messages.ts';
 import { en } from '#texts/en/index.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { getOutcomeLabel } from '../../decision-outcome.ts';
-import { ANY, anyOf, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent, select, timeline } from '../../page/page.tsx';
+import { ANY, anyOf, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
 
 const { workbench } = en;
 const checks = () => within(screen.getByRole('list', { name: workbench.checks })).getAllByRole('listitem');

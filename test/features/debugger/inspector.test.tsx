@@ -7,9 +7,9 @@ import { describeMenuTarget } from '#page/commands/commands.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getElectionTimerRemainingUs } from '#picture/cluster/hosts.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { ANY, anyOf, consecutive, exactly, inOrder, patternOf } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { app, applyActions, openDefaultRun, seekToFirstEvent, seekToMs, select, world } from '../../page/page.tsx';
+import { ANY, anyOf, consecutive, exactly, inOrder, patternOf } from '../../text-patterns.ts';
 
 beforeEach(() => openDefaultRun());
 

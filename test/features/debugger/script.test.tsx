@@ -6,7 +6,7 @@ import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { describeSituation } from '#page/headline/situation.ts';
 import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
-import { getCurrentNamer } from '#page/store/text.ts';
+import { getCurrentNamer } from '#page/store/texts.ts';
 import { showEveryEvent } from '#page/store/view/view-actions.ts';
 import { getScriptScale } from '#picture/space-time/time-scale.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';

@@ -7,9 +7,8 @@ import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { appStore, currentBranch } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { getOutcomeLabel } from '../../decision-outcome.ts';
-import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,
   factTypesAtCursor,
@@ -22,6 +21,7 @@ import {
   timeline,
 } from '../../page/page.tsx';
 import { stubElementSize } from '../../page/stub-element-size.ts';
+import { ANY, anyOf, patternOf, startingWith } from '../../text-patterns.ts';
 
 stubElementSize(900, 900);
 

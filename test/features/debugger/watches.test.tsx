@@ -4,8 +4,8 @@ import { beforeEach, expect, it } from 'vitest';
 import WatchesPane from '#features/debugger/breakpoints/watches-pane.tsx';
 import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, exactly } from '../../message-patterns.ts';
 import { app, openDefaultRun, seekStep } from '../../page/page.tsx';
+import { ANY, exactly } from '../../text-patterns.ts';
 
 beforeEach(() => {
   act(() => setWatches([]));

@@ -4,8 +4,8 @@ import { FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
 import { resolveColour, TERM_COLOURS } from '#picture/svg/svg.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
-import { patternOf } from '../../message-patterns.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/moments.ts';
+import { patternOf } from '../../text-patterns.ts';
 
 /** Server names that contain each export format's special characters. */
 const NAMES = ['a_b{1}$5', '<b>&"x";', 'end; #1 %%', '东京一号机房', '\u202eabc|\\`'];

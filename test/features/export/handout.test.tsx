@@ -3,8 +3,8 @@ import { buildPrintedStops, type PrintedStop, splitQuestionsIntoSheets } from '#
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { loadLessonTexts } from '#texts/protocols/load.ts';
-import { anyOf } from '../../message-patterns.ts';
 import { app, openSceneAt } from '../../page/page.tsx';
+import { anyOf } from '../../text-patterns.ts';
 
 async function stripOf(id: string) {
   await openSceneAt(id);

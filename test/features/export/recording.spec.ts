@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { computeAnimationLayout, renderAnimationFrame } from '#features/export/recorder.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
 import { expect, test } from '../../browser/fixture.ts';
-import { ANY, exactly, patternOf } from '../../message-patterns.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/moments.ts';
+import { ANY, exactly, patternOf } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 /** Indexes of the recorded frames to check. Consecutive frames are 10 ms of simulated time apart. */

@@ -3,7 +3,7 @@ import { buildNarrationStops, type NarratedFoundRun } from '#features/find-run/d
 import { describeExhaustiveCoverage } from '#features/find-run/describe/search.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { consecutive, patternOf, startingWith } from '../../message-patterns.ts';
+import { consecutive, patternOf, startingWith } from '../../text-patterns.ts';
 import { en, zhHans } from './texts.ts';
 
 it('describes which runs were tried, and names only what could happen in them', () => {

@@ -13,8 +13,8 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { startJob } from '#scheduler/background-job.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { consecutive, exactly, patternOf } from '../../message-patterns.ts';
 import { resetAppStore } from '../../page/reset-store.ts';
+import { consecutive, exactly, patternOf } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 const cluster: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };

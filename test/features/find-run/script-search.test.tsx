@@ -5,8 +5,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { requestScriptSearch } from '#features/find-run/state/script-search-request.ts';
 import { labels } from '#features/find-run/texts/en/labels.ts';
 import { ScriptSearchSlot } from '#features/find-run/view/script-search-slot.tsx';
-import { patternOf } from '../../message-patterns.ts';
 import { openDefaultRun } from '../../page/page.tsx';
+import { patternOf } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 const messages = en.findRun.script;

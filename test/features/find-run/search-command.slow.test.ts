@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { findRun } from '#features/find-run/texts/en/find-run.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { ANY, anyOf, consecutive, inOrder, startingWith } from '../../message-patterns.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { ANY, anyOf, consecutive, inOrder, startingWith } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 const THREE_SERVERS = { 'cluster.json': {} };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { startingWith } from '../../message-patterns.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { startingWith } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 const twoLeaders = ['S1', 'S2'].flatMap((server) => [

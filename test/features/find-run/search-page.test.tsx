@@ -15,7 +15,6 @@ import { openUrlHash } from '#page/sharing/share.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { currentBranch } from '#page/store/store.ts';
 import { getKeptToolFields, restoreToolFields } from '#page/store/view/view-actions.ts';
-import { patternOf, startingWith } from '../../message-patterns.ts';
 import {
   app,
   getFirstPaletteResult,
@@ -25,6 +24,7 @@ import {
   timeline,
   world,
 } from '../../page/page.tsx';
+import { patternOf, startingWith } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 /** No worker can start in this environment, so the search runs on the main thread. */

@@ -5,7 +5,7 @@ import { expect, test } from '../../browser/fixture.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from '../../browser/moments.ts';
 import { runPaletteCommand } from '../../browser/palette.ts';
 import { openMoment } from '../../browser/raftlight.ts';
-import { patternOf } from '../../message-patterns.ts';
+import { patternOf } from '../../text-patterns.ts';
 import { showWhatGoesWrong, startCounterexampleSearch } from './start-search.ts';
 import { en } from './texts.ts';
 

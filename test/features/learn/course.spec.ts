@@ -4,7 +4,7 @@ import { messages as ruleTexts } from '#features/rules/texts/en/index.ts';
 import { COURSE_CHAPTERS, COURSE_PARTS } from '#scenario/library/course.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { pressUntil } from '../../browser/idle.ts';
-import { ANY, startingWith } from '../../message-patterns.ts';
+import { ANY, startingWith } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 import { finishFirstVisit, walkCourse } from './walk.ts';
 

@@ -8,8 +8,8 @@ import { buildLinkHash, openScenarioFile, openUrlHash } from '#page/sharing/shar
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
-import { ANY, startingWith } from '../../message-patterns.ts';
 import { app, openDefaultRun, renderRoute } from '../../page/page.tsx';
+import { ANY, startingWith } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 beforeEach(() => {

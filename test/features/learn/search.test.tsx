@@ -1,7 +1,7 @@
 import { LIBRARY } from 'virtual:library';
 import { expect, it } from 'vitest';
 import { listArticleEntries } from '#features/article/search-entries.ts';
-import { learnTool } from '#features/learn/tool.tsx';
+import { learnTool } from '#features/learn/feature.tsx';
 import { loadLibrarySearch } from '#page/search/library-search.ts';
 import { getMessages } from '#texts/index.ts';
 

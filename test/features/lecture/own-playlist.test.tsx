@@ -4,7 +4,7 @@ import { at } from '#base/assert.ts';
 import { changeScene, editPlaylistScene, saveScriptToPlaylist, saveToPlaylist } from '#features/lecture/editing.ts';
 import { labels } from '#features/lecture/texts/en/labels.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
-import { ToolSlot } from '#page/loading/tool-slot.tsx';
+import { ToolSlot } from '#page/loading/feature-slot.tsx';
 import { persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { editScript, openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';

@@ -26,9 +26,9 @@ import { usePins } from '#page/timeline/pin-list.ts';
 import { NAMED_PLAYLISTS, type SceneRef } from '#scenario/library/playlist.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { ANY, patternOf, startingWith } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs } from '../../page/page.tsx';
+import { ANY, patternOf, startingWith } from '../../text-patterns.ts';
 
 beforeEach(() => {
   localStorage.clear();

@@ -5,9 +5,9 @@ import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx
 import WatchesPane from '#features/debugger/breakpoints/watches-pane.tsx';
 import { setClaims } from '#page/store/breakpoints/debug-queries.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { ANY, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { app, factTypesAt, openDefaultRun, replaceFieldText, seekStep, timeline } from '../../page/page.tsx';
+import { ANY, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
 
 beforeEach(() => {
   act(() => setClaims([]));

@@ -2,6 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { isClient } from '#engine/simulation/types.ts';
+import { practiseTool } from '#features/practise/feature.tsx';
 import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '#features/practise/model/judge.ts';
 import {
   createTaskStartScenario,
@@ -13,7 +14,6 @@ import {
 import { bestMoveCountByTask } from '#features/practise/state/solved-tasks.ts';
 import { getCurrentTaskAttempt, openTask, openTaskLink } from '#features/practise/state/task-attempt.ts';
 import { createTaskLocalizer, getPractiseTexts } from '#features/practise/texts/index.ts';
-import { practiseTool } from '#features/practise/tool.tsx';
 import { performActions } from '#page/commands/action-command.ts';
 import { Headline } from '#page/headline/headline.tsx';
 import { ActionBar } from '#page/menus/action-bar.tsx';

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
 import { EXERCISES, NAIVE_RULES } from '#features/rules/model/exercises.ts';
 import { messages } from '#features/rules/texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { getPageScenario } from '../../browser/raftlight.ts';
-import { ANY, consecutive, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
+import { ANY, consecutive, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 const { rules } = messages;

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { sampleCases } from '../../level.ts';
-import { inOrder } from '../../message-patterns.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { inOrder } from '../../text-patterns.ts';
 
 const search = (rules: object, options = '') =>
   runCliInMemory(`search rule.json${options}`, { 'rule.json': { rules } });

@@ -11,8 +11,7 @@ import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { createCommandContext } from '#page/store/command.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { ANY, consecutive, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import {
   app,
   applyActions,
@@ -25,6 +24,7 @@ import {
   select,
   world,
 } from '../../page/page.tsx';
+import { ANY, consecutive, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
 
 const CLIENT = CLIENT_ADDRESS_BASE + 1;
 

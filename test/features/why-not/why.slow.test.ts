@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { anyOf, patternOf } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { anyOf, patternOf } from '../../text-patterns.ts';
 
 async function why(options: string, scenario: object): Promise<string> {
   return (await runCliInMemory(`why a.json ${options}`, { 'a.json': scenario })).output;

@@ -13,7 +13,7 @@ import { getNamerAt } from '#texts/host-namer.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
-import { patternOf } from '../../message-patterns.ts';
+import { patternOf } from '../../text-patterns.ts';
 import { runCliInMemory } from './memory-io.ts';
 
 /** `run`, `story`, `why` and the page are accounts of the same run, and must agree. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { consecutive, patternOf } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { consecutive, patternOf } from '../../text-patterns.ts';
 import { runCliInMemory } from './memory-io.ts';
 
 describe('bad input', () => {

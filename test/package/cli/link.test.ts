@@ -4,7 +4,7 @@ import { launchPage } from '#package/cli/launch-page.ts';
 import { buildScenarioHash } from '#package/cli/page.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { patternOf } from '../../message-patterns.ts';
+import { patternOf } from '../../text-patterns.ts';
 import { runCliInMemory } from './memory-io.ts';
 
 async function cli(...args: Parameters<typeof runCliInMemory>) {

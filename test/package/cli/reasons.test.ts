@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { en } from '#texts/en/index.ts';
-import { patternOf } from '../../message-patterns.ts';
+import { patternOf } from '../../text-patterns.ts';
 import { runCliInMemory } from './memory-io.ts';
 
 const { remarks } = en.scriptTexts;

@@ -5,8 +5,8 @@ import { createScenarioPatch, type LinkScreen } from '#scenario/links/link-scree
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { consecutive } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { consecutive } from '../../text-patterns.ts';
 import { runCliInMemory as cli } from './memory-io.ts';
 
 /** Every part of a command line, link or file is used, or the user is told that it is not. */

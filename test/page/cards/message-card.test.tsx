@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import { practiseTool } from '#features/practise/tool.tsx';
+import { practiseTool } from '#features/practise/feature.tsx';
 import { listMessageFields } from '#page/cards/message-fields.ts';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
@@ -12,7 +12,7 @@ import { appStore } from '#page/store/store.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
 import { Log } from '#raft/log.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { app, factTypesAtCursor, openDefaultRun, seekToMs, timeline, world } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

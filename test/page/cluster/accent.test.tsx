@@ -13,7 +13,7 @@ import { scriptRuntime } from '#page/script/open.ts';
 import { storeGuess, withdrawGuess } from '#page/store/scene/scene-actions.ts';
 import { findRevealByIndex, getRunStops } from '#page/store/scene/scene-stops.ts';
 import { seekToCursor } from '#page/store/store.ts';
-import { getCurrentNamer } from '#page/store/text.ts';
+import { getCurrentNamer } from '#page/store/texts.ts';
 import { distance, minBy } from '#picture/layout/point.ts';
 import type { StopJson, TriggerJson } from '#scenario/types.ts';
 import { findHeadline } from '#story/headlines.ts';

@@ -7,8 +7,8 @@ import Roles from '#page/diagrams/roles.tsx';
 import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { ANY, anyOf, startingWith } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { ANY, anyOf, startingWith } from '../../text-patterns.ts';
 import {
   app,
   applyActions,

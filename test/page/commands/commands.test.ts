@@ -10,7 +10,7 @@ import { appStore } from '#page/store/store.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, exactly } from '../../message-patterns.ts';
+import { ANY, exactly } from '../../text-patterns.ts';
 import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToMs, world } from '../page.tsx';
 
 /** The time at which leader S1 has just sent heartbeats that are still in flight. */

@@ -11,8 +11,8 @@ import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { listHeadlines } from '#story/headlines.ts';
 import { en } from '#texts/en/index.ts';
-import { startingWith } from '../../message-patterns.ts';
 import { runTimeline } from '../../run-timeline.ts';
+import { startingWith } from '../../text-patterns.ts';
 import {
   app,
   applyActions,

@@ -8,8 +8,8 @@ import { installKeyboardShortcuts } from '#page/commands/keyboard-shortcuts.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
 import { buildMenuEntries } from '#page/menus/menu-entries.ts';
 import { createCommand, createCommandContext } from '#page/store/command.ts';
+import { registerTools } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
-import { registerTools } from '#page/store/tool.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
 import { en } from '#texts/en/index.ts';
 import {

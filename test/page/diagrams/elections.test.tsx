@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import PicturePanel from '#page/diagrams/picture-panel.tsx';
 import { showSceneDiagram } from '#page/layout/panes.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
+import { ANY, anyOf, patternOf, startingWith } from '../../text-patterns.ts';
 import { goToNextStop, openSceneAt } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

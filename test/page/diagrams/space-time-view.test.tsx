@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import SpaceTimeView from '#page/diagrams/space-time-view.tsx';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, anyOf, startingWith } from '../../message-patterns.ts';
+import { ANY, anyOf, startingWith } from '../../text-patterns.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

@@ -3,8 +3,8 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import PicturePanel from '#page/diagrams/picture-panel.tsx';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { patternOf } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { patternOf } from '../../text-patterns.ts';
 import { app, openSceneAt, seekToMs } from '../page.tsx';
 
 beforeEach(() => openSceneAt('term-is-a-clock'));

@@ -2,7 +2,7 @@ import { render, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import PicturePanel from '#page/diagrams/picture-panel.tsx';
 import { en } from '#texts/en/index.ts';
-import { ANY, anyOf, patternOf } from '../../message-patterns.ts';
+import { ANY, anyOf, patternOf } from '../../text-patterns.ts';
 import { goToNextStop, openSceneAt, seekToMs } from '../page.tsx';
 
 /** Returns the lines of a listing that the request executed. */

@@ -6,7 +6,7 @@ import { createPaletteSearch } from '#page/dialogs/palette-dialog.tsx';
 import { createCommand } from '#page/store/command.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, anyOf, patternOf, startingWith } from '../../message-patterns.ts';
+import { ANY, anyOf, patternOf, startingWith } from '../../text-patterns.ts';
 import {
   app,
   applyActions,

@@ -8,8 +8,8 @@ import { appStore } from '#page/store/store.ts';
 import { persistedPanes } from '#page/store/view/pane-choice.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { consecutive, exactly, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { consecutive, exactly, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
 import { app, currentLeaderId, factTypesAtCursor, getRaftState, timeline, world } from '../page.tsx';
 
 beforeEach(() => {

@@ -8,8 +8,8 @@ import { appStore } from '#page/store/store.ts';
 import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { patternOf, startingWith } from '../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { patternOf, startingWith } from '../../text-patterns.ts';
 import {
   app,
   applyActions,

@@ -7,7 +7,7 @@ import { AppShell } from '#page/shell/shell.tsx';
 import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, consecutive, exactly, patternOf, startingWith } from '../../message-patterns.ts';
+import { ANY, consecutive, exactly, patternOf, startingWith } from '../../text-patterns.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
 
 beforeEach(() => openDefaultRun());

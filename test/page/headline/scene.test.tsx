@@ -11,12 +11,12 @@ import { advanceScene, isAtSceneEnd } from '#page/scene/presenting.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore } from '#page/store/store.ts';
-import type { TextContext } from '#page/store/text.ts';
+import type { TextContext } from '#page/store/texts.ts';
 import { en } from '#texts/en/index.ts';
 import { getMessages } from '#texts/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { sampleCases } from '../../level.ts';
-import { ANY, anyOf, consecutive, inOrder, patternOf, startingWith } from '../../message-patterns.ts';
+import { ANY, anyOf, consecutive, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
 import { app, applyActions, goToNextStop, openSceneAt, playUntilPaused, timeline } from '../page.tsx';
 
 const headline = () => screen.getByRole('region', { name: en.narration.region });

@@ -5,7 +5,7 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import { Headline } from '#page/headline/headline.tsx';
 import { Sentence } from '#page/headline/sentence.tsx';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { app, applyActions, openDefaultRun, seekToMs, world } from '../page.tsx';
 
 const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' }] as const;

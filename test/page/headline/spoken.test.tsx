@@ -9,7 +9,7 @@ import { appStore } from '#page/store/store.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { getChoiceText } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, patternOf, startingWith } from '../../message-patterns.ts';
+import { ANY, patternOf, startingWith } from '../../text-patterns.ts';
 import { app, goToNextStop, openSceneAt, playUntilPaused } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

@@ -10,11 +10,11 @@ import { buildHeadline, describeStep } from '#page/headline/headline-content.ts'
 import { describeSituation } from '#page/headline/situation.ts';
 import { findAllSceneStops } from '#page/scene/quiz.ts';
 import { seekToCursor } from '#page/store/store.ts';
-import type { TextContext } from '#page/store/text.ts';
+import type { TextContext } from '#page/store/texts.ts';
 import { en } from '#texts/en/index.ts';
 import { getMessages } from '#texts/index.ts';
 import { firstSeed, sampleCases } from '../../level.ts';
-import { placeholder } from '../../message-patterns.ts';
+import { placeholder } from '../../text-patterns.ts';
 import { splitStatements } from '../../texts/describe/truth/facts.ts';
 import { ASK_FOR_VOTES } from '../../texts/describe/truth/present-facts.ts';
 import { readMessage } from '../../texts/describe/truth/reading.ts';

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ErrorBoundary } from '#page/loading/error-boundary.tsx';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { en } from '#texts/en/index.ts';
-import { startingWith } from '../../message-patterns.ts';
+import { startingWith } from '../../text-patterns.ts';
 
 /** The test's lazy components load only while this is true. */
 let isOnline = false;

@@ -6,7 +6,7 @@ import { LogsView } from '#page/logs/logs-view.tsx';
 import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { ANY, startingWith } from '../../message-patterns.ts';
+import { ANY, startingWith } from '../../text-patterns.ts';
 import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

@@ -3,17 +3,17 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { practiseTool } from '#features/practise/feature.tsx';
 import { PRACTISE_TASKS } from '#features/practise/model/tasks.ts';
-import { practiseTool } from '#features/practise/tool.tsx';
 import { selectAndOpenMenu } from '#page/input/pointing.ts';
 import { ActionBar } from '#page/menus/action-bar.tsx';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { appStore } from '#page/store/store.ts';
-import { getScenarioTitle, useScenarioTitle } from '#page/store/text.ts';
+import { getScenarioTitle, useScenarioTitle } from '#page/store/texts.ts';
 import { showInLanguage } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { getMessages, loadMessages } from '#texts/index.ts';
-import { anyOf, exactly } from '../../message-patterns.ts';
+import { anyOf, exactly } from '../../text-patterns.ts';
 import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs, select, timeline, world } from '../page.tsx';
 
 function renderBar(isCompact = false): void {

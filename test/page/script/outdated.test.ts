@@ -7,7 +7,7 @@ import { getDraft } from '#page/store/script/script-drafts.ts';
 import { appStore } from '#page/store/store.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const { getState } = appStore;

@@ -17,7 +17,7 @@ import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { countScriptLines, isEditorShown } from '#page/store/script/script.ts';
 import { getDraft } from '#page/store/script/script-drafts.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
-import { createSceneTextLocalizer } from '#page/store/text.ts';
+import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
 import { withoutNotes } from '#script/writing/student-copy.ts';

@@ -10,7 +10,7 @@ import { PrintedAnswer, PrintedQuestion } from '#page/sharing/printed-question.t
 import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import { getDraft } from '#page/store/script/script-drafts.ts';
-import { createSceneTextLocalizer } from '#page/store/text.ts';
+import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { withoutNotes } from '#script/writing/student-copy.ts';
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';

@@ -3,7 +3,7 @@ import { openScenarioFile } from '#page/sharing/share.ts';
 import { startUrlSync } from '#page/sharing/url-sync.ts';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
-import { consecutive, exactly, patternOf, startingWith } from '../../message-patterns.ts';
+import { consecutive, exactly, patternOf, startingWith } from '../../text-patterns.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const readNotice = (): string => appStore.getState().notice?.text ?? '';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
-import { createSceneTextLocalizer } from '#page/store/text.ts';
+import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { listLanguages } from '#texts/languages.ts';
 import { loadLessonTexts } from '#texts/protocols/load.ts';
 

@@ -13,7 +13,7 @@ import { parseCondition } from '#scenario/conditions/compile.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { loadMessages } from '#texts/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
 import { resetAppStore } from '../reset-store.ts';

@@ -10,9 +10,9 @@ import { defaultScenario } from '#scenario/defaults.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { ScheduledActionJson } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { patternOf } from '../../message-patterns.ts';
+import { patternOf } from '../../text-patterns.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, serverUpStates, world } from '../page.tsx';
 
 const crashAt = (at: number): ScheduledActionJson => ({ at, do: 'crash', server: 'S1' });

@@ -6,7 +6,7 @@ import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
 import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
 import { en } from '#texts/en/index.ts';
-import { ANY, exactly, patternOf } from '../../message-patterns.ts';
+import { ANY, exactly, patternOf } from '../../text-patterns.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, seekToMs, timeline } from '../page.tsx';
 
 beforeEach(() => openDefaultRun());

@@ -11,7 +11,7 @@ import { layOutMessages, type MessageMoment } from '#picture/messages/message-la
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { anyOf } from '../../message-patterns.ts';
+import { anyOf } from '../../text-patterns.ts';
 import { createFigureInputAt } from '../moments.ts';
 
 const SMALL = { width: 344, height: 170 };

@@ -8,7 +8,7 @@ import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { buildStory } from '#story/story.ts';
 import { lessonTexts } from '#texts/en/protocols/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { createFigureInputAt, HIDDEN_BY_QUESTION, loadTestScene } from '../moments.ts';
 import { findTexts } from './find-texts.ts';
 

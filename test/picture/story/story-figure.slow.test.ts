@@ -12,8 +12,8 @@ import { getMessages, listLanguages } from '#texts/index.ts';
 import { loadLessonTexts } from '#texts/protocols/load.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleCases } from '../../level.ts';
-import { patternOf, startingWith } from '../../message-patterns.ts';
 import { playForStory, SAMPLE_RUNS } from '../../story/samples.ts';
+import { patternOf, startingWith } from '../../text-patterns.ts';
 import { loadTestScene } from '../moments.ts';
 import { findGroups, findOverlaps } from './marks.ts';
 

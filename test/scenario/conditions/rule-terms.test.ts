@@ -2,7 +2,7 @@ import { assert, expect, test } from 'vitest';
 import { parseRule } from '#scenario/conditions/rule.ts';
 import { describeQueryError } from '#texts/describe/problems.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 
 test.each([
   ['vote', 'votedFor == none && term > 0', 'term'],

@@ -6,7 +6,7 @@ import { parseScenarioText } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { describeQueryError } from '#texts/describe/problems.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

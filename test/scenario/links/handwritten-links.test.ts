@@ -5,7 +5,7 @@ import { formatActionsShorthand, parseActionShorthand } from '#scenario/links/ac
 import { type HandwrittenLink, parseHandwrittenLink } from '#scenario/links/handwritten-link.ts';
 import { describeLinkMistakes } from '#texts/describe/problems.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 
 function read(hash: string): HandwrittenLink {
   const link = parseHandwrittenLink(hash);

@@ -3,7 +3,7 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 
 const describePartition = (...groups: number[][]) => describeUserAction({ do: 'partition', groups }, formatAddress, en);
 

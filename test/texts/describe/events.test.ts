@@ -7,12 +7,12 @@ import { describeEvent } from '#texts/describe/events/events.ts';
 import { HOST_FIELD_NAMES } from '#texts/describe/template-values.ts';
 import { en } from '#texts/en/index.ts';
 import { loadLessonTexts } from '#texts/protocols/load.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { EventText } from '#texts/types.ts';
 import { COVERAGE_STEP_EVENTS } from '../../every-step.ts';
-import { patternOf } from '../../message-patterns.ts';
 import { ALL_SCENES } from '../../scenes/answer-keys.ts';
 import { loadScene, SimulatedScene } from '../../scenes/support.ts';
+import { patternOf } from '../../text-patterns.ts';
 
 await loadLessonTexts('en');
 

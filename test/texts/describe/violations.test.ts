@@ -5,9 +5,9 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { compileScript } from '#script/compile.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { patternOf } from '../../message-patterns.ts';
+import { patternOf } from '../../text-patterns.ts';
 
 const violation = (invariant: InvariantName, more: Partial<Violation> = {}): Violation => ({
   invariant,

@@ -8,7 +8,7 @@ import { en } from '#texts/en/index.ts';
 import { moveActionTo, replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { findLapsedActions } from '#timeline/editing/lapsed-actions.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { ANY, patternOf } from '../../message-patterns.ts';
+import { ANY, patternOf } from '../../text-patterns.ts';
 
 /** The third message from S1 to S2 carries the command. Without the command, it is the next heartbeat. */
 const original = Timeline.of(

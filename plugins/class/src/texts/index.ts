@@ -1,5 +1,5 @@
+import { extendMessages } from '#texts/feature-texts.ts';
 import type { Messages } from '#texts/index.ts';
-import { extendMessages } from '#texts/tool-texts.ts';
 import type { messages } from './en/index.ts';
 
 export type ClassTexts = Messages & typeof messages;

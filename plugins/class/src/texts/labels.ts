@@ -1,4 +1,4 @@
-import { selectByLanguage } from '#texts/tool-texts.ts';
+import { selectByLanguage } from '#texts/feature-texts.ts';
 import type { labels } from './en/labels.ts';
 
 /** Returns the texts that tool.tsx needs. They load with the list of tools, so keep them few. */

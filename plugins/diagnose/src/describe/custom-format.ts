@@ -1,5 +1,5 @@
 import { fail, type Result } from '#base/result.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import {
   type CustomLogFormat,
   type LogFormatError,

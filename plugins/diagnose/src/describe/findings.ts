@@ -1,4 +1,4 @@
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { LostElectionStreak } from '../model/conclusions/lost-elections.ts';
 import {
   type ElectionWinner,

@@ -1,4 +1,4 @@
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import {
   breaksFigure2,
   type ClusterTraceResult,

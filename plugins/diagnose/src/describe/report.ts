@@ -1,7 +1,7 @@
 import { escapeControls, joinLines } from '#base/escape-controls.ts';
 import { escapeMarkdown } from '#base/markdown.ts';
 import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import {
   type ClusterLogReport,
   isInferredFinding,

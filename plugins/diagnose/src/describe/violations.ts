@@ -1,4 +1,4 @@
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import type { LoggedViolationDetail, LogSafetyReport, SentStateField } from '../model/safety/violations.ts';
 import type { DiagnoseTexts } from '../texts/index.ts';

@@ -2,7 +2,7 @@ import { type AsyncWork, mapProgress, type Work } from '#base/work.ts';
 import { type AppState, appStore, closeRoute, currentTimeline, openPane, showStoryAbout } from '#page/api/state.ts';
 import { delay } from '#scheduler/run-work.ts';
 import { loadMessages } from '#texts/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { formatTracedServerName } from '../describe/own-raft.ts';
 import { type ClusterTraceResult, compareResultsBySeverity } from '../model/own-raft/findings.ts';

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { downloadFile } from '#page/api/sharing.ts';
 import { useToolTexts } from '#page/api/state.ts';
 import { Button, SelectField, TextField } from '#page/api/ui.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { describeLineRuleError } from '../describe/custom-format.ts';
 import {
   compileLogLineRule,

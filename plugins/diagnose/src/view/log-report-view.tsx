@@ -2,7 +2,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } fro
 import { appStore, closeRoute, useToolTexts } from '#page/api/state.ts';
 import { Button, CheckboxField } from '#page/api/ui.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import {
   describeLogFinding,
   describeOutageCause,

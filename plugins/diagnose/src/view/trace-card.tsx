@@ -12,7 +12,7 @@ import {
 import { Button } from '#page/api/ui.ts';
 import { drawEntryCell } from '#picture/logs/entry-cell.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import {
   describeEnding,
   describeHarm,

@@ -7,8 +7,8 @@ import { describeStoryItem } from '#texts/describe/story/story.ts';
 import { describeMilestone } from '#texts/describe/value-history.ts';
 import { searchEntryHistory } from '#timeline/history/value-history.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { anyOf, inOrder, patternOf } from '../../../../test/message-patterns.ts';
 import { findRowProblems, traceSteps } from '../../../../test/story/check-rows.ts';
+import { anyOf, inOrder, patternOf } from '../../../../test/text-patterns.ts';
 import {
   buildRunFromTrace,
   findStepOfTraceLine,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletionAsync } from '#base/work.ts';
-import { patternOf } from '../../../../test/message-patterns.ts';
+import { patternOf } from '../../../../test/text-patterns.ts';
 import { checkTraces } from '../../src/model/own-raft/read-trace.ts';
 import { en } from '../texts.ts';
 import { runLogsCommand } from './logs-command.ts';

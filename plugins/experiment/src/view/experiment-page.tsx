@@ -4,7 +4,7 @@ import { appStore, useAppState, useToolTexts } from '#page/api/state.ts';
 import { Button, RoutePageHeader, SelectField, TextField, ValidationErrorList } from '#page/api/ui.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { type Scenario, serverCount } from '#scenario/types.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { describeExperimentError, getSettingLabel } from '../describe.ts';
 import { MAX_EXPERIMENT_RUNS } from '../model/experiment.ts';
 import { DISSERTATION_FIGURE_NAMES } from '../model/figures.ts';

@@ -7,7 +7,7 @@ import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { figureToSvg } from '#picture/svg/svg.ts';
 import { svgTextToPng } from '#picture/svg/svg-file.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { describePreVoteComparison, describeTimeoutAdvice, describeTimeoutCost, getSettingLabel } from '../describe.ts';
 import {
   type Experiment,

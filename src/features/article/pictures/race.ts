@@ -12,7 +12,7 @@ import { drawTags } from '#picture/story/tags.ts';
 import { buildStory, listRowsOf } from '#story/story.ts';
 import { findFact, findFault, type StoryStep, startsElection, winsElection } from '#story/story-step.ts';
 import { createHostNamer } from '#texts/host-namer.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { type FigureRun, findDrag, getCaption } from '../model/figure.ts';
 import type { RacePicture } from '../model/figure-file.ts';
 import { drawChip } from './chip.ts';

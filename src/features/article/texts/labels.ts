@@ -1,4 +1,4 @@
-import { selectByLanguage } from '#texts/tool-texts.ts';
+import { selectByLanguage } from '#texts/feature-texts.ts';
 import type { labels } from './en/labels.ts';
 
 export const getArticleLabels = selectByLanguage(

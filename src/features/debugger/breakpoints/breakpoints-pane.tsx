@@ -9,7 +9,7 @@ import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { formatStepPosition, useHostNamer, useText } from '#page/store/text.ts';
+import { formatStepPosition, useHostNamer, useText } from '#page/store/texts.ts';
 import type { Breakpoint } from '#page/store/types.ts';
 import { listServerNames } from '#scenario/conditions/server-names.ts';
 import { getHitScan, type QueryHit } from '#timeline/query-scan.ts';

@@ -5,7 +5,7 @@ import { Button } from '#page/controls/button.tsx';
 import { QueryEditor } from '#page/controls/query-editor.tsx';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { clearFocusRequest } from '#page/store/view/view-actions.ts';
 import type { QueryKind } from '#page/store/view/view-types.ts';
 import { Icon } from '#picture/svg/icons.tsx';

@@ -12,7 +12,7 @@ import { hoverHighlightProps } from '#page/input/pointing.ts';
 import { stopManualScheduling } from '#page/layout/panes.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, isSameSelection } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import type { Selection } from '#page/store/view/view-types.ts';
 import { getMessageAppearance, getMessageName, withoutLabel } from '#picture/messages/message-appearance.ts';

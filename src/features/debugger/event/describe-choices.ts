@@ -3,7 +3,7 @@ import { type EventTextContext, formatHostList } from '#texts/describe/events/ev
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { TextTemplates } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 

@@ -8,7 +8,7 @@ import type { Violation } from '#engine/safety/invariants.ts';
 import { InspectorHeader, InspectorSection, useShowMoreList } from '#page/controls/inspector/inspector-components.tsx';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import { currentTimeline } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { layOutOperationHistory, type OperationHistoryLayout } from '../breakpoints/plot.ts';

@@ -10,7 +10,7 @@ import { CheckboxField, SelectField, TextField } from '#page/controls/fields.tsx
 import { ModalDialog, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
 import type { DialogRequest } from '#page/store/view/view-types.ts';
 import { votersOf } from '#raft/configuration.ts';

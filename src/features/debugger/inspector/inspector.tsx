@@ -14,7 +14,7 @@ import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore, findVisibleStep } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import type { Selection } from '#page/store/view/view-types.ts';
 import type { Messages } from '#texts/index.ts';
 import { EventPanel } from '../event/event-panel.tsx';

@@ -8,7 +8,7 @@ import { findLink } from '#page/commands/topology.ts';
 import { InspectorHeader, NameValueSection } from '#page/controls/inspector/inspector-components.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
 import type { Messages } from '#texts/index.ts';
 import type { HostNamer } from '#texts/types.ts';

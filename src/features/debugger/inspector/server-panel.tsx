@@ -23,7 +23,7 @@ import {
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '#page/store/hooks.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { getTimerRemainingUs } from '#picture/cluster/hosts.ts';
 import { getReplicationFlow } from '#picture/logs/log-facts.ts';
 import { getWriteProgress } from '#picture/marks/annotations.ts';

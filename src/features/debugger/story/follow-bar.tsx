@@ -2,7 +2,7 @@ import { isClient } from '#engine/simulation/types.ts';
 import { Button } from '#page/controls/button.tsx';
 import { playNextEvent, playPreviousEvent } from '#page/scene/played-step.ts';
 import { getWorldAtCursor, useAppState, useAppStateShallow } from '#page/store/hooks.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { followServers } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 

@@ -8,7 +8,7 @@ import { playStep } from '#page/scene/played-step.ts';
 import { createCommandContext, hasKey, isEnabled } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore, pointAtStep } from '#page/store/store.ts';
-import { useText, useTextContext } from '#page/store/text.ts';
+import { useText, useTextContext } from '#page/store/texts.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { findMarkAt } from '#picture/marks/drawn-marks.ts';

@@ -11,7 +11,7 @@ import { compareWith } from '#page/store/branches/comparison.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { getSteppedLine } from '#page/store/script/script.ts';
 import { currentBranch, findVisibleStep, showsEveryEvent } from '#page/store/store.ts';
-import { useText } from '#page/store/text.ts';
+import { useText } from '#page/store/texts.ts';
 import { clearStorySubject, showEveryEvent } from '#page/store/view/view-actions.ts';
 import { createItemLocator } from '#story/navigation.ts';
 import { buildStory, listStepNumbers, type Story, type StoryItem } from '#story/story.ts';

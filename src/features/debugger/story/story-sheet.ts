@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { US_PER_MS } from '#base/time.ts';
-import { useTextContext } from '#page/store/text.ts';
+import { useTextContext } from '#page/store/texts.ts';
 import type { StoryLayout } from '#picture/story/layout.ts';
 import { type DrawnItem, paintStory, type StoryDrawing } from '#picture/story/painter.ts';
 import { createItemLocator, getEndStep, getTimeJustBefore, listTargetSteps } from '#story/navigation.ts';

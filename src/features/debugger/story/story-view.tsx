@@ -7,7 +7,7 @@ import { playStep } from '#page/scene/played-step.ts';
 import { goToAdjacentRow } from '#page/scene/row-stepping.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { findMovableLine } from '#page/store/script/script.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { computeStoryLayout, MARGIN } from '#picture/story/layout.ts';
 import { drawStickyHeader } from '#picture/story/painter.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';

@@ -2,7 +2,7 @@ import { type PointerEvent, useCallback, useRef, useState } from 'react';
 import { moveScriptLine } from '#page/commands/edit-commands.ts';
 import { findMovableLine } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
-import { useText } from '#page/store/text.ts';
+import { useText } from '#page/store/texts.ts';
 import { toSheetPoint } from './story-canvas.tsx';
 import { findDropLine, type StorySheet } from './story-sheet.ts';
 import { DRAG_THRESHOLD, type StoryDragging } from './use-story-drag.ts';

@@ -4,7 +4,7 @@ import { describeMove } from '#page/commands/edit-commands.ts';
 import { ActionEdit } from '#page/store/branches/action-edit.ts';
 import { findMovableLine } from '#page/store/script/script.ts';
 import { appStore, MAX_SYNC_SEEK_STEPS } from '#page/store/store.ts';
-import { useTextContext } from '#page/store/text.ts';
+import { useTextContext } from '#page/store/texts.ts';
 import { findMovable, type Movable, planMove } from '#timeline/editing/move.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { toSheetPoint } from './story-canvas.tsx';

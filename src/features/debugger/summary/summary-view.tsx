@@ -1,4 +1,4 @@
-import { useWork } from '#page/loading/use-work.ts';
+import { useWork } from '#page/hooks/use-work.ts';
 import './summary.css';
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { clamp } from '#base/clamp.ts';
@@ -17,10 +17,10 @@ import { Button } from '#page/controls/button.tsx';
 import { EventLinkList } from '#page/controls/inspector/inspector-components.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { openPane } from '#page/layout/panes.ts';
-import { ToolSlot } from '#page/loading/tool-slot.tsx';
+import { ToolSlot } from '#page/loading/feature-slot.tsx';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import { getVisibleBrokenRules } from '#scenario/types.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';

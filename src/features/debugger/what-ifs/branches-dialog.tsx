@@ -1,5 +1,5 @@
 import { ModalDialog } from '#page/controls/modal-dialog.tsx';
-import { useText } from '#page/store/text.ts';
+import { useText } from '#page/store/texts.ts';
 import WhatIfsPane from './what-ifs-pane.tsx';
 
 export default function BranchesDialog() {

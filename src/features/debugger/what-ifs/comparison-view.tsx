@@ -9,7 +9,7 @@ import { getBranchScenario } from '#page/store/branches/branching.ts';
 import { compareWith, getComparedBranches, switchSides } from '#page/store/branches/comparison.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import type { Branch } from '#page/store/types.ts';
 import { formatNotRaftWarning, listNotRaftReasons } from '#picture/not-raft.ts';
 import { computeStoryLayout, type StoryLayout } from '#picture/story/layout.ts';

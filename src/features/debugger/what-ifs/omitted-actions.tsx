@@ -4,7 +4,7 @@ import { useShowMoreList } from '#page/controls/inspector/inspector-components.t
 import { editActions } from '#page/store/branches/action-edit.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { currentBranch } from '#page/store/store.ts';
-import { useTextContext } from '#page/store/text.ts';
+import { useTextContext } from '#page/store/texts.ts';
 import { describeLapsedAction, describeUserAction } from '#texts/describe/actions.ts';
 import { listActionsInRunOrder } from '#timeline/editing/edit.ts';
 import { toLeftOutLapse } from '#timeline/editing/lapsed-actions.ts';

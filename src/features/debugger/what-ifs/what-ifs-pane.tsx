@@ -4,7 +4,7 @@ import '#page/styles/dialogs.css';
 import { compareWith } from '#page/store/branches/comparison.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useText } from '#page/store/text.ts';
+import { useText } from '#page/store/texts.ts';
 import type { Branch } from '#page/store/types.ts';
 
 /** Lists the branches. Fills and scrolls its container. */

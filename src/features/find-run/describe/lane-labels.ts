@@ -5,7 +5,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import { findStoryStep } from '#story/rows.ts';
 import { findFact, getReceived, getServerStates, type StoryStep, winsElection } from '#story/story-step.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { ClusterView, dryRunRaftStep } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import {

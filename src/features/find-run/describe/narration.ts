@@ -3,7 +3,7 @@ import { getFirstStep, getLastStep, listStoryRows, type StoryRow } from '#story/
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeStoryItem } from '#texts/describe/story/story.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { Counterexample } from '../model/counterexample-stories.ts';

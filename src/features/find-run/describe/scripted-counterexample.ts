@@ -11,7 +11,7 @@ import { describeNotes, describeViolations } from '#texts/describe/story/notes.t
 import { describeFacts } from '#texts/describe/story/story.ts';
 import { formatLog } from '#texts/describe/story/transcript.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { TextTemplates } from '#texts/texts.ts';
 import {
   type ComparedScript,

@@ -2,7 +2,7 @@ import { assert } from '#base/assert.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { ScriptedCounterexample } from '../model/counterexample-script.ts';
 import type { MinimizationTarget } from '../model/minimize-run.ts';

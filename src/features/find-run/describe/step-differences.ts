@@ -10,7 +10,7 @@ import type { Server } from '#raft/server.ts';
 import { getRequestOutcome } from '#story/exchanges.ts';
 import { getReceived, getServerStates, type StoryStep } from '#story/story-step.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 
 /** Says in a few words how a server ends a step, where that differs from the same step under Raft. */
 

@@ -7,7 +7,7 @@ import type { Block } from '#picture/story/logs.ts';
 import { PILL_HEIGHT, PILL_PADDING, StoryPainter } from '#picture/story/painter.ts';
 import { listStepNumbers, type StoryItem, sliceStory } from '#story/story.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import type { TextTemplates } from '#texts/texts.ts';
 import type { ComparedRuns, ComparedSide } from '../describe/compared-runs.ts';
 import type { LaneLabel } from '../describe/lane-labels.ts';

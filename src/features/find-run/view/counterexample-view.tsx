@@ -5,7 +5,7 @@ import { Button } from '#page/controls/button.tsx';
 import { useElementSize } from '#page/hooks/use-size.ts';
 import { otherRunPictureProps } from '#page/input/pointing.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import { useText } from '#page/store/text.ts';
+import { useText } from '#page/store/texts.ts';
 import type { Block } from '#picture/story/logs.ts';
 import { drawLaneNames } from '#picture/story/painter.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useElementSize } from '#page/hooks/use-size.ts';
-import { useText } from '#page/store/text.ts';
+import { useText } from '#page/store/texts.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import type { ComparedRuns } from '../describe/compared-runs.ts';

@@ -1,4 +1,4 @@
-import { extendMessages } from '#texts/tool-texts.ts';
+import { extendMessages } from '#texts/feature-texts.ts';
 import type { messages } from './en/index.ts';
 
 /** Returns the tool's texts together with those of the page. */

@@ -6,7 +6,7 @@ import { type EventTextContext, formatHostList, formatListWithAnd } from '#texts
 import { describeStallCause } from '#texts/describe/leadership.ts';
 import { describeClockRate, formatSwitches, getTimerLabel } from '#texts/describe/phrases.ts';
 import { formatDurationMs, formatDurationRange, toTemplateValues } from '#texts/describe/template-values.ts';
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { OutageCause } from '../model/causes.ts';
 import type { ServerPair } from '../model/run-observation.ts';
 

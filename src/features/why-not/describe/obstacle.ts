@@ -3,7 +3,7 @@ import { type EventTextContext, formatHostList } from '#texts/describe/events/ev
 import { getTallyValues } from '#texts/describe/tally.ts';
 import { formatDurationMs, toTemplateValues } from '#texts/describe/template-values.ts';
 import { describeCondition } from '#texts/describe/why-not.ts';
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import type { Obstacle } from '../model/obstacle.ts';
 import type { MissingQuorum } from '../model/quorum.ts';

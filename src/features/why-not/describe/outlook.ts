@@ -2,7 +2,7 @@ import { type EventTextContext, formatHostList, formatListWithAnd } from '#texts
 import { describeLeaders, describeUnavailable } from '#texts/describe/leadership.ts';
 import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from '#texts/describe/template-values.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { ClusterFacts } from '../model/facts.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import type { PredictedOutcome, WhyNotForecast } from '../model/forecast.ts';

@@ -3,7 +3,7 @@ import { describeUserAction } from '#texts/describe/actions.ts';
 import { type EventTextContext, formatHostList, formatListWithAnd } from '#texts/describe/events/event-context.ts';
 import { getTimerLabel } from '#texts/describe/phrases.ts';
 import { formatDurationMs, toTemplateValues } from '#texts/describe/template-values.ts';
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { Experiment, HelpingSet } from '../model/experiment.ts';
 import type { Intervention } from '../model/factors.ts';
 import type { WhyNotFinding } from '../model/finding.ts';

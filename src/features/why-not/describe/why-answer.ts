@@ -5,7 +5,7 @@ import { describeCopies, describeProspect, formatListWithOr } from '#texts/descr
 import { toTemplateValues } from '#texts/describe/template-values.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
 import { describeWhyNotSubject } from '#texts/describe/why-not.ts';
-import { fillTemplate, fillTemplateUnchecked } from '#texts/text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { OutageCause } from '../model/causes.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import { hasAbsence } from '../model/obstacle.ts';

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { closeWhyNotPanel } from '#page/layout/panes.ts';
-import { useText } from '#page/store/text.ts';
+import { useText } from '#page/store/texts.ts';
 
 interface Props {
   readonly title: string;

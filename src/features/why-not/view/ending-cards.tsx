@@ -1,7 +1,7 @@
 import './ending-cards.css';
 import type { Ending, EndingKind, EntryEndings } from '#analysis/driver/fate-types.ts';
 import { Button } from '#page/controls/button.tsx';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { formatEnding } from '#texts/describe/script/entry-fate.ts';
 
 interface Props {

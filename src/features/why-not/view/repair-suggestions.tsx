@@ -4,7 +4,7 @@ import { performActions } from '#page/commands/action-command.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { describeHelpingSets } from '../describe/repairs.ts';
 import { useWhyNotForecast } from './use-why-not-forecast.ts';
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
-import { useWork } from '#page/loading/use-work.ts';
+import { useWork } from '#page/hooks/use-work.ts';
 import { isRunLong } from '#page/store/store.ts';
 import { SLICE_MS } from '#scheduler/run-work.ts';
 import type { Timeline } from '#timeline/timeline.ts';

@@ -4,7 +4,7 @@ import { formatMs } from '#base/time.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { describeWhyNotDetails } from '../describe/outlook.ts';
 import { describeExperiment, type ExperimentReport } from '../describe/repairs.ts';
 import { describeWhyNotAnswer } from '../describe/why-answer.ts';

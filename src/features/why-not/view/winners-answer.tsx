@@ -3,7 +3,7 @@ import { explainDefeat, explainWhoCanWin } from '#analysis/driver/procedures/win
 import type { Remark } from '#analysis/driver/remarks.ts';
 import { startDriver } from '#analysis/driver/start.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
-import { useHostNamer, useText } from '#page/store/text.ts';
+import { useHostNamer, useText } from '#page/store/texts.ts';
 import { describeRemark } from '#texts/describe/script/script.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 

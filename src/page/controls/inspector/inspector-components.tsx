@@ -3,7 +3,7 @@ import './inspector.css';
 import { type ReactNode, useState } from 'react';
 import { formatMs } from '#base/time.ts';
 import { appStore } from '../../store/store.ts';
-import { useText } from '../../store/text.ts';
+import { useText } from '../../store/texts.ts';
 import { Button } from '../button.tsx';
 
 /** Formatted state variables of a server, keyed by their names in the Raft paper. */

@@ -3,7 +3,7 @@ import { type DiagramMoment, drawDiagramAccents } from '#picture/protocols/diagr
 import { SvgMarks } from '#picture/svg/drawing.tsx';
 import { getHiddenValues } from '../../scene/focus.ts';
 import { useAppState } from '../../store/hooks.ts';
-import { useHostNamer, useText } from '../../store/text.ts';
+import { useHostNamer, useText } from '../../store/texts.ts';
 
 interface Props extends Omit<DiagramMoment, 'name' | 'text' | 'hidden'> {
   /** The layer above the veil that dims the future. */

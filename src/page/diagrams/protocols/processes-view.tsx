@@ -9,7 +9,7 @@ import { isAwaitingAnswer } from '../../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../../scene/spoiler-guards.ts';
 import { useAppState } from '../../store/hooks.ts';
 import { isPictureMoving } from '../../store/playback/drawn-moment.ts';
-import { useHostNamer, useText } from '../../store/text.ts';
+import { useHostNamer, useText } from '../../store/texts.ts';
 import { AutoFitBox, HostMenuButton } from '../picture-panel.tsx';
 
 const FileSystemComparison = lazyComponent(() => import('./file-systems.tsx'));

@@ -15,7 +15,7 @@ import { useAppState } from '../../store/hooks.ts';
 import { getDrawnCursor } from '../../store/playback/drawn-moment.ts';
 import { subscribeFrame } from '../../store/playback/frame.ts';
 import { appStore } from '../../store/store.ts';
-import { useHostNamer, useText } from '../../store/text.ts';
+import { useHostNamer, useText } from '../../store/texts.ts';
 
 /** A drawing is designed for about this size, and is enlarged in a larger pane. */
 const DESIGN_SIZE: Size = { width: 520, height: 330 };

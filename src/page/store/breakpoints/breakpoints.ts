@@ -6,7 +6,7 @@ import { getMessages } from '#texts/index.ts';
 import { findHitsBetween, getHitScan, getQueryScopeAt, type QueryHit } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { appStore, currentTimeline } from '../store.ts';
-import { getCurrentNamer } from '../text.ts';
+import { getCurrentNamer } from '../texts.ts';
 import type { Breakpoint } from '../types.ts';
 import { getQueryServers } from './query-servers.ts';
 

@@ -3,7 +3,7 @@ import type { Fact } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { type ComparisonName, explainComparisons } from '#raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValues } from '#raft/rules.ts';
-import { fillTemplateUnchecked, type PlaceholderNames } from '../../text.ts';
+import { fillTemplateUnchecked, type PlaceholderNames } from '../../template.ts';
 import type { TextTemplates } from '../../texts.ts';
 import type { DecisionExplanation } from '../../types.ts';
 import { toTemplateValues } from '../template-values.ts';

@@ -2,7 +2,7 @@ import type { RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts'
 import type { Fact } from '#engine/cluster/types.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { type Decision, evaluate, type RuleId } from '#raft/rules.ts';
-import { fillTemplate } from '../../text.ts';
+import { fillTemplate } from '../../template.ts';
 import type { TextTemplates } from '../../texts.ts';
 import { formatListWithAnd } from './event-context.ts';
 

@@ -1,6 +1,6 @@
 import type { Fact, FactType } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import { fillTemplate, type PlaceholderNames, type TemplateValues } from '../../text.ts';
+import { fillTemplate, type PlaceholderNames, type TemplateValues } from '../../template.ts';
 import type { TextTemplates } from '../../texts.ts';
 import type { HostNamer } from '../../types.ts';
 import type { toTemplateValues } from '../template-values.ts';

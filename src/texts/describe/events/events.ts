@@ -1,7 +1,7 @@
 import type { RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts';
 import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
 import { getLessonFormatters } from '../../protocols/formatters.ts';
-import { fillTemplateUnchecked } from '../../text.ts';
+import { fillTemplateUnchecked } from '../../template.ts';
 import type { TextTemplates } from '../../texts.ts';
 import type { EventText, HostNamer } from '../../types.ts';
 import { editEventDescribers } from '../edits.ts';

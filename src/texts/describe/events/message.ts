@@ -3,7 +3,7 @@ import { formatOperation } from '#engine/cluster/command-text.ts';
 import type { CommandResult } from '#engine/cluster/sessions.ts';
 import type { WireMessage } from '#engine/cluster/types.ts';
 import type { words as english } from '../../en/words.ts';
-import { fillTemplate } from '../../text.ts';
+import { fillTemplate } from '../../template.ts';
 
 /** The texts that describe messages, which are the only event texts that the first render needs. */
 export type MessageTexts = typeof english;

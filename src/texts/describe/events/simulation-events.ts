@@ -1,6 +1,6 @@
 import { type ClusterEnvelope, type ClusterOrder, isClientOrder } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
-import type { TemplateValues } from '../../text.ts';
+import type { TemplateValues } from '../../template.ts';
 import {
   describeClockRate,
   describeServerOrder,

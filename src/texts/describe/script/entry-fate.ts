@@ -7,7 +7,7 @@ import {
 } from '#analysis/driver/fate-types.ts';
 import type { EntryCopies } from '#analysis/logs/entry-copies.ts';
 import { formatLine } from '#script/writing/format-instructions.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import { type EventTextContext, formatHostList } from '../events/event-context.ts';
 
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;

@@ -1,7 +1,7 @@
 import type { LogTable, LogTableRow } from '#analysis/driver/fate-types.ts';
 import type { EntryVerdict } from '#analysis/logs/entry-verdict.ts';
 import { listVoters } from '#analysis/tallies/tally.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import { type EventTextContext, formatHostList, formatListWithAnd } from '../events/event-context.ts';
 import { formatTally } from '../tally.ts';
 

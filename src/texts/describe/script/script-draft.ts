@@ -6,7 +6,7 @@ import { stripVerdict } from '#script/source-lines.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getNamerAt } from '../../host-namer.ts';
-import { fillTemplate } from '../../text.ts';
+import { fillTemplate } from '../../template.ts';
 import type { TextTemplates } from '../../texts.ts';
 import type { HostNamer } from '../../types.ts';
 import { describeViolationDetails } from '../violations.ts';

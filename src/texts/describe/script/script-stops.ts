@@ -9,7 +9,7 @@ import { type NarrationLine, splitLines } from '#script/source-lines.ts';
 import { isAnsweredByVerdicts } from '#script/verdict-questions.ts';
 import { formatCheckAsQuestion } from '#script/writing/format-question.ts';
 import { getNamerAt } from '../../host-namer.ts';
-import { fillTemplate } from '../../text.ts';
+import { fillTemplate } from '../../template.ts';
 import type { TextTemplates } from '../../texts.ts';
 import { type DescribedLine, type DescribedScript, describeRemark } from './script.ts';
 

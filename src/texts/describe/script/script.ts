@@ -11,7 +11,7 @@ import { castServers } from '#script/example-cast.ts';
 import type { ScriptProblem } from '#script/problems.ts';
 import { formatLine } from '#script/writing/format-instructions.ts';
 import { getNamerAt } from '../../host-namer.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import type { TextTemplates } from '../../texts.ts';
 import { isDecisionOverruled } from '../events/deviations.ts';
 import { type EventTextContext, formatHostList } from '../events/event-context.ts';

@@ -1,7 +1,7 @@
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { WrittenRun } from '#script/transcription/write-run.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import type { TextTemplates } from '../../texts.ts';
 import { formatListWithAnd } from '../events/event-context.ts';
 

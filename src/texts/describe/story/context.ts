@@ -6,7 +6,7 @@ import type { RuleSources } from '#story/custom-rules.ts';
 import type { Objection } from '#story/reasons.ts';
 import type { EntrySpan } from '#story/story-step.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import type { TextTemplates } from '../../texts.ts';
 import type { HostNamer } from '../../types.ts';
 import { formatHostList, formatListWithAnd } from '../events/event-context.ts';

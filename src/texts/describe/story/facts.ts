@@ -1,7 +1,7 @@
 import { US_PER_MS } from '#base/time.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import type { Statement, StatementOf, StoryFact } from '#story/facts/types.ts';
-import { fillTemplate } from '../../text.ts';
+import { fillTemplate } from '../../template.ts';
 import { describeManualEdit } from '../edits.ts';
 import { formatPartitionGroups } from '../events/event-context.ts';
 import { describeEvent } from '../events/events.ts';

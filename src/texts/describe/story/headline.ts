@@ -3,7 +3,7 @@ import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { getCopyReceivers } from '#story/headlines.ts';
 import type { Objection } from '#story/reasons.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../text.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import { describeEvent } from '../events/events.ts';
 import { toTemplateValues } from '../template-values.ts';
 import {

@@ -1,7 +1,7 @@
 import { groupBy } from '#base/arrays.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { StoryNote } from '#story/facts/notes.ts';
-import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../../text.ts';
+import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../../template.ts';
 import { describeViolationDetails } from '../violations.ts';
 import {
   addObjection,

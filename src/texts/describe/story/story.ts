@@ -12,7 +12,7 @@ import { isRefusal } from '#story/reasons.ts';
 import type { StoryRow } from '#story/rows.ts';
 import type { StoryItem } from '#story/story.ts';
 import { getLeaderCommit, startsElection, startsPreVote } from '#story/story-step.ts';
-import { fillTemplate } from '../../text.ts';
+import { fillTemplate } from '../../template.ts';
 import { countEntries, nameEntries, nameHosts, type StoryTextContext } from './context.ts';
 import { describeFact } from './facts.ts';
 import { describeNotes } from './notes.ts';

@@ -4,7 +4,7 @@ import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { entriesOf, type Log } from '#raft/log.ts';
 import { getMainStep } from '#story/facts/row-facts.ts';
 import type { Story } from '#story/story.ts';
-import { fillTemplate } from '../../text.ts';
+import { fillTemplate } from '../../template.ts';
 import type { StoryTextContext } from './context.ts';
 import { describeViolations } from './notes.ts';
 import { describeStoryItem } from './story.ts';

@@ -1,5 +1,5 @@
 import type { LessonTexts } from '../../en/protocols/index.ts';
-import type { Translated } from '../../text.ts';
+import type { Translated } from '../../template.ts';
 import { chordActs, chordFields, chordSentences, chordTitles } from './chord.ts';
 import { filesActs, filesFields, filesSentences, filesTable, filesTitles } from './files.ts';
 import { paxosActs, paxosFields, paxosSentences, paxosTitles } from './paxos.ts';

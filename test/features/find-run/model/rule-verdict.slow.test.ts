@@ -7,7 +7,7 @@ import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
 import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
 import { en } from '#texts/en/index.ts';
 import { atLevel } from '../../../level.ts';
-import { anyOf } from '../../../message-patterns.ts';
+import { anyOf } from '../../../text-patterns.ts';
 import { findCounterexample, tell } from './find-counterexample.ts';
 
 const LONGER_LOG_WINS = { vote: 'votedFor == none && lastLogIndex >= myLastLogIndex' };

@@ -7,7 +7,7 @@ import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 import { atLevel, sampleSize } from '../../../level.ts';
-import { patternOf } from '../../../message-patterns.ts';
+import { patternOf } from '../../../text-patterns.ts';
 import { checkFoundRun } from '../../../texts/describe/truth/search-facts.ts';
 import { en } from '../texts.ts';
 import { createRandomHarmSearch, crossCheckFoundStall } from './harm.ts';

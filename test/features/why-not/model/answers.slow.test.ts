@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { anyOf, patternOf, startingWith } from '../../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { runCliInMemory } from '../../../package/cli/memory-io.ts';
 import { runTimeline } from '../../../run-timeline.ts';
+import { anyOf, patternOf, startingWith } from '../../../text-patterns.ts';
 import { answerInWords } from './judge.ts';
 
 /** Outages that the random generator does not make. S1 leads first. */

@@ -14,7 +14,7 @@ import { WhyNotForecast } from '#features/why-not/model/forecast.ts';
 import { describeCondition } from '#texts/describe/why-not.ts';
 import { texts } from '#texts/en/texts.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { anyOf } from '../../../message-patterns.ts';
+import { anyOf } from '../../../text-patterns.ts';
 import { withoutViolationFinding } from '../../../texts/describe/truth/answers/obstacle-facts.ts';
 import {
   electionTimeoutsToUs,

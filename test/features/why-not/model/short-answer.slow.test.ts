@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { en } from '#texts/en/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { runCliInMemory } from '../../../package/cli/memory-io.ts';
 
 const LED_BY_S2 = '#/run?servers=3&do=time-out-S2@20ms';

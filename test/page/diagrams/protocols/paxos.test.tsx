@@ -2,8 +2,8 @@ import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import LessonPicture from '#page/diagrams/protocols/protocol-picture.tsx';
 import { lessonTexts } from '#texts/en/protocols/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { patternOf, startingWith } from '../../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { patternOf, startingWith } from '../../../text-patterns.ts';
 import { openSceneAt, seekToMs } from '../../page.tsx';
 
 it('shows the chosen value at each event, and in red when there are two', async () => {

@@ -4,8 +4,8 @@ import { listCommands } from '#page/commands/commands.ts';
 import ProcessesView from '#page/diagrams/protocols/processes-view.tsx';
 import { createCommandContext } from '#page/store/command.ts';
 import { lessonTexts } from '#texts/en/protocols/index.ts';
-import { fillTemplate } from '#texts/text.ts';
-import { startingWith } from '../../../message-patterns.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { startingWith } from '../../../text-patterns.ts';
 import { app, goToNextStop, openSceneAt, timeline, world } from '../../page.tsx';
 
 const commandsOf = (id: number) => listCommands({ kind: 'server', id }, createCommandContext(world(), app()));

@@ -15,8 +15,8 @@ import { describeEvent } from '#texts/describe/events/events.ts';
 import { en } from '#texts/en/index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { evaluateReferenceRule } from '../../../engine/cluster/trace/reference-rules.ts';
-import { anyOf, patternOf } from '../../../message-patterns.ts';
 import { runTimeline } from '../../../run-timeline.ts';
+import { anyOf, patternOf } from '../../../text-patterns.ts';
 import { type Reading, readMessage } from '../truth/reading.ts';
 import { type DecisionContext, EXPLANATION_CLAIMS } from './claims.ts';
 

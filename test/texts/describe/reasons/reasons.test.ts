@@ -5,8 +5,8 @@ import type { Fact } from '#engine/cluster/types.ts';
 import { listFaults } from '#features/debugger/event/handler-steps.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { en } from '#texts/en/index.ts';
-import { anyOf, patternOf } from '../../../message-patterns.ts';
 import { runTimeline } from '../../../run-timeline.ts';
+import { anyOf, patternOf } from '../../../text-patterns.ts';
 
 /** Returns the Details panel's explanation of each matching event in the first second. */
 function reasons(members: object, matches: (fact: Fact) => boolean) {

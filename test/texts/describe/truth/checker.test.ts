@@ -4,7 +4,7 @@ import type { InvariantName } from '#engine/safety/invariants.ts';
 import { messages } from '#features/rules/texts/en/index.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { fillTemplate as fill } from '#texts/text.ts';
+import { fillTemplate as fill } from '#texts/template.ts';
 import { en } from '../../../features/find-run/texts.ts';
 import { getMomentAtStep } from '../../../features/why-not/model/observed.ts';
 import { runTimeline } from '../../../run-timeline.ts';

@@ -1,6 +1,6 @@
 import { messages } from '#features/rules/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
-import { placeholder } from '../../../message-patterns.ts';
+import { placeholder } from '../../../text-patterns.ts';
 
 /** The only messages that may go unchecked, because they state no fact about a run. */
 export const FACTLESS_MESSAGES: readonly string[] = [

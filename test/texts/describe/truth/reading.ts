@@ -1,7 +1,7 @@
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import { en } from '#texts/en/index.ts';
-import { selectWording } from '#texts/text.ts';
-import { type PlaceholdersOf, toPatternSource } from '../../../message-patterns.ts';
+import { selectWording } from '#texts/template.ts';
+import { type PlaceholdersOf, toPatternSource } from '../../../text-patterns.ts';
 
 /** Finds the messages of the English tables in a text, and reads the values that fill their placeholders. */
 

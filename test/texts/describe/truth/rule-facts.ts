@@ -3,7 +3,7 @@ import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '#features/find-run/mo
 import { messages } from '#features/rules/texts/en/index.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { RuleSources } from '#story/custom-rules.ts';
-import { placeholder } from '../../../message-patterns.ts';
+import { placeholder } from '../../../text-patterns.ts';
 import { checkFacts, type FactCheck, fact, type MessageFact } from './facts.ts';
 
 /** Compares a verdict that shows no run with a second copy of Raft's rules, written from Figure 2. */

@@ -10,7 +10,7 @@ import { messages } from '#features/rules/texts/en/index.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import { en } from '../../../features/find-run/texts.ts';
 import { listRaftServerStates, listRunningLeaders } from '../../../features/why-not/model/observed.ts';
-import { placeholder } from '../../../message-patterns.ts';
+import { placeholder } from '../../../text-patterns.ts';
 import { checkFacts, type FactCheck, fact, type MessageFact, mergeChecks } from './facts.ts';
 import { History, listEntries, stores } from './history.ts';
 import { isLinearizable, listCalls } from './linearizable.ts';

@@ -3,7 +3,7 @@ import type { Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
 import { en } from '#texts/en/index.ts';
 import { isMajorityOfVoters, listRunningLeaders } from '../../../features/why-not/model/observed.ts';
-import { placeholder } from '../../../message-patterns.ts';
+import { placeholder } from '../../../text-patterns.ts';
 import { checkFacts, type FactCheck, fact, type MessageFact } from './facts.ts';
 import { type History, type IndexedEntry, listEntries, stores } from './history.ts';
 import { Moment } from './moment.ts';

@@ -1,4 +1,4 @@
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { labels } from './labels.ts';
 
 /** Texts for the class tool, in which students answer with cards or phones and role-play the servers. */

@@ -1,4 +1,4 @@
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 
 /** Texts for the page that opens the logs of a real cluster. */
 export const logsWindow = {

@@ -1,5 +1,5 @@
 import type { LivenessPreservingRuleName } from '#engine/broken-rules/broken-rules.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { labels } from './labels.ts';
 
 const number = (value: number): string => value.toLocaleString('en');

@@ -1,4 +1,4 @@
-import { normalizeCjkSpacing } from '#texts/text.ts';
+import { normalizeCjkSpacing } from '#texts/template.ts';
 import type { findRun as english } from '../en/find-run.ts';
 import { labels } from './labels.ts';
 

@@ -1,4 +1,4 @@
-import type { Translated } from '#texts/text.ts';
+import type { Translated } from '#texts/template.ts';
 import type { messages as english } from '../en/index.ts';
 import { findRun } from './find-run.ts';
 

@@ -1,4 +1,4 @@
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 
 /** Texts for choosing, editing and stepping through playlists, beyond the page's own `playlists`. */
 export const playlistCards = {

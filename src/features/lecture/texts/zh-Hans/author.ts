@@ -1,4 +1,4 @@
-import { normalizeCjkSpacing } from '#texts/text.ts';
+import { normalizeCjkSpacing } from '#texts/template.ts';
 import type { author as english } from '../en/author.ts';
 
 /** A scene is written by playing it. */

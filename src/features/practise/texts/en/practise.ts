@@ -1,4 +1,4 @@
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { labels } from './labels.ts';
 
 /** Texts for the Practise page. */

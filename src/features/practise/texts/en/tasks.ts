@@ -1,4 +1,4 @@
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 
 const acts = (number: number): string => fillTemplate('{number} {number:move|moves}', { number });
 

@@ -1,4 +1,4 @@
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 
 const rules = {
   title: 'Write the rule',

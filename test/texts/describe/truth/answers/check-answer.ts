@@ -2,7 +2,7 @@ import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import type { Server } from '#raft/server.ts';
 import { en } from '#texts/en/index.ts';
 import type { RunMoment } from '../../../../features/why-not/model/observed.ts';
-import { exactly, patternOf } from '../../../../message-patterns.ts';
+import { exactly, patternOf } from '../../../../text-patterns.ts';
 import { checkFacts, type FactCheck, type MessageFact, mergeChecks, splitStatements } from '../facts.ts';
 import { ELECTION_TIMER_FROZEN, PRESENT_FACTS } from '../present-facts.ts';
 import { readMessage } from '../reading.ts';

@@ -3,7 +3,7 @@ import { toClause } from '#features/why-not/describe/repairs.ts';
 import type { Leader, Server } from '#raft/server.ts';
 import { en } from '#texts/en/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { patternOf, placeholder } from '../../../../message-patterns.ts';
+import { patternOf, placeholder } from '../../../../text-patterns.ts';
 import { fact, factAboutEach, type MessageFact } from '../facts.ts';
 import type { Moment } from '../moment.ts';
 import { nest, parseHosts, readMessage } from '../reading.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import SpaceTimeView from '#page/diagrams/space-time-view.tsx';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { lessonTexts } from '#texts/en/protocols/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { openSceneAt, seekToMs } from '../../page.tsx';
 import { stubElementSize } from '../../stub-element-size.ts';
 

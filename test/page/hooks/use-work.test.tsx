@@ -1,7 +1,7 @@
 import { act, renderHook } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Work } from '#base/work.ts';
-import { useWork } from '#page/loading/use-work.ts';
+import { useWork } from '#page/hooks/use-work.ts';
 
 /** The fake clock advances only while work runs. */
 let nowMs = 0;

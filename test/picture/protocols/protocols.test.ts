@@ -5,7 +5,7 @@ import { buildClockChart } from '#picture/protocols/clock-chart.ts';
 import { addLessonMarks } from '#picture/protocols/cluster-marks.ts';
 import { describeMessagesInFlight } from '#picture/protocols/in-flight.ts';
 import { lessonTexts } from '#texts/en/protocols/index.ts';
-import { fillTemplate } from '#texts/text.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { createFigureInputAt, loadTestScene } from '../moments.ts';
 import { findTexts } from './find-texts.ts';
 

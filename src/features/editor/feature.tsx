@@ -1,6 +1,6 @@
 import { LoadingPlaceholder } from '#page/loading/error-boundary.tsx';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import type { ToolPlugin } from '#page/store/tool.ts';
+import type { ToolPlugin } from '#page/store/feature.ts';
 
 function ScriptPlaceholder() {
   return (

@@ -1,4 +1,4 @@
-import { type PlaceholderNames, selectWording } from '#texts/text.ts';
+import { type PlaceholderNames, selectWording } from '#texts/template.ts';
 
 /** Regular expressions that are built from the message tables, so that a test survives a rewording. */
 

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
-import type { PaneProps } from '../store/tool.ts';
-import { type ToolSlotProps, useTools } from '../store/tool.ts';
+import type { PaneProps } from '../store/feature.ts';
+import { type ToolSlotProps, useTools } from '../store/feature.ts';
 import { LoadingPlaceholder } from './error-boundary.tsx';
 
 /** Renders the components that the tools contribute to the slot named by `at`. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { extendMessages, selectByLanguage } from '#texts/feature-texts.ts';
 import { getMessages, loadMessages } from '#texts/index.ts';
-import { extendMessages, selectByLanguage } from '#texts/tool-texts.ts';
 
 it('falls back to English for a language into which a tool is not translated', () => {
   expect(selectByLanguage({ './en/labels.ts': 'Open' })('zh-Hans')).toBe('Open');

@@ -1,5 +1,5 @@
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import type { ToolPlugin } from '#page/store/tool.ts';
+import type { ToolPlugin } from '#page/store/feature.ts';
 
 /** Explains why something has not happened, and what would help. The debugger's details show its answers. */
 export const whyNotTool: ToolPlugin = {

@@ -1,5 +1,5 @@
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
-import type { ToolPlugin } from '#page/store/tool.ts';
+import type { ToolPlugin } from '#page/store/feature.ts';
 
 /** The debugger: the story, the details of events and servers, breakpoints, watches and what-ifs. */
 export const debuggerTool: ToolPlugin = {
