@@ -2,7 +2,7 @@ import './styles/base.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { whileBusy } from '#scheduler/busy.ts';
-import { loadMessages } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { ignoreComposingKeys } from './input/composition.ts';
 import { dismissPopovers } from './input/light-dismiss.ts';
 import { measureViewport } from './layout/use-layout.ts';
@@ -74,13 +74,13 @@ async function loadDeferredModules(isHome: boolean, hash: string): Promise<void>
 function fallBackToEnglish(): void {
   const { language } = appStore.getState();
   showInLanguage('en');
-  void loadWithRetry('language', () => loadMessages(language)).then(() => showInLanguage(language));
+  void loadWithRetry('language', () => loadTexts(language)).then(() => showInLanguage(language));
 }
 
 /** Must not be awaited at the top level: the language chunks import this module, which would deadlock. */
 async function start(container: HTMLElement): Promise<void> {
   const { language } = appStore.getState();
-  if (language !== 'en') await loadMessages(language).catch(fallBackToEnglish);
+  if (language !== 'en') await loadTexts(language).catch(fallBackToEnglish);
   const { hash } = location;
   const isHome = isFirstVisitUrl();
   followUrlRoute(parseRouteHash(hash));

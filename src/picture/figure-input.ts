@@ -3,7 +3,7 @@ import { isClient, type MessageRef } from '#engine/simulation/types.ts';
 import { type FocusJson, getStops, type LogicalClockKind, type Scenario, type StopJson } from '#scenario/types.ts';
 import type { Topic } from '#story/moment/subject.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -48,7 +48,7 @@ export interface FigureInput {
   readonly notRaft: readonly string[];
   /** The same reasons, with what each rule does instead of Raft's. */
   readonly notRaftInFull: readonly string[];
-  readonly text: Messages;
+  readonly texts: Texts;
 }
 
 /** The last executed step and the virtual time. */
@@ -63,10 +63,10 @@ export function createFigureInput(
   timeline: Timeline,
   moment: RunPosition,
   fromUs: number,
-  text: Messages,
+  texts: Texts,
 ): FigureInput {
   const name = getNamerAt(scenario, timeline.spec, moment.step);
-  const notRaft = listNotRaftReasons(scenario, timeline, moment.step, text);
+  const notRaft = listNotRaftReasons(scenario, timeline, moment.step, texts);
   const stamps = scenario.view?.stamps ?? 'none';
 
   return {
@@ -78,8 +78,8 @@ export function createFigureInput(
     name,
     stamps,
     notRaft,
-    notRaftInFull: listNotRaftReasons(scenario, timeline, moment.step, text, true),
-    text,
+    notRaftInFull: listNotRaftReasons(scenario, timeline, moment.step, texts, true),
+    texts,
     table: scenario.view ?? {},
     stops: getStops(scenario),
   };

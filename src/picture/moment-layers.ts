@@ -81,7 +81,7 @@ function isSameBroadcast(a: ClusterEnvelope, b: ClusterEnvelope): boolean {
   return haveSameName && a.sentStep === b.sentStep;
 }
 
-interface TableLayerOptions extends Pick<FigureInput, 'name' | 'text'> {
+interface TableLayerOptions extends Pick<FigureInput, 'name' | 'texts'> {
   /** The number of columns that the table keeps for tallies. */
   readonly reservedColumns?: number;
   /** Whether they must make do with these. */
@@ -92,11 +92,11 @@ interface TableLayerOptions extends Pick<FigureInput, 'name' | 'text'> {
 
 export function createTableLayers(view: MomentView, options: TableLayerOptions): TableLayers {
   const { timeline, step, hidden, subject } = view;
-  const { name, text, reservedColumns = 0, isLimited = false, isHurried } = options;
+  const { name, texts, reservedColumns = 0, isLimited = false, isHurried } = options;
 
   return {
-    tallies: createTallyLayer(view.majorities, { name, text, hidden, reserved: reservedColumns, isLimited }),
-    history: createHistoryLayer({ timeline, step, hidden, name, text }, view.trail, isHurried),
+    tallies: createTallyLayer(view.majorities, { name, texts, hidden, reserved: reservedColumns, isLimited }),
+    history: createHistoryLayer({ timeline, step, hidden, name, texts }, view.trail, isHurried),
     comparison: findRequestedComparison(view, options) ?? findSubjectComparison(view, options),
     ranges: view.emphasis.ranges?.map(({ server, first, last }) => ({
       address: parseAddressOrThrow(server),
@@ -120,15 +120,15 @@ function findComparedServers({ timeline, step, emphasis, majorities }: MomentVie
   return refuser === undefined ? null : [election.server, refuser.address];
 }
 
-function findRequestedComparison(view: MomentView, { name, text }: TableLayerOptions): LogComparison | undefined {
+function findRequestedComparison(view: MomentView, { name, texts }: TableLayerOptions): LogComparison | undefined {
   const [candidate, voter] = (findComparedServers(view) ?? []).flatMap(
     (server) => findRaftState(view.timeline.worldAt(view.step), server) ?? [],
   );
-  return candidate && voter && compareLastEntries(candidate, voter, name, text);
+  return candidate && voter && compareLastEntries(candidate, voter, name, texts);
 }
 
 /** Returns the comparison of two entries that has decided the subject, for as long as both are where they were. */
-function findSubjectComparison(view: MomentView, { name, text }: TableLayerOptions): LogComparison | undefined {
+function findSubjectComparison(view: MomentView, { name, texts }: TableLayerOptions): LogComparison | undefined {
   const { timeline, step, topic, subject } = view;
   if (subject === null || view.isMoving) return undefined;
 
@@ -136,7 +136,7 @@ function findSubjectComparison(view: MomentView, { name, text }: TableLayerOptio
   if (isRefusedForLeader(subject.namedFact)) return undefined;
 
   const then = timeline.worldAt(subject.step);
-  const comparison = findLogComparison(timeline.eventsOf(subject.step), then, text.logs.verdicts);
+  const comparison = findLogComparison(timeline.eventsOf(subject.step), then, texts.logs.verdicts);
   if (comparison === null) return undefined;
 
   // A routine comparison is news only to whoever looks at the event or the entry.
@@ -147,7 +147,7 @@ function findSubjectComparison(view: MomentView, { name, text }: TableLayerOptio
     // That a check has passed says less than what followed from it, and the table may stand without the cluster.
     const outcome =
       comparison.isRoutine === true && subject.namedFact?.type === 'ConsistencyChecked'
-        ? describeDecision(view, { name, text }).outcome
+        ? describeDecision(view, { name, texts }).outcome
         : undefined;
     return { ...comparison, label: outcome ?? comparison.label };
   }

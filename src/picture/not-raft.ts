@@ -1,6 +1,6 @@
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { getVisibleBrokenRules, type Scenario } from '#scenario/types.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { findFirstManualEditStep, listOverruledSteps } from '#timeline/editing/edit.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
@@ -12,20 +12,20 @@ export function listNotRaftReasons(
   scenario: Scenario,
   timeline: Timeline,
   step: number,
-  text: Messages,
+  texts: Texts,
   inFull = false,
 ): string[] {
   const rules = getVisibleBrokenRules(scenario).map((name) =>
-    inFull ? text.brokenRules[name] : text.ruleTitle(getBrokenRule(name).breaks),
+    inFull ? texts.brokenRules[name] : texts.ruleTitle(getBrokenRule(name).breaks),
   );
   const custom = Object.entries(scenario.rules ?? {}).map(
-    ([name, source]) => text.edits.customRule(name) + (inFull ? text.common.signs.colon + source : ''),
+    ([name, source]) => texts.edits.customRule(name) + (inFull ? texts.common.signs.colon + source : ''),
   );
 
   const reasons = [...new Set(rules), ...custom];
-  if (scenario.secret === true) reasons.push(text.secretBrokenRule);
-  if (findFirstManualEditStep(timeline, step) !== null) reasons.push(text.edits.byHand);
-  if (listOverruledSteps(timeline, step).length > 0) reasons.push(text.edits.forced);
+  if (scenario.secret === true) reasons.push(texts.secretBrokenRule);
+  if (findFirstManualEditStep(timeline, step) !== null) reasons.push(texts.edits.byHand);
+  if (listOverruledSteps(timeline, step).length > 0) reasons.push(texts.edits.forced);
   return reasons;
 }
 
@@ -36,9 +36,9 @@ export function isCommitGuaranteed(timeline: Timeline, notRaftReasons: readonly 
 }
 
 /** Formats the reasons why a run is not Raft as one line. Empty if the run is correct Raft. */
-export function formatNotRaftWarning(run: { readonly notRaft: readonly string[]; readonly text: Messages }): string {
-  const { notRaft, text } = run;
+export function formatNotRaftWarning(run: { readonly notRaft: readonly string[]; readonly texts: Texts }): string {
+  const { notRaft, texts } = run;
   return notRaft.length === 0
     ? ''
-    : text.topbar.notRaft + text.common.signs.colon + notRaft.join(text.common.signs.name);
+    : texts.topbar.notRaft + texts.common.signs.colon + notRaft.join(texts.common.signs.name);
 }

@@ -1,6 +1,7 @@
 import { assert } from '#base/assert.ts';
 import { weakMemoize } from '#base/memoize.ts';
-import { getMessages, type Language, type Messages } from './index.ts';
+import { getTexts, type Language } from './index.ts';
+import type { Texts } from './texts.ts';
 
 /** The result of an eager `import.meta.glob` over a tool's language folders, keyed by paths such as `./en/index.ts`. */
 type LanguageModules<T> = Readonly<Record<string, T>>;
@@ -17,8 +18,8 @@ export function selectByLanguage<T>(modules: LanguageModules<T>): (language: Lan
 }
 
 /** Like `selectByLanguage`, but adds the page's messages. The result keeps its identity, so React can memoize on it. */
-export function extendMessages<T extends object>(modules: LanguageModules<T>): (language: Language) => Messages & T {
+export function extendTexts<T extends object>(modules: LanguageModules<T>): (language: Language) => Texts & T {
   const select = selectByLanguage(modules);
-  const merge = weakMemoize((own: T) => weakMemoize((messages: Messages) => ({ ...messages, ...own })));
-  return (language) => merge(select(language))(getMessages(language));
+  const merge = weakMemoize((own: T) => weakMemoize((texts: Texts) => ({ ...texts, ...own })));
+  return (language) => merge(select(language))(getTexts(language));
 }

@@ -1,4 +1,4 @@
-import type { texts as english } from './en/texts.ts';
+import type { en } from './en/index.ts';
 
-/** The text templates of a language. The English ones define which exist and which placeholders each has. */
-export type TextTemplates = typeof english;
+/** The texts of the core in one language. English defines which exist, and which placeholders each has. */
+export type Texts = typeof en;

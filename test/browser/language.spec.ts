@@ -2,7 +2,7 @@ import { scenes } from 'virtual:sayings/zh-Hans';
 import type { Locator, Page } from '@playwright/test';
 import { course } from '#features/learn/texts/zh-Hans/course.ts';
 import { en } from '#texts/en/index.ts';
-import { messages as zhHans } from '#texts/zh-Hans/index.ts';
+import { texts as zhHans } from '#texts/zh-Hans/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
@@ -17,8 +17,8 @@ async function open(page: Page, hash: string): Promise<void> {
   await waitUntilIdle(page);
 }
 
-function learnLink(page: Page, messages: typeof en): Locator {
-  return page.getByRole('link', { name: messages.topbar.places.learn, exact: true });
+function learnLink(page: Page, texts: typeof en): Locator {
+  return page.getByRole('link', { name: texts.topbar.places.learn, exact: true });
 }
 
 function languageOf(page: Page): Promise<string> {

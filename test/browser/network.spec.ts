@@ -3,7 +3,7 @@ import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
 import { author } from '#features/lecture/texts/en/author.ts';
 import { speaker } from '#features/lecture/texts/en/speaker.ts';
 import { en } from '#texts/en/index.ts';
-import { messages as zhHans } from '#texts/zh-Hans/index.ts';
+import { texts as zhHans } from '#texts/zh-Hans/index.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 

@@ -35,7 +35,7 @@ async function listAnswerLabels(id: string, variant: string | null): Promise<str
     const asked = deriveMomentView({ ...input, hidden: { ...NOTHING_HIDDEN, outcomes: true } });
     expect([asked.subject, asked.emphasis], place).toEqual([null, {}]);
 
-    const labels = Object.values(describeDecision(view, { name: getHostNamer(scenario), text: en }));
+    const labels = Object.values(describeDecision(view, { name: getHostNamer(scenario), texts: en }));
     return labels.length === 0 ? [] : `${place}: ${labels.join(' | ')}\n`;
   });
 }

@@ -21,8 +21,8 @@ it.each([
     'servers: 5 / S4 and S5 crash / S2 wins / S2 crashes / S4 and S5 restart / S4 and S5 time out',
   ],
 ])('tells %s', (_, script) => {
-  const { timeline, step, name, text } = play(script);
-  const lines = formatTranscript(buildStory(timeline, { lastStep: step }), { timeline, name, texts: text });
+  const { timeline, step, name, texts } = play(script);
+  const lines = formatTranscript(buildStory(timeline, { lastStep: step }), { timeline, name, texts });
   expect(lines.join('\n')).toMatchSnapshot();
 });
 

@@ -7,7 +7,7 @@ import { listStoryRows, type StoryRow } from '#story/rows.ts';
 import { buildStory, listRowsOf, listStepNumbers, type Story } from '#story/story.ts';
 import { describeStoryItem } from '#texts/describe/story/story.ts';
 import { en } from '#texts/en/index.ts';
-import { messages as zhHans } from '#texts/zh-Hans/index.ts';
+import { texts as zhHans } from '#texts/zh-Hans/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleSeeds } from '../level.ts';
 import { findGroups, findOverlaps } from '../picture/story/marks.ts';

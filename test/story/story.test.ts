@@ -8,7 +8,7 @@ import { nameEntries } from '#texts/describe/story/context.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { messages as zhHans } from '#texts/zh-Hans/index.ts';
+import { texts as zhHans } from '#texts/zh-Hans/index.ts';
 import { inOrder, patternOf } from '../text-patterns.ts';
 import { playForStory, SAMPLE_RUNS } from './samples.ts';
 

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
-import { extendMessages, selectByLanguage } from '#texts/feature-texts.ts';
-import { getMessages, loadMessages } from '#texts/index.ts';
+import { extendTexts, selectByLanguage } from '#texts/feature-texts.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
 
 it('falls back to English for a language into which a tool is not translated', () => {
   expect(selectByLanguage({ './en/labels.ts': 'Open' })('zh-Hans')).toBe('Open');
 });
 
 it("adds the page's messages to a tool's, and returns the same object each time", async () => {
-  const getTexts = extendMessages({
+  const getOwnTexts = extendTexts({
     './en/index.ts': { greeting: 'Hello' },
     './zh-Hans/index.ts': { greeting: '你好' },
   });
-  await loadMessages('zh-Hans');
-  expect(getTexts('en').greeting).toBe('Hello');
-  expect(getTexts('zh-Hans').greeting).toBe('你好');
-  expect(getTexts('zh-Hans').menus).toBe(getMessages('zh-Hans').menus);
-  expect(getTexts('zh-Hans')).toBe(getTexts('zh-Hans'));
+  await loadTexts('zh-Hans');
+  expect(getOwnTexts('en').greeting).toBe('Hello');
+  expect(getOwnTexts('zh-Hans').greeting).toBe('你好');
+  expect(getOwnTexts('zh-Hans').menus).toBe(getTexts('zh-Hans').menus);
+  expect(getOwnTexts('zh-Hans')).toBe(getOwnTexts('zh-Hans'));
 });

@@ -9,10 +9,10 @@ import { describeUserAction } from '#texts/describe/actions.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeSceneProblem } from '#texts/describe/problems.ts';
 import { en } from '#texts/en/index.ts';
-import { getMessages, type Language, listLanguages, matchLanguageTag } from '#texts/index.ts';
+import { getTexts, type Language, listLanguages, matchLanguageTag } from '#texts/index.ts';
 import { LANGUAGE_NAMES } from '#texts/languages.ts';
 import { loadLessonTexts } from '#texts/protocols/load.ts';
-import { messages as zhHans } from '#texts/zh-Hans/index.ts';
+import { texts as zhHans } from '#texts/zh-Hans/index.ts';
 import { readHtmlTexts } from '../../scripts/vite/html-texts.ts';
 import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
 
@@ -98,11 +98,7 @@ function flattenLanguage(language: Language): ReadonlyMap<string, string> {
       ...flattenTexts(labels as Table, `${/(?:features|plugins)\/(\w+)/.exec(path)?.[1]}.labels`),
     ];
   });
-  return new Map([
-    ...flattenTexts(getMessages(language)),
-    ...toolTexts,
-    ...flattenTexts(readHtmlTexts(language), 'html'),
-  ]);
+  return new Map([...flattenTexts(getTexts(language)), ...toolTexts, ...flattenTexts(readHtmlTexts(language), 'html')]);
 }
 
 const english = flattenLanguage('en');
@@ -150,7 +146,7 @@ describe.each(TRANSLATIONS)('the texts in %s', (language) => {
 });
 
 describe.each(TRANSLATIONS)('every event of a run, in %s', (language) => {
-  const texts = getMessages(language);
+  const texts = getTexts(language);
   const descriptions = COVERAGE_STEP_EVENTS.flat().map((event) => describeEvent(event, formatAddress, texts, null));
   const all = new Set(
     descriptions.flatMap(({ title, sentence, ruling }) => [title, sentence, ...(ruling ? [ruling.why] : [])]),
@@ -245,7 +241,7 @@ describe.each(TRANSLATIONS)('the scenes in %s', async (language) => {
   });
 
   it('name the presets, too', () => {
-    expect(PRESETS.filter(({ title }) => getMessages(language).sayings[title] === undefined)).toEqual([]);
+    expect(PRESETS.filter(({ title }) => getTexts(language).sayings[title] === undefined)).toEqual([]);
   });
 });
 

@@ -4,7 +4,7 @@ import { Headline } from '#page/headline/headline.tsx';
 import { openSceneByRef } from '#page/scene/playlist.ts';
 import { findOriginalSceneBranch } from '#page/store/current-run.ts';
 import { appStore, currentTimeline, seekToCursor } from '#page/store/store.ts';
-import { loadMessages } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { getRoundPosition, NO_OPTION, YES_OPTION } from '../src/model/decisions.ts';
 import type { AnswerCounts } from '../src/model/protocol.ts';
@@ -19,7 +19,7 @@ import {
 import { ClassAnswers } from '../src/view/class-slots.tsx';
 import { en } from './texts.ts';
 
-beforeAll(() => loadMessages('en'));
+beforeAll(() => loadTexts('en'));
 afterEach(() => classroomStore.setState(INITIAL_CLASSROOM_STATE));
 
 const headline = () => getGroupDecisionHeadline(appStore.getState(), classroomStore.getState());

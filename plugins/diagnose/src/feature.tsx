@@ -25,8 +25,8 @@ export const diagnoseTool: ToolPlugin = {
     share: lazyTraceComponent('ShareNote'),
   },
   headline: (state) => traceComponents.peek()?.getTraceHeadline(state) ?? null,
-  commands: ({ kind }, { text }) =>
-    kind === 'cluster' ? [createRouteCommand('diagnose', text, { mainMenu: ['tools', 4] })] : [],
+  commands: ({ kind }, { texts }) =>
+    kind === 'cluster' ? [createRouteCommand('diagnose', texts, { mainMenu: ['tools', 4] })] : [],
   openFiles: async (files) => {
     if (await (await import('./state/opened-trace.ts')).openFilesIfTraces(files)) return true;
     const { looksLikeLogFile, openLogFiles } = await import('./state/opened-logs.ts');

@@ -7,8 +7,8 @@ const ExperimentPage = lazyComponent(() => import('./view/experiment-page.tsx'))
 export const experimentTool: ToolPlugin = {
   // Render only on the main route: its subroutes belong to other tools, which need the CPU there.
   parts: { experiment: ({ part }) => part === '' && <ExperimentPage /> },
-  commands: ({ kind }, { text }) =>
-    kind === 'cluster' ? [createRouteCommand('experiment', text, { mainMenu: ['tools', 3] })] : [],
+  commands: ({ kind }, { texts }) =>
+    kind === 'cluster' ? [createRouteCommand('experiment', texts, { mainMenu: ['tools', 3] })] : [],
   openLink: ({ experiment: question }) => {
     if (question !== undefined) openRoute('experiment');
   },

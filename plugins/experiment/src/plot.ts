@@ -318,10 +318,10 @@ const CDF_STEPS = 200;
 /** The slowest runs are left out, because they would squeeze the rest against the edge. */
 const MAX_PLOTTED_QUANTILE = 0.995;
 
-export function buildExperimentPlot(measured: ExperimentPlotData, text: ExperimentTexts): LinePlot {
+export function buildExperimentPlot(measured: ExperimentPlotData, texts: ExperimentTexts): LinePlot {
   const { experiment, numbers, published = [] } = measured;
   const { measure, vary } = experiment;
-  const { measures, units, shareOfRuns, publishedPoints } = text.experiments;
+  const { measures, units, shareOfRuns, publishedPoints } = texts.experiments;
   const title = measures[measure];
   const { unit } = EXPERIMENT_MEASURES[measure];
   const named = unit === 'leaderLost' ? units[unit] : `${title} (${units[unit]})`;
@@ -331,10 +331,11 @@ export function buildExperimentPlot(measured: ExperimentPlotData, text: Experime
   const toCurves = (points: readonly (readonly Point[])[]): Curve[] =>
     points.map((own, nth) => {
       const value = series?.values[nth];
-      const label = series === undefined || value === undefined ? title : formatCurveLabel(series.setting, value, text);
+      const label =
+        series === undefined || value === undefined ? title : formatCurveLabel(series.setting, value, texts);
       return { label, points: own, published: published[nth] ?? [] };
     });
-  const legend = series === undefined ? undefined : formatLegendCaption(series.setting, text);
+  const legend = series === undefined ? undefined : formatLegendCaption(series.setting, texts);
   const note = published.length > 0 ? publishedPoints : undefined;
   if (showsDistribution)
     return { title, legend, note, x: named, y: shareOfRuns, curves: toCurves(numbers.map(computeCdf)) };
@@ -347,12 +348,12 @@ export function buildExperimentPlot(measured: ExperimentPlotData, text: Experime
     title,
     legend,
     note,
-    x: along === undefined ? '' : getSettingLabel(along.setting, text),
+    x: along === undefined ? '' : getSettingLabel(along.setting, texts),
     y: named,
     values: areNumbers ? values : undefined,
     names: areNumbers ? undefined : values.map((value) => formatSettingValue(value).replace('..', '–')),
     curves: toCurves(means),
-    ...buildAdviceAnnotations(measured, text),
+    ...buildAdviceAnnotations(measured, texts),
   };
 }
 
@@ -362,11 +363,11 @@ export function buildExperimentPlot(measured: ExperimentPlotData, text: Experime
  */
 function buildAdviceAnnotations(
   { advice = null, chosenMs }: ExperimentPlotData,
-  text: ExperimentTexts,
+  texts: ExperimentTexts,
 ): Partial<LinePlot> {
   if (advice === null) return {};
   const { recommended, tried, cliffs } = advice;
-  const { experiments: messages } = text;
+  const { experiments: messages } = texts;
   const shown = tried.find(({ timeoutMs }) => timeoutMs === chosenMs) ?? recommended;
   const { timeoutMs: value, seconds, secondsIfSlower, secondsIfSlowest } = shown;
   const longest = Math.min(tried.at(-1)?.secondsIfSlowest ?? 0, 3 * recommended.secondsIfSlowest);
@@ -376,7 +377,7 @@ function buildAdviceAnnotations(
     marked: {
       value,
       label: shown === recommended ? messages.recommendedHere : messages.chosenHere,
-      beside: [seconds, secondsIfSlower, secondsIfSlowest].map((duration) => formatLongDuration(duration, text)),
+      beside: [seconds, secondsIfSlower, secondsIfSlowest].map((duration) => formatLongDuration(duration, texts)),
     },
     zones: cliffs.map(({ slowdown: factor, tooShortMs, worksMs }) => ({
       between: [tooShortMs, worksMs],

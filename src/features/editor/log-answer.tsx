@@ -19,7 +19,7 @@ import { hasStops } from '#page/store/current-run.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { buildVerdictTable } from '#picture/logs/verdict-table.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
@@ -76,7 +76,7 @@ interface LogAnswerProps {
 
 /** The answer to typed logs: who can win, and what becomes of each entry. */
 export default function LogAnswer({ note }: LogAnswerProps) {
-  const { mistake } = useText().scriptEditor.logs;
+  const { mistake } = useTexts().scriptEditor.logs;
   if (!useAppState(hasUnreadLogs)) return <Table note={note} />;
 
   return (
@@ -87,7 +87,7 @@ export default function LogAnswer({ note }: LogAnswerProps) {
 }
 
 function Table({ note }: LogAnswerProps) {
-  const texts = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { isEnlarged, hasHeadline } = useLayout();
   const timeline = useCurrentTimeline();
@@ -104,8 +104,7 @@ function Table({ note }: LogAnswerProps) {
 
   const selected = isHidden ? null : findOpenEntry(table, clicked?.instead === asked ? clicked.id : asked);
   const maxScale = isEnlarged ? MAX_SCALE.enlarged : MAX_SCALE.usual;
-  const figure =
-    table && buildVerdictTable(table, { timeline, step, name, text: texts, room, isHidden, selected, maxScale });
+  const figure = table && buildVerdictTable(table, { timeline, step, name, texts, room, isHidden, selected, maxScale });
 
   const select = (event: MouseEvent | KeyboardEvent): void => {
     const id = (event.target as Element).closest('[data-open-entry]')?.getAttribute('data-open-entry');
@@ -150,7 +149,7 @@ interface BelowTableProps {
 }
 
 function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
-  const texts = useText();
+  const texts = useTexts();
   const { isEnlarged } = useLayout();
   const isHidden = useAppState(isLogAnswerHidden);
   const isScene = useAppState(hasStops);
@@ -174,7 +173,7 @@ function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
 
 /** Without a table, it asks the question. */
 function Summary({ table }: { readonly table: LogTable | null }) {
-  const texts = useText();
+  const texts = useTexts();
   const context = { name: useHostNamer(), texts };
   const isUnreachable = useAppState((state) => getRunScript(state)?.reachability?.possible === false);
   if (table === null)
@@ -200,12 +199,12 @@ function Summary({ table }: { readonly table: LogTable | null }) {
 }
 
 function Hint({ table }: { readonly table: LogTable | null }) {
-  const { chooseEntry } = useText().scriptEditor.logs;
+  const { chooseEntry } = useTexts().scriptEditor.logs;
   return hasVerdict(table, 'open') && <p>{chooseEntry}</p>;
 }
 
 function SpokenTable({ table, isHidden }: { readonly table: LogTable; readonly isHidden: boolean }) {
-  const texts = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { logs } = texts.scriptTexts;
 
@@ -244,7 +243,7 @@ function listNewCommands({ kept, lost }: EntryEndings, name: HostNamer, script: 
 
 /** On a small screen the endings are below the fold, so they scroll into view once the user has chosen an entry. */
 function Endings({ index, term, scrolls }: EntryId & { readonly scrolls: boolean }) {
-  const texts = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const timeline = useCurrentTimeline();
   const step = useAppState(({ cursor }) => cursor.step);

@@ -13,7 +13,7 @@ import { createFigureInput } from '#picture/figure-input.ts';
 import type { FigureTheme } from '#picture/marks/mark.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { getMessages, type Language, listLanguages, loadMessages, matchLanguageTag } from '#texts/index.ts';
+import { getTexts, type Language, listLanguages, loadTexts, matchLanguageTag } from '#texts/index.ts';
 import { loadLessonTexts } from '#texts/protocols/load.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import {
@@ -105,14 +105,14 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
     return ExitCode.badInput;
   }
 
-  await (isLesson ? loadLessonTexts(language) : loadMessages(language));
+  await (isLesson ? loadLessonTexts(language) : loadTexts(language));
   const moment = { step: timeline.steps, atUs };
   const subject = createFigureInput(
     scenario,
     timeline,
     moment,
     args.fromUs ?? (view === 'story' && format !== 'mmd' && format !== 'md' ? 0 : getSpanStartUs(atUs)),
-    getMessages(language),
+    getTexts(language),
   );
   return writeOutputFile(FIGURE_EXPORTERS[format](subject, { view, theme }), out, io) ? ExitCode.ok : ExitCode.badInput;
 }

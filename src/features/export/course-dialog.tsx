@@ -51,9 +51,9 @@ const getQuizItems = ({ stops }: PlannedScene) => stops.flatMap(({ item }) => it
 /** Exports course material for one or more scenes: a schedule, a link, embed code, quiz questions and handouts. */
 export default function CourseExportDialog({ request }: { readonly request: CourseRequest }) {
   const { list } = request;
-  const text = useToolTexts(getPicturesTexts);
-  const { course, handout } = text.figures;
-  const { quiz, embed } = text;
+  const texts = useToolTexts(getPicturesTexts);
+  const { course, handout } = texts.figures;
+  const { quiz, embed } = texts;
   const getTitle = useSceneTitle();
   const simulated = useSimulatedScenes(list);
   const links = useCourseLinks(list);
@@ -76,7 +76,7 @@ export default function CourseExportDialog({ request }: { readonly request: Cour
   const { url } = getPageBaseUrl();
   const hash = links?.hash ?? '';
   const file = titleToFileName(name) || 'raftlight';
-  const frames = buildEmbedHtml(scenes, text);
+  const frames = buildEmbedHtml(scenes, texts);
   const scenesWithQuestions = scenes.filter((scene) => getQuizItems(scene).length > 0);
   const linkedCount = scenes.flatMap(getQuizItems).filter(({ caveat }) => caveat !== null).length;
   const gift = (): string =>
@@ -97,10 +97,10 @@ export default function CourseExportDialog({ request }: { readonly request: Cour
     [handout.print.key, () => setPaper({ kind: 'key', title: name, hash, scenes })],
   ] as const;
   const savePage = (): void =>
-    downloadFile(`${file}.html`, buildCoursePageHtml(name, url + hash, scenes, text), 'text/html');
+    downloadFile(`${file}.html`, buildCoursePageHtml(name, url + hash, scenes, texts), 'text/html');
 
   return (
-    <ModalDialog title={course.title + text.common.signs.colon + name} wide>
+    <ModalDialog title={course.title + texts.common.signs.colon + name} wide>
       <SandboxWarning />
       {isLocalUrl(url) && <p className="window-note">{embed.onlyHere}</p>}
       <CopyField label={course.link} value={url + hash} rows={1} />
@@ -279,8 +279,13 @@ function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: PicturesText
 }
 
 /** Builds a standalone HTML page with the link, the schedule and the embedded scenes. */
-function buildCoursePageHtml(name: string, link: string, scenes: readonly PlannedScene[], text: PicturesTexts): string {
-  const { columns, plan } = text.figures.course;
+function buildCoursePageHtml(
+  name: string,
+  link: string,
+  scenes: readonly PlannedScene[],
+  texts: PicturesTexts,
+): string {
+  const { columns, plan } = texts.figures.course;
   const row = (tag: string, cells: readonly string[]): string =>
     `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
   return [
@@ -291,6 +296,6 @@ function buildCoursePageHtml(name: string, link: string, scenes: readonly Planne
     `<h1>${escapeHtml(name)}</h1>\n<p><a href="${escapeHtml(link)}">${escapeHtml(link)}</a></p>\n<h2>${escapeHtml(plan)}</h2>\n<table>`,
     row('th', columns.slice(0, 2)),
     ...scenes.map(({ minutes, title }) => row('td', [minutes, title])),
-    `</table>\n${buildEmbedHtml(scenes, text)}\n`,
+    `</table>\n${buildEmbedHtml(scenes, texts)}\n`,
   ].join('\n');
 }

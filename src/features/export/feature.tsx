@@ -4,7 +4,7 @@ import {
   type ToolPlugin,
   type ToolSlotProps,
   useAppState,
-  useText,
+  useTexts,
   useToolTexts,
 } from '#page/api/state.ts';
 import { Button, lazyComponent } from '#page/api/ui.ts';
@@ -32,7 +32,7 @@ export const picturesTool: ToolPlugin = {
 };
 
 function CourseExportButton({ name, list }: ToolSlotProps['scenes']) {
-  const { common } = useText();
+  const { common } = useTexts();
   const labels = useToolTexts(getPicturesLabels);
   return (
     <Button

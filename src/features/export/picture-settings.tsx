@@ -5,7 +5,8 @@ import { SelectField } from '#page/api/ui.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import type { FigureTheme } from '#picture/marks/mark.ts';
 import { captureAsSvg, serializeSvg } from '#picture/svg/svg-file.ts';
-import { getMessages, type Messages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,
   EXPORT_VIEWS,
@@ -38,9 +39,9 @@ const SPANS_US = [100_000, DEFAULT_FIGURE_SPAN_US, 2_000_000, 10_000_000, 60_000
 
 /** Returns the settings shared by all pictures and recordings, and the form fields that edit them. */
 export function usePictureExportSettings() {
-  const text = useToolTexts(getPicturesTexts);
-  const { picture } = text.figures;
-  const [choices] = useState(() => listExportSources(text));
+  const texts = useToolTexts(getPicturesTexts);
+  const { picture } = texts.figures;
+  const [choices] = useState(() => listExportSources(texts));
   const [selectedIndex, setSelectedIndex] = useState(0);
   const [theme, setTheme] = useState<FigureTheme>('light');
   const [chosenSpanUs, setSpan] = useState<number | null>(null);
@@ -83,22 +84,22 @@ export function usePictureExportSettings() {
 
 /** Returns the figures' display names. For the small protocols, the logs figure is called "processes". */
 export function getFigureDisplayNames(
-  { shell, lessons }: Messages,
+  { shell, lessons }: Texts,
   isLesson: boolean,
 ): { readonly [F in FigureName]: string } {
   return { cluster: shell.cluster, logs: isLesson ? lessons.processes : shell.logs, diagram: shell.spaceTime };
 }
 
-function listExportSources(text: PicturesTexts): readonly ExportSource[] {
+function listExportSources(texts: PicturesTexts): readonly ExportSource[] {
   const names = {
-    ...getFigureDisplayNames(text, appStore.getState().scenario.lesson !== undefined),
-    story: text.story.name,
+    ...getFigureDisplayNames(texts, appStore.getState().scenario.lesson !== undefined),
+    story: texts.story.name,
   };
   const picture = getSceneDiagram(appStore.getState());
   const parts: ExportSource[] =
     findScenePicture() === null || picture === 'none'
       ? []
-      : [{ name: text.pictures.names[picture], source: SCENE_PICTURE }];
+      : [{ name: texts.pictures.names[picture], source: SCENE_PICTURE }];
   return [
     ...(Object.keys(EXPORT_VIEWS) as ExportViewName[]).map((source) => ({ name: names[source], source })),
     ...parts,
@@ -122,6 +123,6 @@ export function getCurrentFigureSubject({ spanUs }: PictureExportSettings): Figu
   const state = appStore.getState();
   const { scenario, language, cursor } = state;
   const fromUs = getSpanStartUs(cursor.atUs, spanUs);
-  const subject = createFigureInput(scenario, currentTimeline(state), cursor, fromUs, getMessages(language));
+  const subject = createFigureInput(scenario, currentTimeline(state), cursor, fromUs, getTexts(language));
   return { ...subject, stamps: getTimestampMode(state), topic: getTopic(state), hidden: getHiddenValues(state) };
 }

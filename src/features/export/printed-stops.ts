@@ -65,7 +65,7 @@ export async function buildPrintedStops(
     const fromUs = isShortLesson ? 0 : recentUs;
 
     const subject = {
-      ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
+      ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.texts),
       stamps: getTimestampMode(state),
       topic: { kind: 'stop', stop: json } as const,
       hidden: isStrip ? NOTHING_HIDDEN : findHiddenValues(json, timeline.worldAt(step)),
@@ -100,11 +100,11 @@ function chooseHandoutFigures(stop: RunStop, subject: FigureInput, chosen: Figur
 const STORY_WIDTH = 760;
 
 /** Returns the story of the current scene's original run up to its last stop, as one SVG for each part. */
-export function buildPrintedStory(state: AppState, { text }: TextContext): readonly string[] {
+export function buildPrintedStory(state: AppState, { texts }: TextContext): readonly string[] {
   const scene = withUnmodifiedScene(state);
   const timeline = currentTimeline(scene);
   const end = findSceneEnd(simulateToLastStop(timeline, getRunStops(scene)));
-  const input = { ...createFigureInput(scene.scenario, timeline, end, 0, text), room: STORY_WIDTH };
+  const input = { ...createFigureInput(scene.scenario, timeline, end, 0, texts), room: STORY_WIDTH };
   return buildStoryPages(input).map((figure) => figureToSvg(figure, 'light'));
 }
 

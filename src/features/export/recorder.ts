@@ -142,7 +142,7 @@ export function renderAnimationFrame(
       { x: end, y },
     ],
   });
-  const time = subject.text.spacetime.now(formatFixedMs(Math.floor(atUs / 1000) * 1000).replace(/\.000$/, ''));
+  const time = subject.texts.spacetime.now(formatFixedMs(Math.floor(atUs / 1000) * 1000).replace(/\.000$/, ''));
 
   const marks: FigureMark[] = [
     ...figure.marks,

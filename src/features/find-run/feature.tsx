@@ -88,8 +88,8 @@ function searchCommands(target: MenuTarget, { store, why }: CommandContext): rea
 }
 
 /** Returns one command per broken rule, which opens its demonstration. */
-function brokenRuleCommands({ text }: CommandContext): readonly UiCommand[] {
-  return Object.entries(text.brokenRules).map(([breaking, label]) =>
+function brokenRuleCommands({ texts }: CommandContext): readonly UiCommand[] {
+  return Object.entries(texts.brokenRules).map(([breaking, label]) =>
     createCommand(
       `broken.${breaking}`,
       label,

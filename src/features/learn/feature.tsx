@@ -24,10 +24,10 @@ export const learnTool: ToolPlugin = {
   followUp: getCourseFollowUp,
   openLink: markArticlePartRead,
   loadSearchEntries: async (language) => (await import('./causes/search-entries.ts')).listCauseEntries(language),
-  commands: ({ kind }, { store, text }) => {
+  commands: ({ kind }, { store, texts }) => {
     if (kind !== 'cluster') return [];
     return [
-      ...(['learn', 'teach'] as const).map((route) => createRouteCommand(route, text, { mainMenu: ['places'] })),
+      ...(['learn', 'teach'] as const).map((route) => createRouteCommand(route, texts, { mainMenu: ['places'] })),
       createCommand('symptoms', getLearnLabels(store.language).symptoms, () => openRoute('learn', 'bugs'), {
         mainMenu: ['tools', 2.5],
       }),

@@ -24,7 +24,7 @@ import {
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { isLinkTooLong } from '#scenario/links/link.ts';
 import { hasNotes } from '#script/writing/student-copy.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { CardMenu } from './card-menu.tsx';
 import { LIBRARY_PART } from './library.tsx';
 import { getLearnTexts } from './texts/index.ts';
@@ -76,7 +76,7 @@ async function copyPlaylistLink(list: Playlist): Promise<void> {
   const hash = await buildPlaylistHash(list);
   const { language } = appStore.getState();
   const { copiedLong, includesNotes } = getLearnTexts(language).playlistCards;
-  const { playlists, betweenSentences } = getMessages(language);
+  const { playlists, betweenSentences } = getTexts(language);
 
   const sentences = [isLinkTooLong(getPageBaseUrl().url + hash) ? copiedLong : playlists.copied];
   if (list.some(({ own }) => own !== undefined && hasNotes(own.scenario))) sentences.push(includesNotes);

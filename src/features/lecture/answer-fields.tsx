@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useId, useState } from 'react';
 import { omit } from '#base/omit.ts';
 import { computeCorrectAnswer } from '#page/api/scene.ts';
-import { appStore, useCurrentTimeline, useHostNamer, useText, useToolTexts } from '#page/api/state.ts';
+import { appStore, useCurrentTimeline, useHostNamer, useTexts, useToolTexts } from '#page/api/state.ts';
 import { Button, SelectField } from '#page/api/ui.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { parseQuestionQuery } from '#scenario/question.ts';
@@ -91,7 +91,7 @@ export function QuestionAnswerEditor(props: {
 /** Shows what the formula comes to in this run. */
 function AnswerKey({ stop, index }: { readonly stop: StopJson; readonly index: number }) {
   const { author } = useToolTexts(getLectureTexts);
-  const context = { text: useText(), name: useHostNamer(), localize: ({ en }: { readonly en: string }) => en };
+  const context = { texts: useTexts(), name: useHostNamer(), localize: ({ en }: { readonly en: string }) => en };
   // The answer is read from the store, so subscribe to the run that it depends on.
   useCurrentTimeline();
   const key = toCorrectGuess(computeCorrectAnswer(appStore.getState(), index));

@@ -19,7 +19,7 @@ import {
   type ToolSlotProps,
   useAppState,
   useLayout,
-  useText,
+  useTexts,
   useToolTexts,
 } from '#page/api/state.ts';
 import { Button, lazyComponent } from '#page/api/ui.ts';
@@ -83,7 +83,7 @@ function isAskOffered(state: AppState): boolean {
 }
 
 function AskHereButton() {
-  const { menus } = useText();
+  const { menus } = useTexts();
   const isOffered = useAppState(isAskOffered);
   if (useIsEditorOpen() || !isOffered) return null;
   return (

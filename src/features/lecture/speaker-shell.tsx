@@ -314,7 +314,7 @@ function ScrollingSection(props: { readonly label: string; readonly note?: strin
 
 /** One-click faults that an audience is likely to ask about, for the first two servers that a stop mentions. */
 function SuggestedActions({ stop }: { readonly stop: StopJson }) {
-  const { text, name } = useTextContext();
+  const { texts, name } = useTextContext();
   const { world } = useWorldAtCursor();
 
   const mentionedWords = `${stop.question?.en ?? ''} ${stop.text.en}`.split(/\W+/);
@@ -322,7 +322,7 @@ function SuggestedActions({ stop }: { readonly stop: StopJson }) {
     ({ address, state }) => state.kind !== 'client' && mentionedWords.includes(name(address)),
   );
 
-  const { crash, restart, cutOff } = text.firstSteps.next;
+  const { crash, restart, cutOff } = texts.firstSteps.next;
   const hasCutLink = world.links.some(({ cut }) => cut);
   const offers: [label: string, action: ClusterAction][] = [];
   for (const { address: server, up } of named.slice(0, 2)) {
@@ -340,7 +340,7 @@ function SuggestedActions({ stop }: { readonly stop: StopJson }) {
 
   return (
     <>
-      <h2>{text.scenePlayback.whatIf}</h2>
+      <h2>{texts.scenePlayback.whatIf}</h2>
       {offers.map(([label, action]) => (
         <Button key={label} className="way" onClick={() => performActions(action)}>
           {label}

@@ -101,12 +101,12 @@ function QuestionSheetsItem() {
   );
 }
 
-function commands({ kind }: MenuTarget, { store, text }: CommandContext): readonly UiCommand[] {
+function commands({ kind }: MenuTarget, { store, texts }: CommandContext): readonly UiCommand[] {
   if (kind !== 'cluster') return [];
   const labels = getPractiseLabels(store.language);
   return [
-    createRouteCommand('practise', text),
-    createCommand('questions', sceneHasQuestions(store) ? text.quiz.window : labels.questions, () =>
+    createRouteCommand('practise', texts),
+    createCommand('questions', sceneHasQuestions(store) ? texts.quiz.window : labels.questions, () =>
       openRoute('practise', 'questions'),
     ),
     createCommand(

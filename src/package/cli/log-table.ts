@@ -7,7 +7,7 @@ import {
   describeTableWinners,
   getOutlookHeading,
 } from '#texts/describe/script/log-table.ts';
-import { texts } from '#texts/en/texts.ts';
+import { en as texts } from '#texts/en/index.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 const MARKS: Record<EntryVerdict, string> = { safe: '', open: '~', doomed: 'x', lost: 'x', unknown: '?' };

@@ -1,6 +1,6 @@
 import { normalizeScriptText } from '#script/source-lines.ts';
 import { readScript } from '#texts/describe/script/script.ts';
-import { texts } from '#texts/en/texts.ts';
+import { en as texts } from '#texts/en/index.ts';
 
 let latest: { readonly text: string; readonly read: ReturnType<typeof readScript> } | null = null;
 

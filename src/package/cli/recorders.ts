@@ -2,7 +2,7 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun, TraceEvent } from '#engine/cluster/types.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
-import { texts } from '#texts/en/texts.ts';
+import { en as texts } from '#texts/en/index.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { type CliIo, type OutputSink, printDiagnostics } from './io.ts';
 

@@ -25,7 +25,7 @@ import { getHostLabel, getStops, type Scenario } from '#scenario/types.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import type { DescribedLine } from '#texts/describe/script/script.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
-import { texts } from '#texts/en/texts.ts';
+import { en as texts } from '#texts/en/index.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { isActionRefusal } from '#timeline/changes.ts';

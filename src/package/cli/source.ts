@@ -10,7 +10,7 @@ import { loadLesson } from '#scenario/protocols.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { isScript } from '#script/detect.ts';
 import { describeUnusedInput } from '#texts/describe/problems.ts';
-import { texts } from '#texts/en/texts.ts';
+import { en as texts } from '#texts/en/index.ts';
 import type { CliIo } from './io.ts';
 import { isLink, type LoadedArgument } from './link-argument.ts';
 import { readScriptOnce } from './read-script.ts';

@@ -8,8 +8,8 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { Durable, Server } from '#raft/server.ts';
 import { formatAddressOrNull, machineContentsToJson, roleStateToJson } from '#scenario/json/state-json.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import { en as texts } from '#texts/en/index.ts';
 import { lessonTexts } from '#texts/en/protocols/index.ts';
-import { texts } from '#texts/en/texts.ts';
 import { formatProcessFields } from '#texts/protocols/describe.ts';
 
 /** Formats a message's fields, such as `term 1, prevLogIndex 0`. */

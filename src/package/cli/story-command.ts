@@ -103,7 +103,7 @@ async function executeStory(scenario: Scenario, args: StoryArguments, io: CliIo)
       'note',
     );
 
-  const context = { timeline, name: input.name, texts: input.text };
+  const context = { timeline, name: input.name, texts: input.texts };
   if (args.json) {
     const isRelevant = subject.value === null ? () => true : createRelevanceTest(timeline, subject.value);
     const rows = listStoryRows(timeline, firstStep, timeline.steps).filter(isRelevant);

@@ -1,7 +1,7 @@
 import { formatFixedMs } from '#base/time.ts';
 import { INVARIANTS, type Violation } from '#engine/safety/invariants.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
-import { texts } from '#texts/en/texts.ts';
+import { en as texts } from '#texts/en/index.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 /** Formats a violation on one line, with its script line or else its event and time. */

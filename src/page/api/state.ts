@@ -55,8 +55,8 @@ export {
   useHostNamer,
   useScenarioTitle,
   useSceneTextLocalizer,
-  useText,
   useTextContext,
+  useTexts,
   useToolTexts,
 } from '../store/texts.ts';
 /** @public Tools add their kinds of run to `ScenarioOriginParams`. */

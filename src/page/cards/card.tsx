@@ -83,13 +83,13 @@ function useExpiry({ target, mark, isPreview }: MenuRequest): void {
 
 /** The two lines with which a card begins: the mark's name with its values, and its sentence. */
 export function MarkHeading({ mark, id }: { readonly mark: DrawnMark; readonly id?: string }) {
-  const { text, name } = useTextContext();
-  const { title, sentence } = describeMark(mark.meaning, text, getNamerOfMark(mark, name));
+  const { texts, name } = useTextContext();
+  const { title, sentence } = describeMark(mark.meaning, texts, getNamerOfMark(mark, name));
   const remainingMs = useAppState((state) => getTimerRemainingMs(mark, state));
 
   return (
     <div id={id} className="card-heading">
-      <strong>{remainingMs === null ? title : text.markCard.timeLeft(title, remainingMs)}</strong>{' '}
+      <strong>{remainingMs === null ? title : texts.markCard.timeLeft(title, remainingMs)}</strong>{' '}
       <span>{sentence}</span>
     </div>
   );

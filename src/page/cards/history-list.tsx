@@ -5,7 +5,7 @@ import type { Work } from '#base/work.ts';
 import { parseAddress } from '#engine/cluster/names.ts';
 import type { QueryScalar } from '#scenario/conditions/values.ts';
 import { describeMilestone, describeValueChange } from '#texts/describe/value-history.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import {
   type EntryCopy,
@@ -63,7 +63,7 @@ function useHistory(
 
 /** Tells how a value or an entry came to be, oldest first. Each row leads to its event. `subject` must be memoized. */
 export function HistoryList({ subject, isBrief = false, linkRole }: Props) {
-  const { text, name } = useTextContext();
+  const { texts, name } = useTextContext();
   const timeline = useCurrentTimeline();
   const [maxChanges, setMaxChanges] = useState(isBrief ? 1 : CHANGES_PER_PAGE);
 
@@ -73,20 +73,20 @@ export function HistoryList({ subject, isBrief = false, linkRole }: Props) {
   const rows = found.slice(0, maxRows).sort((a, b) => a.step - b.step);
   if (rows.length === 0 && (isBrief || (isDone && !('field' in subject)))) return null;
 
-  const labels = text.markCard;
+  const labels = texts.markCard;
   const formatValue = (value: QueryScalar): string => {
     const address = typeof value === 'string' ? parseAddress(value) : null;
-    return address === null ? String(value ?? text.common.none) : name(address);
+    return address === null ? String(value ?? texts.common.none) : name(address);
   };
   // A brief history stands in a server's card, whose title names its role, but not the value that has changed.
   const describeValues = ({ before, after }: ValueChange): string => {
-    const change = `${formatValue(before)} → ${formatValue(after)}${text.fullStop}`;
+    const change = `${formatValue(before)} → ${formatValue(after)}${texts.fullStop}`;
     if (!isBrief) return change;
-    return typeof after === 'number' ? `${text.table.columns.term} ${change}` : '';
+    return typeof after === 'number' ? `${texts.table.columns.term} ${change}` : '';
   };
   const describe = (row: Found): string => {
-    if ('kind' in row) return describeMilestone(row, { timeline, name, text });
-    return 'field' in subject ? describeValueChange(row.step, subject.field, { timeline, name, text }) : '';
+    if ('kind' in row) return describeMilestone(row, { timeline, name, texts });
+    return 'field' in subject ? describeValueChange(row.step, subject.field, { timeline, name, texts }) : '';
   };
 
   return (
@@ -98,7 +98,7 @@ export function HistoryList({ subject, isBrief = false, linkRole }: Props) {
       )}
       {rows.map((row) => (
         <Button key={'kind' in row ? row.kind : row.step} role={linkRole} onClick={() => followHistoryLink(row.step)}>
-          <b>{formatRoundedPosition(timeline, row.step, name, text)}</b>{' '}
+          <b>{formatRoundedPosition(timeline, row.step, name, texts)}</b>{' '}
           <span>
             {'before' in row && <strong>{describeValues(row)}</strong>} {describe(row)}
           </span>
@@ -110,10 +110,10 @@ export function HistoryList({ subject, isBrief = false, linkRole }: Props) {
   );
 }
 
-function formatRoundedPosition({ index }: Timeline, step: number, name: HostNamer, text: Messages): string {
+function formatRoundedPosition({ index }: Timeline, step: number, name: HostNamer, texts: Texts): string {
   const line = name.script?.findLine(step) ?? null;
-  if (line !== null) return text.transport.line(line);
-  return step === 0 ? text.markCard.start : `${Math.round(usToMs(index.atUs(step)))} ms`;
+  if (line !== null) return texts.transport.line(line);
+  return step === 0 ? texts.markCard.start : `${Math.round(usToMs(index.atUs(step)))} ms`;
 }
 
 function followHistoryLink(step: number): void {

@@ -40,7 +40,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
   }, [request]);
 
   const context = createCommandContext(getWorldAtCursor(store), store);
-  const { text, name, world } = context;
+  const { texts, name, world } = context;
   const envelopes = listCardMessages(request.target, world);
   const envelope = envelopes[index];
   // The selection shows which of several messages the card is about.
@@ -52,10 +52,10 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
 
   const { message, from, to } = envelope;
   const hidden = getHiddenValues(store);
-  const labels = text.messageCard;
-  const title = labels.title(getMessageName(message, text, hidden), name(from), name(to));
+  const labels = texts.messageCard;
+  const title = labels.title(getMessageName(message, texts, hidden), name(from), name(to));
   const { spec } = currentTimeline(store);
-  const { kind } = getMessageMeaning(envelope, getPayloadAppearance(message, { spec, text, name, hidden }));
+  const { kind } = getMessageMeaning(envelope, getPayloadAppearance(message, { spec, texts, name, hidden }));
   const commands = listCommands({ kind: 'message', ref: toMessageRef(envelope) }, context);
   const shown = isExpanded ? commands : commands.filter(({ contextMenu }) => contextMenu === 'compact');
   const reasons = new Set(shown.flatMap(({ reasonIfNot }) => reasonIfNot ?? []));
@@ -88,7 +88,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
     >
       <div className="message-card-head">
         <strong>{title}</strong> <span>{describeDelivery(envelope, context)}</span>
-        <p>{describeKind(kind, text)}</p>
+        <p>{describeKind(kind, texts)}</p>
       </div>
       {envelopes.length > 1 && (
         <div className="message-card-pages">
@@ -102,7 +102,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
         </div>
       )}
       <dl>
-        {listMessageFields(message, text, name, hidden).map(([field, value]) => (
+        {listMessageFields(message, texts, name, hidden).map(([field, value]) => (
           <div key={field} className={value.length > MAX_SHORT_VALUE_LENGTH ? 'wide' : undefined}>
             <dt>{field}</dt>
             <dd>{value}</dd>
@@ -123,22 +123,22 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
           </Button>
         ))}
         <Button className="message-card-more" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-          {isExpanded ? labels.fewer : text.menus.more}
+          {isExpanded ? labels.fewer : texts.menus.more}
         </Button>
       </div>
       {[...reasons].map((reason) => (
-        <p key={reason}>{text.menus.notNow(reason)}</p>
+        <p key={reason}>{texts.menus.notNow(reason)}</p>
       ))}
     </Card>
   );
 }
 
-function describeDelivery(envelope: ClusterEnvelope, { world, store, text }: CommandContext): string {
-  const { fates } = text.inspector;
+function describeDelivery(envelope: ClusterEnvelope, { world, store, texts }: CommandContext): string {
+  const { fates } = texts.inspector;
   if (world.hosts.some(({ inbox }) => inbox.some((item) => item === envelope))) return fates.waiting;
   if (envelope.held) return fates.held;
   if (envelope.doomed) return fates.doomed;
-  return text.messageCard.arrivesIn(usToMs(Math.max(0, envelope.arriveAtUs - store.cursor.atUs)).toFixed(1));
+  return texts.messageCard.arrivesIn(usToMs(Math.max(0, envelope.arriveAtUs - store.cursor.atUs)).toFixed(1));
 }
 
 /** Handles a key press in the card. Returns false if the key should go to the page instead. */

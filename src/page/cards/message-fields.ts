@@ -6,8 +6,8 @@ import type { WireMessage } from '#engine/cluster/types.ts';
 import type { SnapshotPart } from '#raft/extensions/state.ts';
 import { type EntryRange, entriesOf } from '#raft/log.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
-import type { Messages } from '#texts/index.ts';
 import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 export type Field = readonly [name: string, value: string];
@@ -26,17 +26,16 @@ function revealsCommitment({ type }: WireMessage, field: string): boolean {
 /** Lists a message's fields under their names in Figure 2 of the paper. Those that answer an open question are masked. */
 export function listMessageFields(
   message: WireMessage,
-  text: Messages,
+  texts: Texts,
   name: HostNamer,
   hidden: HiddenValues,
 ): readonly Field[] {
-  if (message.type === 'Telling')
-    return getLessonFormatters().formatProcessFields(message.values, { name, texts: text });
+  if (message.type === 'Telling') return getLessonFormatters().formatProcessFields(message.values, { name, texts });
 
-  const { none, yes, no } = text.common;
+  const { none, yes, no } = texts.common;
   const values: FieldValues = {
     ...(message as object),
-    ...formatCompositeFields(message, text, name),
+    ...formatCompositeFields(message, texts, name),
   };
 
   const format = (field: string, value: FieldValues[string]): string => {
@@ -59,32 +58,32 @@ export function listMessageFields(
 }
 
 /** Formats the fields that cannot be displayed as a single primitive value. */
-function formatCompositeFields(message: WireMessage, text: Messages, name: HostNamer): FieldValues {
+function formatCompositeFields(message: WireMessage, texts: Texts, name: HostNamer): FieldValues {
   switch (message.type) {
     case 'RequestVoteRequest':
       return { byTransfer: message.byTransfer || undefined };
     case 'AppendEntriesRequest':
-      return { 'entries[]': formatEntries(message.entries, message.prevLogIndex + 1, text) };
+      return { 'entries[]': formatEntries(message.entries, message.prevLogIndex + 1, texts) };
     case 'AppendEntriesResponse':
       return { 'conflict term': message.conflict?.term, 'conflict index': message.conflict?.index };
     case 'ReadIndexRequest':
       return { read: `${name(message.read.client)} ${message.read.request}` };
     case 'InstallSnapshotRequest': {
       const { lastConfig, data } = message;
-      return { lastConfig: lastConfig?.voters.map(name).join(' ') ?? null, 'data[]': formatSnapshotItems(data, text) };
+      return { lastConfig: lastConfig?.voters.map(name).join(' ') ?? null, 'data[]': formatSnapshotItems(data, texts) };
     }
     case 'ClientRequest':
       return { operation: formatOperation(message.operation) };
     case 'ClientResponse':
       if (message.status !== 'ok') return {};
       // `term` is that of the command's entry, and a read that bypasses the log has none.
-      return { result: formatCommandResult(message.result, text), term: message.term || undefined };
+      return { result: formatCommandResult(message.result, texts), term: message.term || undefined };
     default:
       return {};
   }
 }
 
-function formatSnapshotItems(part: SnapshotPart, { common }: Messages): string {
+function formatSnapshotItems(part: SnapshotPart, { common }: Texts): string {
   if (part.count === 0) return common.none;
   return listChunkKeyValues(part)
     .map(([key, value]) => `${key} = ${value}`)
@@ -92,7 +91,7 @@ function formatSnapshotItems(part: SnapshotPart, { common }: Messages): string {
 }
 
 /** `range.first` need not be the index: a message written in a scenario keeps its entries in a log of their own. */
-function formatEntries(range: EntryRange, firstIndex: number, { common, cluster }: Messages): string {
+function formatEntries(range: EntryRange, firstIndex: number, { common, cluster }: Texts): string {
   if (range.count === 0) return common.none;
   return entriesOf(range)
     .map(({ term, command }, offset) => `${firstIndex + offset}: ${formatCommand(command)} (${cluster.term(term)})`)

@@ -28,7 +28,7 @@ import { useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import type { MenuTarget, Selection } from '../store/view/view-types.ts';
 import { ClusterAnimator } from './cluster-animator.ts';
@@ -44,7 +44,7 @@ function getClusterZoom({ width, height }: Size): number {
 
 /** Draws all servers, clients and in-flight messages at the cursor, sized to the container. */
 export function ClusterView() {
-  const text = useText();
+  const texts = useTexts();
   const [box, size] = useElementSize<HTMLDivElement>();
   const zoom = getClusterZoom(size);
   const drawn = useDisplayedStep('picture');
@@ -74,8 +74,8 @@ export function ClusterView() {
         data-drag={drag !== null ? 'active' : scene.servers.length > 1 ? 'possible' : undefined}
         {...size}
         viewBox={`0 0 ${scene.ring.width} ${scene.ring.height}`}
-        {...ariaRoleProps('group', text.cluster.ring)}
-        aria-description={text.cluster.keys}
+        {...ariaRoleProps('group', texts.cluster.ring)}
+        aria-description={texts.cluster.keys}
         onMouseDown={preventFocusOnClick}
         onClick={(event) => handleClick(event, parts)}
         onContextMenu={(event) => openMenuAtPointer(event, findMenuTarget(event.target, parts) ?? { kind: 'cluster' })}
@@ -91,7 +91,7 @@ export function ClusterView() {
       </SvgCanvas>
       {isZoomed && (
         <Button className="zoom-reset" onClick={reset}>
-          {text.cluster.resetZoom}
+          {texts.cluster.resetZoom}
         </Button>
       )}
     </div>

@@ -10,7 +10,7 @@ import { labelAt } from '#picture/marks/mark.ts';
 import { SvgMarks } from '#picture/svg/drawing.tsx';
 import { performActions } from '../commands/action-command.ts';
 import { type ServerDrag, watchServerDrag } from '../input/drag-server.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 
 type Groups = readonly (readonly Address[])[];
 
@@ -75,7 +75,7 @@ function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number
 
 /** Previews the partition that the drop would create, with a label that describes it. */
 function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scene: ClusterLayout }) {
-  const { cluster: text, common } = useText();
+  const { cluster: text, common } = useTexts();
   const name = useHostNamer();
 
   const groups = getGroupsAfterDrop(scene, drag);

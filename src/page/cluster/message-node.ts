@@ -60,16 +60,16 @@ export class MessageNode {
     updateAttribute(this.trail, 'stroke-opacity', roundToTenth(opacity));
   }
 
-  private redraw(placed: PlacedMessage, { name, text, hidden }: ClusterDrawContext): void {
+  private redraw(placed: PlacedMessage, { name, texts, hidden }: ClusterDrawContext): void {
     const { envelopes, look } = placed;
     const describe = (message: WireMessage): string =>
       hidden.commitment && message.type === 'ClientResponse'
-        ? text.marks.names.reply
-        : describeWireMessage(message, text);
+        ? texts.marks.names.reply
+        : describeWireMessage(message, texts);
     const names = envelopes
       .slice(0, MAX_ANNOUNCED_MESSAGES)
-      .map(({ from, to, message, held }) => text.cluster.message(name(from), name(to), describe(message), held));
-    this.root.setAttribute('aria-label', names.join(text.common.signs.saying));
+      .map(({ from, to, message, held }) => texts.cluster.message(name(from), name(to), describe(message), held));
+    this.root.setAttribute('aria-label', names.join(texts.common.signs.saying));
     Object.assign(this.root.dataset, { message: getMessageId(envelopes[0]), count: envelopes.length });
 
     const box = getHitBox({ at: ORIGIN, look });

@@ -15,7 +15,7 @@ import { getHiddenValues, type StopFocus } from '../scene/focus.ts';
 import { getSceneSurvey, listIdleClients } from '../scene/survey.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import ClusterAnnotations from './cluster-annotations.tsx';
 import { HostNode } from './host-node.tsx';
@@ -51,13 +51,13 @@ interface Props {
 
 /** Renders the cluster's layers, bottom to top. */
 export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = null }: Props) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { spec } = drawn.timeline;
   const hidden = useAppState(getHiddenValues);
   const setting = useMemo(
-    (): ClusterDrawContext => ({ scene, spec, name, text, hidden }),
-    [scene, spec, name, text, hidden],
+    (): ClusterDrawContext => ({ scene, spec, name, texts, hidden }),
+    [scene, spec, name, texts, hidden],
   );
 
   const ring = useRegroupingMotion(scene, isDragging);

@@ -1,6 +1,6 @@
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import type { CommandOptions } from '../store/command.ts';
@@ -27,7 +27,7 @@ function joinRun(actions: readonly ClusterAction[]): void {
   const hasPlayButton = state.source.kind === 'task' || findOriginalSceneBranch(state) !== null;
   if (!isCommand || state.playing || hasPlayButton || getLayout(state).isDebugging) return;
 
-  const { actionBar, transport } = getMessages(state.language);
+  const { actionBar, transport } = getTexts(state.language);
   state.setNotice({
     kind: 'info',
     text: actionBar.pausedAfterSending,
@@ -50,7 +50,7 @@ export function performActions(...actions: readonly ClusterAction[]): void {
       const context = createCommandContext(getWorldAtCursor(store), store);
       const refusal = findActionRefusal(context, actions);
       if (refusal === null) return joinRun(actions);
-      return store.setNotice({ kind: 'info', text: context.text.menus.notNow(refusal) });
+      return store.setNotice({ kind: 'info', text: context.texts.menus.notNow(refusal) });
     }
     case 'join':
       return joinRun(actions);

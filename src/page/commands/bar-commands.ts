@@ -24,7 +24,7 @@ export function findSelectedServer(context: CommandContext): ClusterHost | undef
 /** Returns crash or restart, and pause or resume. */
 export function listProcessCommands(host: ClusterHost, context: CommandContext): readonly [UiCommand, UiCommand] {
   const create = (what: 'crash' | 'restart' | 'pause' | 'resume', reason: string | null = null): UiCommand =>
-    createActionCommand(context, what, context.text.menus[what], [{ do: what, server: host.address }], {
+    createActionCommand(context, what, context.texts.menus[what], [{ do: what, server: host.address }], {
       reasonIfNot: reason,
     });
   return [
@@ -36,14 +36,14 @@ export function listProcessCommands(host: ClusterHost, context: CommandContext):
 /** A server's command to crash or restart it, with the server's name in its label. */
 export function createCrashOrRestart(host: ClusterHost, context: CommandContext): UiCommand {
   const [command] = listProcessCommands(host, context);
-  const label = context.text.actionBar[host.up ? 'crash' : 'restart'](context.name(host.address));
+  const label = context.texts.actionBar[host.up ? 'crash' : 'restart'](context.name(host.address));
   return { ...command, id: `${command.id}.${host.address}`, label };
 }
 
 /** Sends the operation to the leader. The short label names the operation, for bars without a command field. */
 export function getSendCommand(context: CommandContext, operation: Operation, isShort: boolean): UiCommand {
   const { world, store, name } = context;
-  const text = context.text.actionBar;
+  const text = context.texts.actionBar;
   const leader = pickLeader(world, store.selection);
   const written = formatCommandLabel({ kind: 'client', operation });
   const getLabel = (): string => {
@@ -80,12 +80,12 @@ export function getRestartCommand(context: CommandContext): UiCommand {
   const selected = findSelectedServer(context);
   const host = selected?.up === false ? selected : listServers(context).find(({ up }) => !up);
   if (host !== undefined) return createCrashOrRestart(host, context);
-  return context.item('restart', () => undefined, { reasonIfNot: context.text.actionBar.noneCrashed });
+  return context.item('restart', () => undefined, { reasonIfNot: context.texts.actionBar.noneCrashed });
 }
 
 export function createHealAllCommand(context: CommandContext): UiCommand {
   const reasonIfNot = context.world.links.some(({ cut }) => cut) ? null : context.why.notCut;
-  return createActionCommand(context, 'healAll', context.text.menus.healAll, [{ do: 'healAll' }], { reasonIfNot });
+  return createActionCommand(context, 'healAll', context.texts.menus.healAll, [{ do: 'healAll' }], { reasonIfNot });
 }
 
 export function createPartitionCommand(context: CommandContext): UiCommand {

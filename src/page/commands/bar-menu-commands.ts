@@ -32,11 +32,11 @@ export function listActionMenuCommands(
 
 function sendCommands(context: CommandContext): readonly UiCommand[] {
   const { world, store, name } = context;
-  const text = context.text.actionBar;
+  const text = context.texts.actionBar;
   const leader = pickLeader(world, store.selection);
   const leaders = listLeaders(world);
   const written = store.commandDraft;
-  const typed = written === null ? null : parseTypedOperation(written, context.text);
+  const typed = written === null ? null : parseTypedOperation(written, context.texts);
 
   /** Sends the typed command `count` times or, if nothing is typed, that many suggestions. */
   const sendField = (id: string, label: string, server: Address | null, count: number): UiCommand => {
@@ -67,19 +67,19 @@ function sendCommands(context: CommandContext): readonly UiCommand[] {
 
 /** Crash or restart for every server, followed by freezing and timing out. */
 function serverCommands(context: CommandContext): readonly UiCommand[] {
-  const { name, text } = context;
+  const { name, texts } = context;
   const servers = listServers(context);
 
   const describeState = ({ up, paused, state }: ClusterHost): string | null => {
-    if (!up) return text.common.down;
-    if (paused) return text.common.paused;
-    return state.kind === 'server' ? text.common.roles[state.raft.role] : null;
+    if (!up) return texts.common.down;
+    if (paused) return texts.common.paused;
+    return state.kind === 'server' ? texts.common.roles[state.raft.role] : null;
   };
 
   const crashes = servers.map((host) => {
     const command = createCrashOrRestart(host, context);
     const state = describeState(host);
-    return state === null ? command : { ...command, label: text.actionBar.withState(command.label, state) };
+    return state === null ? command : { ...command, label: texts.actionBar.withState(command.label, state) };
   });
 
   const forEachServer = (ids: readonly string[]): UiCommand[] =>
@@ -87,7 +87,7 @@ function serverCommands(context: CommandContext): readonly UiCommand[] {
       pickServerCommands(host, context, ids).map((command) => ({
         ...command,
         id: `${command.id}.${host.address}`,
-        label: name(host.address) + text.common.signs.colon + command.label,
+        label: name(host.address) + texts.common.signs.colon + command.label,
       })),
     );
 
@@ -102,13 +102,13 @@ function snapshotCommands(context: CommandContext): readonly UiCommand[] {
   return listServers(context).map((host) => ({
     ...createSnapshotCommand(host, context),
     id: `snapshot.${host.address}`,
-    label: context.text.actionBar.improvise.snapshot(context.name(host.address)),
+    label: context.texts.actionBar.improvise.snapshot(context.name(host.address)),
   }));
 }
 
 function partitionCommands(context: CommandContext): readonly UiCommand[] {
   const { world, name } = context;
-  const text = context.text.actionBar;
+  const text = context.texts.actionBar;
   const servers = listServerAddresses(world);
   const leader = pickLeader(world, null);
   const selected = findSelectedServer(context)?.address;

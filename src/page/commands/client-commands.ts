@@ -11,7 +11,7 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { Operation } from '#raft/command.ts';
 import type { Log } from '#raft/log.ts';
 import type { Scenario } from '#scenario/types.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { Selection } from '../store/view/view-types.ts';
@@ -35,10 +35,7 @@ export function pickLeader(world: World, selection: Selection | null): Address |
 }
 
 /** Parses a command that the user has typed. Besides the syntax of files, it reads `x=7`, as the picture writes it. */
-export function parseTypedOperation(
-  text: string,
-  { actionBar, betweenSentences }: Messages,
-): Result<Operation, string> {
+export function parseTypedOperation(text: string, { actionBar, betweenSentences }: Texts): Result<Operation, string> {
   const parsed = parseOperation(text.replace(/^\s*(\w+)\s*=/, 'set $1 '));
   if (parsed.ok) return parsed;
 

@@ -46,7 +46,7 @@ export function listCommands(target: MenuTarget, context: CommandContext): reado
   return withOptions({ contextMenu: 'full' }, [...others, ...details]);
 }
 
-function detailsCommands(target: MenuTarget, { store, text }: CommandContext): readonly UiCommand[] {
+function detailsCommands(target: MenuTarget, { store, texts }: CommandContext): readonly UiCommand[] {
   // Presentation mode has no panels. Only log entries can be selected there, which highlights them in all logs.
   if (!isSelection(target) || (isPresentationMode(store) && target.kind !== 'entry')) return [];
   const show = (): void => {
@@ -54,7 +54,7 @@ function detailsCommands(target: MenuTarget, { store, text }: CommandContext): r
     hideWhyNotAnswer();
     openPane(isPresentationMode(store) ? 'logs' : 'details');
   };
-  return [createCommand('details', target.kind === 'entry' ? text.menus.showEntry : text.menus.details, show)];
+  return [createCommand('details', target.kind === 'entry' ? texts.menus.showEntry : texts.menus.details, show)];
 }
 
 function targetCommands(
@@ -95,31 +95,31 @@ function targetCommands(
   }
 }
 
-function speedCommands({ store, text }: CommandContext): readonly UiCommand[] {
+function speedCommands({ store, texts }: CommandContext): readonly UiCommand[] {
   const fixedSpeeds = PLAYBACK_SPEEDS.toReversed();
   const speeds = isEmbedded(store) ? fixedSpeeds : [null, ...fixedSpeeds];
 
   return speeds.map((speed) => {
-    const label = speed === null ? text.menus.automatic : formatPlaybackSpeed(speed);
+    const label = speed === null ? texts.menus.automatic : formatPlaybackSpeed(speed);
     const isChosen = speed === getFixedSpeed(store);
     return createCommand(`speed.${speed ?? 'automatic'}`, label, () => store.setSpeed(speed), { isChosen });
   });
 }
 
 /** Names the message that arrives in a step, or else the step's number. */
-function describeStep(step: number, { store, text, name }: CommandContext): string {
+function describeStep(step: number, { store, texts, name }: CommandContext): string {
   const timeline = currentTimeline(store);
   const received = step <= timeline.steps ? findReceivedAt(timeline, step) : undefined;
-  if (received === undefined) return text.menus.event(step);
+  if (received === undefined) return texts.menus.event(step);
 
-  const kind = getMessageName(received.message, text, getHiddenValues(store));
-  return text.workbench.receives(name(received.to), kind, name(received.from));
+  const kind = getMessageName(received.message, texts, getHiddenValues(store));
+  return texts.workbench.receives(name(received.to), kind, name(received.from));
 }
 
 /** Returns the display name of a menu's target. */
 export function describeMenuTarget(target: MenuTarget, context: CommandContext): string {
-  const { world, text, name } = context;
-  const { menus } = text;
+  const { world, texts, name } = context;
+  const { menus } = texts;
   switch (target.kind) {
     case 'server':
     case 'client':
@@ -128,7 +128,7 @@ export function describeMenuTarget(target: MenuTarget, context: CommandContext):
       return menus.link(name(target.from), name(target.to));
     case 'message': {
       const envelope = findMessageInFlight(world, target.ref);
-      const noun = envelope === null ? text.inspector.message : getMessageNoun(envelope.message, text);
+      const noun = envelope === null ? texts.inspector.message : getMessageNoun(envelope.message, texts);
       return menus.message(noun, name(target.ref.from), name(target.ref.to));
     }
     case 'entry':
@@ -138,13 +138,13 @@ export function describeMenuTarget(target: MenuTarget, context: CommandContext):
     case 'messages':
       return menus.messages(target.refs.length);
     case 'mark':
-      return text.markKinds[target.mark.meaning.kind].name;
+      return texts.markKinds[target.mark.meaning.kind].name;
     case 'page':
-      return target.menu === 'tools' ? text.topbar.tools : menus.page;
+      return target.menu === 'tools' ? texts.topbar.tools : menus.page;
     case 'speed':
       return menus.speed;
     case 'actions':
-      return text.actionBar.menus[target.menu];
+      return texts.actionBar.menus[target.menu];
     case 'cluster':
       return menus.cluster;
     default:
@@ -157,8 +157,8 @@ function clientCommands(client: Address, { item }: CommandContext): readonly UiC
 }
 
 function linkCommands(a: Address, b: Address, context: CommandContext): readonly UiCommand[] {
-  const { world, text, name, item, why } = context;
-  const { menus } = text;
+  const { world, texts, name, item, why } = context;
+  const { menus } = texts;
   const both = [[a, b] as const, [b, a] as const];
   const cuts = buildLinkActions(world, 'cut', both);
   const heals = buildLinkActions(world, 'heal', both);

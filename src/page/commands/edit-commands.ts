@@ -6,7 +6,7 @@ import { isClient } from '#engine/simulation/types.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
 import { findTimePastRow } from '#story/navigation.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { isRoutineDecision, listDecisionsAt, type StepDecision, toFlippingAction } from '#timeline/decisions.ts';
 import { canReplayAfter, insertActions } from '#timeline/editing/edit.ts';
@@ -31,7 +31,7 @@ import { findActionRefusal } from './action-command.ts';
 import { applySettings } from './apply-settings.ts';
 import { listMessageCommands } from './message-commands.ts';
 
-type Texts = Pick<TextContext, 'text' | 'name'>;
+type NamingContext = Pick<TextContext, 'texts' | 'name'>;
 
 /** Returns the commands that change a step of the current run. */
 export function listEditCommands(step: number, context: CommandContext): UiCommand[] {
@@ -54,19 +54,19 @@ export function moveScriptLine(line: number, to: number | null): void {
 
 /** Delete loses a message from a server, and otherwise removes the line. */
 function listScriptCommands(step: number, line: number, context: CommandContext): UiCommand[] {
-  const { store, text, item, why } = context;
+  const { store, texts, item, why } = context;
   const timeline = currentTimeline(store);
   const envelope = findReceivedAt(timeline, step);
   const isFromServer = envelope !== undefined && !isClient(envelope.from);
   const messages = isFromServer ? listArrivalCommands(step, context, 'hold') : [];
-  const remove = createCommand('removeLine', text.workbench.removeLine(line), () => moveScriptLine(line, null), {
+  const remove = createCommand('removeLine', texts.workbench.removeLine(line), () => moveScriptLine(line, null), {
     keys: isFromServer ? [] : ['Delete'],
   });
 
   const lines = timeline.spec.script?.lines.map((played) => played.line) ?? [];
   const moves = ([-1, 1] as const).map((direction) => {
     const to = lines[lines.indexOf(line) + direction];
-    const reason = direction === 1 ? text.workbench.isLastLine : why.notEarlier;
+    const reason = direction === 1 ? texts.workbench.isLastLine : why.notEarlier;
     return item(direction === 1 ? 'moveDown' : 'moveUp', () => moveScriptLine(line, to ?? line), {
       reasonIfNot: to === undefined ? reason : null,
       group: 'move',
@@ -75,12 +75,12 @@ function listScriptCommands(step: number, line: number, context: CommandContext)
   return [...messages, remove, ...listDecisionCommands(step, context), ...moves];
 }
 
-function listActionCommands(step: number, { store, text, name, item }: CommandContext): UiCommand[] {
+function listActionCommands(step: number, { store, texts, name, item }: CommandContext): UiCommand[] {
   const timeline = currentTimeline(store);
   const actions = listActionsBehind(timeline, step);
   const [first] = actions;
   if (first === undefined || !isEditable(first) || !canReplayAfter(timeline, step)) return [];
-  const title = text.branches.without(describeUserAction(first.action, name, text));
+  const title = texts.branches.without(describeUserAction(first.action, name, texts));
   return [
     item('switchOff', () => editActions(new Map(actions.map((placed) => [placed, [{ ...placed, off: true }]])), title)),
     item('removeAction', () => editActions(new Map(actions.map((placed) => [placed, []])), title), {
@@ -106,22 +106,27 @@ function listArrivalCommands(step: number, context: CommandContext, delayId: 'de
 }
 
 /** Lets a decision of a step go the other way: by an `anyway` in a script that is being edited, or else in a what-if. */
-export function flipDecision(step: number, check: StepDecision, isLasting: boolean, texts: Texts): void {
+export function flipDecision(step: number, check: StepDecision, isLasting: boolean, textContext: NamingContext): void {
   if (isLasting || findMovableLine(appStore.getState(), step) === null) {
-    openFlippedBranch(step, check, isLasting, texts);
+    openFlippedBranch(step, check, isLasting, textContext);
     return;
   }
   withScriptRuntime(({ writeOverrideAsLine }) => {
-    if (!writeOverrideAsLine(step, check)) openFlippedBranch(step, check, false, texts);
+    if (!writeOverrideAsLine(step, check)) openFlippedBranch(step, check, false, textContext);
   });
 }
 
-function openFlippedBranch(step: number, check: StepDecision, isLasting: boolean, { text, name }: Texts): void {
+function openFlippedBranch(
+  step: number,
+  check: StepDecision,
+  isLasting: boolean,
+  { texts, name }: NamingContext,
+): void {
   const store = appStore.getState();
   const flipped = insertActions(currentTimeline(store), step - 1, [toFlippingAction(check, isLasting)]);
   const { rule, outcome } = check.decision;
-  const answer = outcome ? text.common.no : text.common.yes;
-  const title = text.workbench.flipped(name(check.server), text.ruleTitle(rule), answer);
+  const answer = outcome ? texts.common.no : texts.common.yes;
+  const title = texts.workbench.flipped(name(check.server), texts.ruleTitle(rule), answer);
   store.openBranch(flipped, step - 1, title, listStopsKept(store, step - 1));
   // The order itself takes a step.
   store.seekStep(step + 1);
@@ -131,7 +136,7 @@ function openFlippedBranch(step: number, check: StepDecision, isLasting: boolean
 export function describeOutcome(
   rule: StepDecision['decision']['rule'],
   outcome: boolean,
-  { workbench }: Messages,
+  { workbench }: Texts,
   hasPreVote = false,
 ): string {
   const labels = hasPreVote ? workbench.preVoteOutcomes[rule] : undefined;
@@ -143,7 +148,7 @@ const getRulesToBreakCache = weakMemoize((_: Timeline) => new Map<number, readon
 
 /** Offers the opposite of each decision, and the known mistakes that would change the step. */
 function listDecisionCommands(step: number, context: CommandContext): UiCommand[] {
-  const { store, text } = context;
+  const { store, texts } = context;
   const timeline = currentTimeline(store);
 
   const checks = listDecisionsAt(timeline, step).filter(
@@ -153,8 +158,8 @@ function listDecisionCommands(step: number, context: CommandContext): UiCommand[
     [false, true].map((isLasting) => {
       const { rule, outcome } = check.decision;
       const { preVote } = new ClusterView(timeline.spec, timeline.worldAt(step)).config(check.server);
-      const label = text.workbench[isLasting ? 'flipAlways' : 'flipOnce'](
-        describeOutcome(rule, !outcome, text, preVote),
+      const label = texts.workbench[isLasting ? 'flipAlways' : 'flipOnce'](
+        describeOutcome(rule, !outcome, texts, preVote),
       );
       return createCommand(`decide.${rule}.${isLasting}`, label, () => flipDecision(step, check, isLasting, context), {
         reasonIfNot: findActionRefusal(context, [toFlippingAction(check, isLasting)]),
@@ -166,8 +171,8 @@ function listDecisionCommands(step: number, context: CommandContext): UiCommand[
   const rules = cache.get(step) ?? findRulesToBreakAt(timeline, step);
   cache.set(step, rules);
   const mistakes = rules.map((rule) =>
-    createCommand(`break.${rule}`, text.workbench.breakRule(text.brokenRules[rule]), () => {
-      const title = text.branches.variant.rule(text.ruleTitle(getBrokenRule(rule).breaks), true);
+    createCommand(`break.${rule}`, texts.workbench.breakRule(texts.brokenRules[rule]), () => {
+      const title = texts.branches.variant.rule(texts.ruleTitle(getBrokenRule(rule).breaks), true);
       applySettings((scenario) => ({ ...scenario, broken: [...(scenario.broken ?? []), rule] }), title);
     }),
   );
@@ -176,12 +181,12 @@ function listDecisionCommands(step: number, context: CommandContext): UiCommand[
 }
 
 /** Names the what-if in which something has been moved. */
-export function describeMove(movable: Movable, atUs: number, { text, name }: Texts): string {
+export function describeMove(movable: Movable, atUs: number, { texts, name }: NamingContext): string {
   const action =
     movable.kind === 'actions'
       ? movable.actions[0].action
       : ({ do: 'deliver', message: toMessageRef(movable.envelope) } as const);
-  return text.pins.at(describeUserAction(action, name, text), String(usToMs(atUs)));
+  return texts.pins.at(describeUserAction(action, name, texts), String(usToMs(atUs)));
 }
 
 /** The equivalent of dragging, for the keyboard. */

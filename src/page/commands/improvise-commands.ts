@@ -31,10 +31,10 @@ const CLUSTER_SIZES = [3, 5, 7];
 export function listImproviseCommands(context: CommandContext): readonly UiCommand[] {
   if (context.store.scenario.lesson !== undefined) return [];
 
-  const { world, text } = context;
+  const { world, texts } = context;
   const startAgain = (id: string, label: string, key: string, scenario: Scenario): UiCommand =>
     createCommand(id, label, () => startNewCluster(scenario, appStore.getState()), { keys: [key] });
-  const { messyLogs, cluster } = text.actionBar.improvise;
+  const { messyLogs, cluster } = texts.actionBar.improvise;
 
   return [
     { ...createSplitVoteCommand(context), keys: ['V'] },
@@ -77,7 +77,7 @@ function actAndPlay(actions: readonly ClusterAction[]): void {
 }
 
 function createSplitVoteCommand(context: CommandContext): UiCommand {
-  const { splitVote, noSplitVote } = context.text.actionBar.improvise;
+  const { splitVote, noSplitVote } = context.texts.actionBar.improvise;
   const run = (): void => {
     appStore.getState().pause();
     appStore.playhead.runTask(findSplitVoteActions(appStore.getState()), (actions) => {
@@ -94,7 +94,7 @@ function createSplitVoteCommand(context: CommandContext): UiCommand {
 
 /** Restarts the crashed servers. If there are none, all crash first, as in a power failure. */
 function createRestartAllCommand(context: CommandContext): UiCommand {
-  const { restartAll, crashAndRestartAll } = context.text.actionBar.improvise;
+  const { restartAll, crashAndRestartAll } = context.texts.actionBar.improvise;
   const crashed = context.world.hosts.filter(({ up }) => !up).map(({ address }) => address);
   const all = listServerAddresses(context.world);
   const toActions = (what: 'crash' | 'restart', servers: readonly Address[]): ClusterAction[] =>
@@ -113,18 +113,18 @@ function getSelectedServer({ store: { selection } }: CommandContext): Address | 
 
 /** The selected server takes the snapshot, or else the leader. Without either, the user chooses one. */
 function createLeaderSnapshotCommand(context: CommandContext): UiCommand {
-  const { world, text, name } = context;
+  const { world, texts, name } = context;
   const host =
     world.hosts.find(({ address }) => address === getSelectedServer(context)) ?? findCurrentLeader(world)?.host;
   if (host === undefined)
-    return createCommand('snapshot', text.actionBar.improvise.chooseSnapshot, () => openAboveButton('snapshot'));
-  return { ...createSnapshotCommand(host, context), label: text.actionBar.improvise.snapshot(name(host.address)) };
+    return createCommand('snapshot', texts.actionBar.improvise.chooseSnapshot, () => openAboveButton('snapshot'));
+  return { ...createSnapshotCommand(host, context), label: texts.actionBar.improvise.snapshot(name(host.address)) };
 }
 
 export function createAddServerCommand(context: CommandContext): UiCommand {
   const server: Address = listServerAddresses(context.world).length + 1;
   const actions: ClusterAction[] = [{ do: 'join', server }, ...requestChange(context, { kind: 'addServer', server })];
-  const command = createMembershipCommand(context, 'newServer', context.text.menus.newServer, actions);
+  const command = createMembershipCommand(context, 'newServer', context.texts.menus.newServer, actions);
   return server > MAX_SERVERS ? { ...command, reasonIfNot: context.why.noMoreServers } : command;
 }
 
@@ -141,7 +141,7 @@ export function listWaitingServerCommands(context: CommandContext): readonly UiC
  * majority: it would not learn of its removal, and would depose every leader with its elections.
  */
 function createRemoveServerCommand(context: CommandContext): UiCommand {
-  const { world, text, name, why } = context;
+  const { world, texts, name, why } = context;
   const leader = findCurrentLeader(world)?.raft;
   const voters = leader?.configuration.voters ?? listServerAddresses(world);
   const selected = voters.find((id) => id === getSelectedServer(context));
@@ -155,7 +155,7 @@ function createRemoveServerCommand(context: CommandContext): UiCommand {
   if (shutsDown) actions.push({ do: 'crash', server });
   actions.push(...requestChange(context, { kind: 'removeServer', server }));
 
-  const label = text.actionBar.improvise[shutsDown ? 'shutDownAndRemove' : 'remove'](name(server));
+  const label = texts.actionBar.improvise[shutsDown ? 'shutDownAndRemove' : 'remove'](name(server));
   const command = createMembershipCommand(context, 'removeServer', label, actions);
   return voters.length < 2 ? { ...command, reasonIfNot: why.alone } : command;
 }
@@ -188,7 +188,7 @@ function createMembershipCommand(
     if (!variant.ok)
       return state.setNotice({ kind: 'problem', text: variant.error.map(formatScenarioProblem).join(' ') });
     appStore.playhead.runTask(extendTimeline(variant.value.timeline, { steps: state.cursor.step }), () => {
-      state.openVariantBranch(variant.value, context.text.actionBar.improvise.withMembership);
+      state.openVariantBranch(variant.value, context.texts.actionBar.improvise.withMembership);
       seekToCursor(state.cursor);
       actAndPlay(actions);
     });

@@ -1,4 +1,4 @@
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { getAnswerKeyHandler } from '../scene/quiz.ts';
 import { createCommandContext, type UiCommand } from '../store/command.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
@@ -101,7 +101,7 @@ function findCommandHandler(key: string, state: AppStore): (() => void) | null {
   if (command === undefined || (state.route !== null && command.keepsRoute !== true)) return null;
   const { run, reasonIfNot } = command;
   if (reasonIfNot === null) return run;
-  const text = getMessages(state.language).actionBar.unavailable(reasonIfNot);
+  const text = getTexts(state.language).actionBar.unavailable(reasonIfNot);
   const holds = (): boolean => findCommand(key, appStore.getState())?.reasonIfNot === reasonIfNot;
   return () => state.setNotice({ kind: 'info', text, holds });
 }

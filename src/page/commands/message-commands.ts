@@ -18,14 +18,14 @@ const messagesByName = weakMemoize(
 );
 
 export function listMessageCommands(ref: MessageRef, context: CommandContext): readonly UiCommand[] {
-  const { world, text, item, why } = context;
+  const { world, texts, item, why } = context;
   const envelope = findMessageInFlight(world, ref);
   // A message in the inbox of a paused server has already left the network.
   const isWaiting = world.hosts.some((host) => host.inbox.some((item) => item === envelope));
   const gone = envelope === null || isWaiting ? why.arrived : null;
 
   const action = (what: 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate'): UiCommand =>
-    createActionCommand(context, what, text.menus[what], [{ do: what, message: ref }], {
+    createActionCommand(context, what, texts.menus[what], [{ do: what, message: ref }], {
       reasonIfNot: gone,
       contextMenu: 'compact',
     });
@@ -39,7 +39,7 @@ export function listMessageCommands(ref: MessageRef, context: CommandContext): r
     { ...action(envelope?.held === true ? 'release' : 'hold'), keys: ['H'] },
     action('deliver'),
     action('duplicate'),
-    createActionCommand(context, 'takeNext', text.menus.takeNext, [{ do: 'takeMessage', message: ref }], {
+    createActionCommand(context, 'takeNext', texts.menus.takeNext, [{ do: 'takeMessage', message: ref }], {
       reasonIfNot: gone,
     }),
     ...delays,
@@ -47,7 +47,7 @@ export function listMessageCommands(ref: MessageRef, context: CommandContext): r
       createActionCommand(
         context,
         `shorten.${keep}`,
-        text.menus.shorten(keep),
+        texts.menus.shorten(keep),
         [{ do: 'shorten', message: ref, keep }],
         {
           reasonIfNot: gone,

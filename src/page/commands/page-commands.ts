@@ -170,7 +170,7 @@ function appCommands({ item }: CommandContext): readonly UiCommand[] {
   ];
 }
 
-function scriptCommands({ store, text: { actionBar }, why }: CommandContext): readonly UiCommand[] {
+function scriptCommands({ store, texts: { actionBar }, why }: CommandContext): readonly UiCommand[] {
   if (isEmbedded(store)) return [];
   return [
     createCommand('script', actionBar.script, toggleScriptEditor, { mainMenu: ['tools', 0], keys: ['J'] }),
@@ -182,8 +182,8 @@ function scriptCommands({ store, text: { actionBar }, why }: CommandContext): re
   ];
 }
 
-function paneCommands({ store, text, item }: CommandContext): readonly UiCommand[] {
-  const { menus, shell, choices, actionBar } = text;
+function paneCommands({ store, texts, item }: CommandContext): readonly UiCommand[] {
+  const { menus, shell, choices, actionBar } = texts;
   const queries = store.scenario.lesson === undefined ? (['watches', 'properties'] as const) : [];
 
   return [
@@ -226,8 +226,8 @@ function presentationCommands({ store, item }: CommandContext): readonly UiComma
 }
 
 /** Commands that switch the logical timestamps shown in the space-time diagram. */
-function stampCommands({ store, text }: CommandContext): readonly UiCommand[] {
-  const { stamps, stampNames } = text.spacetime;
+function stampCommands({ store, texts }: CommandContext): readonly UiCommand[] {
+  const { stamps, stampNames } = texts.spacetime;
   const current = getTimestampMode(store);
   return (['none', 'lamport', 'vector'] as const)
     .filter((name) => name !== current)
@@ -235,8 +235,8 @@ function stampCommands({ store, text }: CommandContext): readonly UiCommand[] {
 }
 
 /** Commands that switch which diagram is displayed in place of the logs. */
-function pictureCommands({ store, text }: CommandContext): readonly UiCommand[] {
-  const { names, show, toLogs } = text.pictures;
+function pictureCommands({ store, texts }: CommandContext): readonly UiCommand[] {
+  const { names, show, toLogs } = texts.pictures;
   const current = getSceneDiagram(store);
   if (store.scenario.lesson !== undefined) return [];
   const pictures = (['elections', 'vote', 'clocks', 'roles'] as const)
@@ -254,7 +254,7 @@ function showQueries(kind: QueryKind): void {
 /** The kinds of event that the "jump to next/previous" commands can seek to. */
 const JUMP_EVENT_KINDS = ['roleChanged', 'delivered', 'committed', 'clientAnswered', 'violation'] as const;
 
-function jumpCommands({ store, text: { transport, logs } }: CommandContext): readonly UiCommand[] {
+function jumpCommands({ store, texts: { transport, logs } }: CommandContext): readonly UiCommand[] {
   const jumps = JUMP_EVENT_KINDS.flatMap((mark) => [
     createCommand(`jump.${mark}.1`, transport.jumpNext(transport.kinds[mark]), () => store.jump([mark], 1)),
     createCommand(`jump.${mark}.-1`, transport.jumpPrevious(transport.kinds[mark]), () => store.jump([mark], -1)),
@@ -264,8 +264,8 @@ function jumpCommands({ store, text: { transport, logs } }: CommandContext): rea
 }
 
 /** Commands for navigating and leaving a playlist. */
-function playlistCommands({ store, text }: CommandContext): readonly UiCommand[] {
-  const { playlists } = text;
+function playlistCommands({ store, texts }: CommandContext): readonly UiCommand[] {
+  const { playlists } = texts;
   const isIn = getPlaylistPosition(store) !== null;
   const navigate = (direction: 1 | -1, label: string, atEnd: string): UiCommand => {
     const ref = isIn ? getAdjacentScene(store, direction) : null;
@@ -284,13 +284,13 @@ function playlistCommands({ store, text }: CommandContext): readonly UiCommand[]
 }
 
 /** Commands that switch the UI language. Each language is labelled with its native name. */
-function languageCommands({ store, text }: CommandContext): readonly UiCommand[] {
+function languageCommands({ store, texts }: CommandContext): readonly UiCommand[] {
   const commands = listLanguages()
     .filter((language) => language !== store.language)
     .map((language) =>
       createCommand(
         `language.${language}`,
-        text.menus.language(LANGUAGE_NAMES[language]),
+        texts.menus.language(LANGUAGE_NAMES[language]),
         () => void switchLanguage(language),
       ),
     );
@@ -305,8 +305,8 @@ async function switchLanguage(language: Language): Promise<void> {
 }
 
 /** Copies the current state as indented JSON. This is the input of `stateHash` (see docs/reference/traces.md). */
-export async function copyStateToClipboard({ world, store, text }: CommandContext): Promise<void> {
-  const { menus } = text;
+export async function copyStateToClipboard({ world, store, texts }: CommandContext): Promise<void> {
+  const { menus } = texts;
   try {
     await navigator.clipboard.writeText(`${JSON.stringify(encodeWorld(world), null, 2)}\n`);
     store.setNotice({ kind: 'info', text: menus.stateCopied(world.step) });

@@ -41,7 +41,7 @@ export function buildLinkActions(
 
 /** Returns the commands for a server or a lesson process. */
 export function listServerCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
-  const { world, store, text, item, why } = context;
+  const { world, store, texts, item, why } = context;
   const server = host.address;
   const { toggle, others } = connectionCommands(host, context);
   if (host.state.kind === 'process') {
@@ -54,7 +54,7 @@ export function listServerCommands(host: ClusterHost, context: CommandContext): 
   }
 
   const operation = suggestOperation(world, store.scenario.script);
-  const sendLabel = text.actionBar.sendShort(formatCommandLabel({ kind: 'client', operation }));
+  const sendLabel = texts.actionBar.sendShort(formatCommandLabel({ kind: 'client', operation }));
   const send = listLeaders(world).includes(server)
     ? [createSendCommand(context, 'send', sendLabel, server, [operation])]
     : [];
@@ -80,7 +80,7 @@ export function listServerCommands(host: ClusterHost, context: CommandContext): 
 }
 
 function timerCommands(host: ClusterHost, context: CommandContext): Record<'timeOut' | 'freeze', UiCommand> {
-  const { menus } = context.text;
+  const { menus } = context.texts;
   const server = host.address;
   const leads = getRaftState(host)?.role === 'leader';
   const timer = leads ? HEARTBEAT_TIMER : ELECTION_TIMER;
@@ -135,9 +135,9 @@ function diskCommands({ address: server, diskSpeed }: ClusterHost, { item }: Com
  */
 function transferCommands(
   host: ClusterHost,
-  { world, store, text, name, item, why }: CommandContext,
+  { world, store, texts, name, item, why }: CommandContext,
 ): readonly UiCommand[] {
-  const { menus } = text;
+  const { menus } = texts;
   if (store.scenario.raft?.leadershipTransfer !== true) return [];
 
   const to = host.address;
@@ -162,14 +162,14 @@ export function createSnapshotCommand(host: ClusterHost, context: CommandContext
   const { address, state } = host;
   const hasApplied = state.kind === 'server' && state.raft.lastApplied > (state.raft.snapshot?.lastIndex ?? 0);
   const order: ClusterAction = { do: 'tell', address, order: { type: 'TakeSnapshot' } };
-  return createActionCommand(context, 'snapshot', context.text.menus.snapshot, [order], {
+  return createActionCommand(context, 'snapshot', context.texts.menus.snapshot, [order], {
     reasonIfNot: getHostUnavailableReason(host, context) ?? (hasApplied ? null : context.why.nothingApplied),
   });
 }
 
 /** Where reads go through the log, the server makes no difference, so only a leader offers a read by ReadIndex. */
 function readCommands({ address: server }: ClusterHost, context: CommandContext): readonly UiCommand[] {
-  const { world, store, text, item, why } = context;
+  const { world, store, texts, item, why } = context;
   const { reads = 'log' } = store.scenario.raft ?? {};
   const address = pickClient(world);
   if (reads !== 'log') {
@@ -179,14 +179,14 @@ function readCommands({ address: server }: ClusterHost, context: CommandContext)
   if (address === null || !listLeaders(world).includes(server)) return [];
   const key = findLastWrittenKey(world) ?? 'x';
   const order = { operation: { kind: 'get', key }, server, read: 'readIndex' } as const;
-  return [createActionCommand(context, 'readByIndex', text.menus.readByIndex(key), [{ do: 'tell', address, order }])];
+  return [createActionCommand(context, 'readByIndex', texts.menus.readByIndex(key), [{ do: 'tell', address, order }])];
 }
 
 /** `toggle` cuts the server off or, if it is cut off already, restores its connections. */
 function connectionCommands(host: ClusterHost, context: CommandContext): { toggle: UiCommand; others: UiCommand[] } {
   const { world, why } = context;
   const create = (id: MenuLabelKey, actions: readonly ClusterAction[], reason: string | null): UiCommand =>
-    createActionCommand(context, id, context.text.menus[id], actions, { reasonIfNot: reason });
+    createActionCommand(context, id, context.texts.menus[id], actions, { reasonIfNot: reason });
 
   const server = host.address;
   const others = listServerAddresses(world).filter((other) => other !== server);
@@ -242,7 +242,7 @@ export function requestChange({ world }: CommandContext, change: ConfigurationCh
 /** Commands that ask the leader to add, remove, promote or demote a server. Empty if membership changes are off. */
 function membershipCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
   if (!isMembershipChangeEnabled(context)) return [];
-  const { menus } = context.text;
+  const { menus } = context.texts;
   const server = host.address;
   const configuration = findCurrentLeader(context.world)?.raft.configuration;
   const reason = getLeaderUnavailableReason(context);
@@ -291,14 +291,14 @@ const LESSON_ACTIONS: { readonly [P in Protocol]?: readonly LessonAction[] } = {
 
 /** Returns the actions that a lesson process can perform now. Empty for Raft servers. */
 function lessonCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
-  const { world, store, text, name } = context;
+  const { world, store, texts, name } = context;
   const { lesson } = store.scenario;
   if (lesson === undefined) return [];
 
   const server = host.address;
   const others = world.hosts.map(({ address }) => address).filter((other) => other !== server && !isClient(other));
   const tell = (what: string, to: Address | null): UiCommand => {
-    const label = getLessonFormatters().getLessonActionLabel(what, to === null ? null : name(to), text);
+    const label = getLessonFormatters().getLessonActionLabel(what, to === null ? null : name(to), texts);
     const run = (): void => {
       const named = what === 'event' ? nextEventName(store) : what;
       performActions({ do: 'tell', address: server, order: { type: 'Act', what: named, to } });

@@ -5,7 +5,7 @@ import { parseCondition } from '#scenario/conditions/compile.ts';
 import { findLogDivergence } from '#scenario/conditions/values.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { findFirstCausalReply } from '#timeline/causality/cones.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import type { StepIndex } from '#timeline/step-index.ts';
@@ -43,8 +43,8 @@ export function stepOut(): void {
   const loss = findLossOfAllMessages(timeline, step);
   if (loss === undefined) return seekAhead(() => findFirstCausalReply(timeline.index, step));
 
-  const text = getMessages(state.language);
-  pauseWithNotice(text.dialogs.breakpoints.noReply(describeEvent(loss, getCurrentNamer(state), text, null).sentence));
+  const texts = getTexts(state.language);
+  pauseWithNotice(texts.dialogs.breakpoints.noReply(describeEvent(loss, getCurrentNamer(state), texts, null).sentence));
 }
 
 /**
@@ -69,7 +69,7 @@ const MAX_FLIGHT_STEPS = 2000;
 
 function seekAhead(find: (lastChecked: number) => number | null): void {
   const { seekStep, language } = appStore.getState();
-  const { noSuchEventAhead: text } = getMessages(language).shell;
+  const { noSuchEventAhead: text } = getTexts(language).shell;
   searchRunAhead(find, (found) => {
     if (found !== null) playStep(() => seekStep(found));
     else pauseWithNotice(text);
@@ -91,7 +91,7 @@ const BREAKPOINT_SEARCH_LIMIT = { us: 60 * US_PER_SECOND, steps: 200_000 };
 export function runToBreakpointHit(direction: 1 | -1): void {
   const { step } = appStore.playhead.settle();
   const { breakpoints, language } = appStore.getState();
-  const labels = getMessages(language).dialogs.breakpoints;
+  const labels = getTexts(language).dialogs.breakpoints;
   const enabled = breakpoints.filter(({ isOn }) => isOn);
   if (enabled.length === 0) return pauseWithNotice(labels.noneOn);
   const timeline = currentTimeline(appStore.getState());
@@ -122,7 +122,7 @@ export function runToFirstLogDivergence(): void {
   const { scenario, language, seekStep, select, pause, setNotice } = appStore.getState();
   const timeline = currentTimeline(appStore.getState());
   const parsed = parseCondition('logsDiffer');
-  const labels = getMessages(language).logs;
+  const labels = getTexts(language).logs;
 
   const onDone = (step: number | null): void => {
     const entry = step === null ? null : findLogDivergence(timeline.worldAt(step).hosts);

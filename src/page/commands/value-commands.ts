@@ -13,7 +13,7 @@ import { currentTimeline } from '../store/store.ts';
 import { findHistorySubject } from './mark-subject.ts';
 
 /** Returns the commands of a value's card: a breakpoint on its changes, and a watch. */
-export function listValueCommands(mark: DrawnMark, { store, text, name }: CommandContext): UiCommand[] {
+export function listValueCommands(mark: DrawnMark, { store, texts, name }: CommandContext): UiCommand[] {
   const subject = findHistorySubject(mark, store);
   if (subject === null || !('field' in subject)) return [];
 
@@ -26,7 +26,7 @@ export function listValueCommands(mark: DrawnMark, { store, text, name }: Comman
   const change = parseCondition(`changed(${source})`, servers);
   if ('problem' in value || 'problem' in change) return [];
 
-  const labels = text.markCard;
+  const labels = texts.markCard;
   const others = store.breakpoints.filter(({ query }) => query.source !== change.query.source);
   const isSet = store.breakpoints.some((breakpoint) => breakpoint.isOn && !others.includes(breakpoint));
   const toggleBreakpoint = (): void => {

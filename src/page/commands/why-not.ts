@@ -19,7 +19,7 @@ import type { MenuTarget } from '../store/view/view-types.ts';
 export function askWhyNotAboutSelection(store: AppStore): void {
   const context = createCommandContext(currentTimeline(store).worldAt(store.cursor.step), store);
   const [first] = listCandidateTargets(store).flatMap((target) => listWhyNotQuestions(target, context));
-  if (first === undefined) store.setNotice({ kind: 'info', text: context.text.whyNot.nothingOpen });
+  if (first === undefined) store.setNotice({ kind: 'info', text: context.texts.whyNot.nothingOpen });
   else askWhyNot(first.question);
 }
 
@@ -45,11 +45,11 @@ interface QuestionOption {
 const option = (id: string, label: string, question: PanelQuestion): QuestionOption => ({ id, label, question });
 
 /** Returns the questions about what may yet happen. They are answered by trial, which a recorded run does not allow. */
-export function listProspectQuestions(target: MenuTarget, { store, text }: CommandContext): readonly QuestionOption[] {
+export function listProspectQuestions(target: MenuTarget, { store, texts }: CommandContext): readonly QuestionOption[] {
   const { lesson, recorded } = currentTimeline(store).spec;
   if (lesson !== undefined || recorded !== undefined) return [];
 
-  const { questions } = text.whyNot;
+  const { questions } = texts.whyNot;
   if (target.kind === 'entry')
     return [option('canLose', questions.lose, { kind: 'lose', index: target.index, term: target.term })];
   return target.kind === 'cluster' ? [option('whoCanWin', questions.winners, { kind: 'winners' })] : [];
@@ -86,18 +86,18 @@ function isLeading({ up, state }: ClusterHost): boolean {
 }
 
 /** An entry can be committed before its leader knows it. Its lock says so, and the question must not deny it. */
-function askAboutCommit(entry: EntryId, label: string, { store, world, text, name }: CommandContext): QuestionOption {
+function askAboutCommit(entry: EntryId, label: string, { store, world, texts, name }: CommandContext): QuestionOption {
   const { spec, commitments } = currentTimeline(store);
   const moment = { spec, world, committed: commitments.getActualCommitPoint(spec, world) };
   const leader = findCurrentLeader(world);
   const isKnownToNobody = leader !== null && !getHiddenValues(store).commitment && isCommitted(moment, entry);
-  const shown = isKnownToNobody ? text.whyNot.questions.knowsCommit(name(leader.raft.id), entry.index) : label;
+  const shown = isKnownToNobody ? texts.whyNot.questions.knowsCommit(name(leader.raft.id), entry.index) : label;
   return option('whyCommit', shown, { kind: 'commit', ...entry });
 }
 
 function aboutServer(id: number, context: CommandContext): QuestionOption[] {
-  const { world, text, name } = context;
-  const { questions } = text.whyNot;
+  const { world, texts, name } = context;
+  const { questions } = texts.whyNot;
   const server = listRaftStates(world).find((other) => other.id === id);
   if (server === undefined) return [];
 
@@ -136,22 +136,22 @@ function findNextCommittedEntry(world: World, lastApplied: number): { index: num
   return null;
 }
 
-function aboutClient(client: number, { world, text }: CommandContext): QuestionOption[] {
+function aboutClient(client: number, { world, texts }: CommandContext): QuestionOption[] {
   const state = world.hosts.find(({ address }) => address === client)?.state;
   if (state?.kind !== 'client') return [];
   const waiting = [
     ...[...state.pending].map(({ request, operation }) => ({ request, operation })),
     ...state.queued.map(({ request, order }) => ({ request, operation: order.operation })),
   ];
-  const { answer } = text.whyNot.questions;
+  const { answer } = texts.whyNot.questions;
   return waiting.map(({ request, operation }) =>
     option(`whyAnswer${request}`, answer(formatOperation(operation)), { kind: 'answer', client, request }),
   );
 }
 
 function aboutEntry(index: number, term: number, context: CommandContext): QuestionOption[] {
-  const { world, text, name } = context;
-  const { questions } = text.whyNot;
+  const { world, texts, name } = context;
+  const { questions } = texts.whyNot;
   const servers = listRaftStates(world);
   const has = ({ log }: Server): boolean => hasEntry(log, { index, term });
   const isKnown = servers.some((server) => server.commitIndex >= index && has(server));
@@ -168,13 +168,13 @@ function aboutEntry(index: number, term: number, context: CommandContext): Quest
 }
 
 /** Offers a question for an event that refused a vote or pre-vote. It is answered for the state at the cursor. */
-function aboutEvent(step: number, i: number, { store, text, name }: CommandContext): QuestionOption[] {
+function aboutEvent(step: number, i: number, { store, texts, name }: CommandContext): QuestionOption[] {
   const timeline = currentTimeline(store);
   const event = step <= timeline.steps ? timeline.eventsOf(step)[i] : undefined;
   if (event === undefined || event.server === null) return [];
   const candidate = refusedCandidate(event.fact);
   if (candidate === null) return [];
-  const label = text.whyNot.questions.voteFor(name(candidate));
+  const label = texts.whyNot.questions.voteFor(name(candidate));
   return [option('whyVote', label, { kind: 'vote', voter: event.server, candidate })];
 }
 
@@ -186,8 +186,8 @@ function refusedCandidate(fact: Fact): number | null {
 }
 
 function aboutCluster(context: CommandContext): QuestionOption[] {
-  const { world, text } = context;
-  const { questions } = text.whyNot;
+  const { world, texts } = context;
+  const { questions } = texts.whyNot;
   if (!world.hosts.some(isLeading)) return [option('whyLeader', questions.anyLeader, { kind: 'anyLeader' })];
   const [index, term] = firstUncommitted(listRaftStates(world));
   if (term === undefined) return [];

@@ -6,7 +6,7 @@ import { type ClaimScan, getClaimScan } from '#timeline/query-scan.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { Button } from './button.tsx';
 import { ScanProgressBar, useScans } from './scan-progress.tsx';
 
@@ -25,7 +25,7 @@ export function highlightsWhereClaimHolds({ claim }: Query): boolean {
  * Shows a claim's verdict so far, buttons to seek to it, and a strip of where in the run its condition holds or fails.
  */
 export function ClaimStatus({ claim }: Props) {
-  const texts = useText();
+  const texts = useTexts();
   const { claims: labels } = texts;
   const { timeline } = useDisplayedStep();
   const scan = getClaimScan(timeline, claim);
@@ -57,7 +57,7 @@ export function ClaimStatus({ claim }: Props) {
 
 /** Buttons that seek to the start of the previous or next highlighted interval. */
 function StepButtons({ scan, onSeek }: { readonly scan: ClaimScan; readonly onSeek: (step: number) => void }) {
-  const labels = useText().claims;
+  const labels = useTexts().claims;
   const currentStep = useAppState((state) => state.cursor.step);
 
   const { query, truths } = scan;
@@ -87,7 +87,7 @@ function StepButtons({ scan, onSeek }: { readonly scan: ClaimScan; readonly onSe
 }
 
 function Strip({ scan }: { readonly scan: ClaimScan }) {
-  const labels = useText().claims;
+  const labels = useTexts().claims;
   const timeline = useCurrentTimeline();
 
   const { query, truths } = scan;

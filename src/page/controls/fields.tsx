@@ -1,5 +1,5 @@
 import { type ComponentProps, type ReactNode, useId } from 'react';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import type { FormFieldSpec, FormLabels, FormSchema, RawFieldInput, RawFormInput } from './form.ts';
 
 interface FieldProps {
@@ -108,7 +108,7 @@ function FormField(props: {
   readonly onChange: (value: RawFieldInput) => void;
 }) {
   const { field, label, value, onChange } = props;
-  const { settings } = useText().dialogs;
+  const { settings } = useTexts().dialogs;
   if (field.kind === 'flag') return <CheckboxField label={label} checked={value === true} onChange={onChange} />;
   if (field.kind === 'choice') {
     const options = field.options.map((value) => ({ value, label: settings.options[value] ?? value }));

@@ -1,5 +1,5 @@
 import type { RangeJson } from '#scenario/types.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 
 /** The type and constraints of a form field. The Raft switches (raft/switches.ts) have this shape too. */
 export type FormFieldSpec =
@@ -51,7 +51,7 @@ export function parseFormInput<F extends FormSchema>(
   fields: F,
   form: RawFormInput<F>,
   labels: FormLabels<F>,
-  text: Messages,
+  texts: Texts,
 ): { readonly values: FormValues<F> } | { readonly problems: readonly string[] } {
   const entries = Object.entries(fields).map(([name, field]) => ({
     name,
@@ -60,19 +60,14 @@ export function parseFormInput<F extends FormSchema>(
     label: labels[name] ?? name,
   }));
   const problems = entries.flatMap(
-    ({ field, written: input, label }) => validateField(field, input, label, text) ?? [],
+    ({ field, written: input, label }) => validateField(field, input, label, texts) ?? [],
   );
   if (problems.length > 0) return { problems };
   const values = entries.map(({ name, field, written: input }) => [name, parseField(field, input)]);
   return { values: Object.fromEntries(values) as FormValues<F> };
 }
 
-function validateField(
-  field: FormFieldSpec,
-  input: RawFieldInput,
-  label: string,
-  { dialogs }: Messages,
-): string | null {
+function validateField(field: FormFieldSpec, input: RawFieldInput, label: string, { dialogs }: Texts): string | null {
   if (field.kind === 'flag' || field.kind === 'choice') return null;
   const { kind, least, most } = field;
   const [low, high] = parseBounds(field, input);

@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { isSandboxed } from '../store/view/page-url.ts';
 import '../styles/controls.css';
 import '../styles/dialogs.css';
@@ -15,7 +15,7 @@ export function ModalDialog(props: {
   readonly full?: boolean;
   readonly children: ReactNode;
 }) {
-  const { dialogs } = useText();
+  const { dialogs } = useTexts();
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = useId();
 
@@ -67,7 +67,7 @@ export function ModalDialog(props: {
 
 /** The footer of a dialog form, with cancel and submit buttons. */
 export function DialogFooter({ submitLabel }: { readonly submitLabel: string }) {
-  const { dialogs } = useText();
+  const { dialogs } = useTexts();
   return (
     <footer>
       <Button onClick={closeDialog}>{dialogs.cancel}</Button>
@@ -80,7 +80,7 @@ export function DialogFooter({ submitLabel }: { readonly submitLabel: string }) 
 
 /** Warns that downloads and printing may be blocked, since a sandboxed iframe cannot detect that. */
 export function SandboxWarning() {
-  const { embed } = useText();
+  const { embed } = useTexts();
   return isSandboxed() && <p className="window-note">{embed.mayBeForbidden}</p>;
 }
 

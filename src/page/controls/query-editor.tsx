@@ -4,7 +4,7 @@ import type { QueryCompletion } from '#scenario/conditions/complete.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import { expectsFraction } from '#scenario/conditions/tokens.ts';
 import { describeQueryError } from '#texts/describe/problems.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { Button } from './button.tsx';
 
 const MAX_COMPLETIONS = 12;
@@ -30,7 +30,7 @@ interface Props {
 /** A growing field for the condition language, with completions and with errors marked in place. Enter submits its form. */
 export function QueryEditor(props: Props) {
   const { ref, id, label, source, placeholder, problem, refusal, highlight, complete, onChange, children } = props;
-  const text = useText();
+  const texts = useTexts();
   const ownRef = useRef<HTMLTextAreaElement>(null);
   const field = ref ?? ownRef;
   const [caret, setCaret] = useState(source.length);
@@ -59,7 +59,7 @@ export function QueryEditor(props: Props) {
   };
 
   const { at, length } = problem ?? highlight ?? { at: source.length, length: 0 };
-  const warning = expectsFraction(source) ? text.queryTexts.roundsDown : null;
+  const warning = expectsFraction(source) ? texts.queryTexts.roundsDown : null;
   const end = at + Math.max(1, length);
 
   return (
@@ -95,9 +95,9 @@ export function QueryEditor(props: Props) {
         {children}
       </div>
       <p id={`${id}-problem`} className="query-problem" role="status">
-        {problem === null ? (refusal ?? warning) : describeQueryError(problem, text)}
+        {problem === null ? (refusal ?? warning) : describeQueryError(problem, texts)}
       </p>
-      <ul className="text-buttons query-completions" aria-label={text.dialogs.breakpoints.goesOn}>
+      <ul className="text-buttons query-completions" aria-label={texts.dialogs.breakpoints.goesOn}>
         {completion.words.slice(0, MAX_COMPLETIONS).map((word) => (
           <li key={word}>
             <Button onClick={() => insert(word)}>{word}</Button>

@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'react';
 import type { IncrementalScan } from '#timeline/query-scan.ts';
 import { useWork } from '../hooks/use-work.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { Button } from './button.tsx';
 
 /** Shows the progress of a scan over the run, with a stop/resume button. Renders nothing once it is complete. */
 export function ScanProgressBar({ scanning }: { readonly scanning: ScanProgress }) {
-  const labels = useText().dialogs.breakpoints;
+  const labels = useTexts().dialogs.breakpoints;
   const { progress, isStopped, stop, resume } = scanning;
   if (progress === 1) return null;
   const status = labels.looking(Math.floor(progress * 100));

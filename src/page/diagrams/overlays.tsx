@@ -22,7 +22,7 @@ import type { TimelineStep } from '../hooks/displayed-step.ts';
 import { useAppState } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { isSameSelection } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { useAccentedStep } from './accented-step.ts';
 
 /** Overlays of the space-time diagram that follow the cursor and the selection. */
@@ -119,7 +119,7 @@ export function TimeCursor({
  * the text.
  */
 export function ClaimRows({ frame, timeline }: FrameProps) {
-  const labels = useText().claims;
+  const labels = useTexts().claims;
   const scans = useAppState((state) => state.claims).map((claim) => getClaimScan(timeline, claim));
   useScans(scans, timeline.steps);
 

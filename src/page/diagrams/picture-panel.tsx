@@ -9,7 +9,7 @@ import { getSceneDiagram, type SceneDiagramProps } from '../scene/diagram-option
 import { wouldDiagramSpoilQuestion } from '../scene/spoiler-guards.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 
 const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<SceneDiagramProps> } = {
   elections: lazyComponent(() => import('./elections.tsx')),
@@ -20,7 +20,7 @@ const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<Sc
 
 /** Shows the scene-specific diagram. */
 export default function SceneDiagramPanel() {
-  const { pictures } = useText();
+  const { pictures } = useTexts();
   const picture = useAppState(getSceneDiagram);
   const isAsking = useAppState(wouldDiagramSpoilQuestion);
   const { isEnlarged } = useLayout();
@@ -39,7 +39,7 @@ export default function SceneDiagramPanel() {
 
 /** In presentation mode the code listings replace the cluster, so the servers are listed below them as text. */
 function Servers() {
-  const { common, cluster } = useText();
+  const { common, cluster } = useTexts();
   const name = useHostNamer();
   return (
     <p className="picture-servers">

@@ -39,8 +39,8 @@ import { findBarsEndUs } from '#picture/space-time/time-bars.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import type { LogicalClockKind } from '#scenario/types.ts';
-import type { Messages } from '#texts/index.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
+import type { Texts } from '#texts/texts.ts';
 import { listOperationPeriods } from '#timeline/history/operation-periods.ts';
 import { dependsOnDurations } from '#timeline/history/periods.ts';
 import { findLastScriptedStep } from '#timeline/source-map.ts';
@@ -65,7 +65,7 @@ import { getHiddenValues, getRequestedView, getStopFocus } from '../scene/focus.
 import { getDisplayedQuestion, isAwaitingAnswer, isQuestionAhead } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { getCurrentNamer, useHostNamer, useText } from '../store/texts.ts';
+import { getCurrentNamer, useHostNamer, useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
 import { chooseTimestamps } from '../store/view/view-actions.ts';
@@ -139,7 +139,7 @@ function hidesFuture(state: AppState): boolean {
 }
 
 function useDiagram(size: Size, showsIdle: boolean) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const stamps = useAppState(getTimestampMode);
   const paced = useDisplayedStep();
@@ -177,13 +177,13 @@ function useDiagram(size: Size, showsIdle: boolean) {
     const range = getVisibleStepRange(timeline, shown.lastStep, frame);
     // A lesson stops where a message is sent, so its lanes and messages go on under the veil to show where it goes.
     const untilUs = name.isLesson === true ? frame.window.fromUs + frame.window.spanUs : shown.atUs;
-    const run = { timeline, step: shown.lastStep, atUs: untilUs, name, stamps, text, ...focus };
+    const run = { timeline, step: shown.lastStep, atUs: untilUs, name, stamps, texts, ...focus };
     const passages =
       hidesIdle && range.passages !== null
         ? withoutIdleMessages(range.passages, timeline.index, keptStep)
         : range.passages;
     return { stretch: range, picture: drawSpaceTimeDiagram(run, frame, { ...range, passages }, isDebugging) };
-  }, [timeline, shown.lastStep, shown.atUs, name, stamps, text, frame, hidesIdle, keptStep, isDebugging, focus]);
+  }, [timeline, shown.lastStep, shown.atUs, name, stamps, texts, frame, hidesIdle, keptStep, isDebugging, focus]);
 
   const endUs = scale.toAxis(atUs);
   const showAll = (): void => show({ fromUs: -endUs * 0.02, spanUs: Math.max(1000, endUs * 1.06) });
@@ -199,7 +199,7 @@ function useHighlights({ timeline, step }: TimelineStep, stamps: LogicalClockKin
 }
 
 function Diagram() {
-  const text = useText().spacetime;
+  const text = useTexts().spacetime;
   const [box, size] = useElementSize<HTMLDivElement>();
   // Whether the debugger shows the heartbeats and retries that change nothing. Elsewhere they are always shown.
   const [showsIdle, setShowsIdle] = useState(false);
@@ -290,14 +290,14 @@ function Toolbar({
   readonly showsIdle: boolean;
   readonly onShowIdle: (isShown: boolean) => void;
 }) {
-  const text = useText().spacetime;
+  const text = useTexts().spacetime;
   const toggleCones = (): void => {
     const store = appStore.getState();
     const event = showsCones ? null : pickPrincipalEvent(currentTimeline(store).eventsOf(store.cursor.step));
     store.pause();
     store.select(event && { kind: 'event', step: event.step, i: event.i });
   };
-  const { workbench } = useText();
+  const { workbench } = useTexts();
   const { isDebugging } = useLayout();
   const isRaft = useAppState((state) => state.scenario.lesson === undefined);
 
@@ -339,7 +339,7 @@ function LaneHeader({ frame, host }: { readonly frame: SpaceTimeFrame; readonly 
   const id = host.address;
   const kind = isClient(id) ? 'client' : 'server';
   const name = useHostNamer()(id);
-  const label = getLaneLabel(host, name, useText());
+  const label = getLaneLabel(host, name, useTexts());
   const selectableProps = useSelectableProps({
     item: { kind, id },
     label,
@@ -355,11 +355,11 @@ function LaneHeader({ frame, host }: { readonly frame: SpaceTimeFrame; readonly 
   );
 }
 
-function getLaneLabel({ up, state }: ClusterHost, name: string, text: Messages): string {
-  if (state.kind === 'client') return text.spacetime.hostLane(name);
-  if (state.kind === 'process') return text.spacetime.hostLane(name, up ? '' : text.common.down);
-  const role = up ? text.common.roles[state.raft.role] : text.common.down;
-  return text.spacetime.lane(name, role, state.raft.currentTerm);
+function getLaneLabel({ up, state }: ClusterHost, name: string, texts: Texts): string {
+  if (state.kind === 'client') return texts.spacetime.hostLane(name);
+  if (state.kind === 'process') return texts.spacetime.hostLane(name, up ? '' : texts.common.down);
+  const role = up ? texts.common.roles[state.raft.role] : texts.common.down;
+  return texts.spacetime.lane(name, role, state.raft.currentTerm);
 }
 
 /** Returns the pointer position in the drawing's coordinates, which are scaled in presentation mode. */
@@ -389,7 +389,7 @@ function Axis({ frame }: { readonly frame: SpaceTimeFrame }) {
       onPointerDown={grab}
       onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && seek(event)}
     >
-      <title>{useText().spacetime.axis}</title>
+      <title>{useTexts().spacetime.axis}</title>
     </rect>
   );
 }

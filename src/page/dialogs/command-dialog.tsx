@@ -10,7 +10,7 @@ import { SelectField, TextField } from '../controls/fields.tsx';
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import type { DialogRequest } from '../store/view/view-types.ts';
 
@@ -24,7 +24,7 @@ type CommandRequest = Extract<DialogRequest, { readonly kind: 'command' }>;
 
 /** Dialog for sending a client command to a specific server or to any server. */
 export default function ClientCommandDialog({ request }: { readonly request: CommandRequest }) {
-  const texts = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const clients = listClientAddresses(world);
@@ -106,7 +106,7 @@ function ReadField(props: {
   readonly value: ReadMode | undefined;
   readonly onChange: (mode: ReadMode | undefined) => void;
 }) {
-  const { command } = useText().dialogs;
+  const { command } = useTexts().dialogs;
   const defaultMode = useAppState((state) => state.scenario.raft?.reads) ?? 'log';
   const others = READ_MODES.filter((mode) => mode !== defaultMode && mode !== 'lease');
 

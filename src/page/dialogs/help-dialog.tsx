@@ -4,13 +4,13 @@ import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 
 type Row = readonly [keys: readonly string[], what: string];
 
 /** Dialog that lists the keyboard shortcuts. */
 export default function KeyboardHelpDialog() {
-  const { title, groups, rows, singleKeys } = useText().dialogs.help;
+  const { title, groups, rows, singleKeys } = useTexts().dialogs.help;
   const areOn = useAppState((state) => state.preferences.singleKeys);
   const commands = listPageCommands(createCommandContext(useWorldAtCursor().world, appStore.getState()));
 

@@ -21,7 +21,7 @@ import {
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import type { DialogRequest } from '../store/view/view-types.ts';
 
@@ -48,38 +48,38 @@ export default function LinkSettingsDialog({
   readonly request: Extract<DialogRequest, { kind: 'link' }>;
 }) {
   const { from, to } = request;
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const [directions, setDirections] = useState(() => [createDraft(world, from, to), createDraft(world, to, from)]);
   const [problems, setProblems] = useState<readonly string[]>([]);
 
-  const texts = text.dialogs.link;
-  const labels = { ...texts, latency: text.dialogs.settings.latency };
-  const getTitle = (direction: DirectionDraft): string => texts.direction(name(direction.from), name(direction.to));
+  const linkTexts = texts.dialogs.link;
+  const labels = { ...linkTexts, latency: texts.dialogs.settings.latency };
+  const getTitle = (direction: DirectionDraft): string => linkTexts.direction(name(direction.from), name(direction.to));
 
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
     const read = directions.map((direction) => ({
       direction,
-      ...parseFormInput(FIELDS, direction.form, labels, text),
+      ...parseFormInput(FIELDS, direction.form, labels, texts),
     }));
     const errors = read.flatMap(({ direction, ...outcome }) =>
       'problems' in outcome
-        ? outcome.problems.map((problem) => getTitle(direction) + text.common.signs.part + problem)
+        ? outcome.problems.map((problem) => getTitle(direction) + texts.common.signs.part + problem)
         : [],
     );
     const actions = read.flatMap((outcome) =>
       'values' in outcome ? buildChangeActions(world, outcome.direction, outcome.values) : [],
     );
     if (errors.length > 0) return setProblems(errors);
-    if (actions.length === 0) return setProblems([texts.nothing]);
+    if (actions.length === 0) return setProblems([linkTexts.nothing]);
     closeDialog();
     performActions(...actions);
   };
 
   return (
-    <ModalDialog title={texts.title(name(from), name(to))} wide>
+    <ModalDialog title={linkTexts.title(name(from), name(to))} wide>
       <form onSubmit={apply}>
         <div className="window-columns">
           {directions.map((direction, index) => (
@@ -95,7 +95,7 @@ export default function LinkSettingsDialog({
           ))}
         </div>
         <ValidationErrorList problems={problems} />
-        <DialogFooter submitLabel={texts.apply} />
+        <DialogFooter submitLabel={linkTexts.apply} />
       </form>
     </ModalDialog>
   );
@@ -126,16 +126,16 @@ const DELAY_FIELDS = { by: { kind: 'number', unit: 'ms', least: 0.001, most: 100
 /** Dialog for adding a delay to an in-flight message. */
 export function DelayMessageDialog({ request }: { readonly request: Extract<DialogRequest, { kind: 'delay' }> }) {
   const { message } = request;
-  const text = useText();
+  const texts = useTexts();
   const { world } = useWorldAtCursor();
   const store = useAppState((state) => state);
   const [form, setForm] = useState(() => toRawFormInput(DELAY_FIELDS, { by: 100 }));
   const [problems, setProblems] = useState<readonly string[]>([]);
-  const texts = text.dialogs.delay;
+  const labels = texts.dialogs.delay;
 
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
-    const read = parseFormInput(DELAY_FIELDS, form, texts, text);
+    const read = parseFormInput(DELAY_FIELDS, form, labels, texts);
     if ('problems' in read) return setProblems(read.problems);
     closeDialog();
     performActions({ do: 'delay', message, byUs: Math.round(read.values.by * US_PER_MS) });
@@ -143,12 +143,12 @@ export function DelayMessageDialog({ request }: { readonly request: Extract<Dial
 
   return (
     <ModalDialog
-      title={texts.title(describeMenuTarget({ kind: 'message', ref: message }, createCommandContext(world, store)))}
+      title={labels.title(describeMenuTarget({ kind: 'message', ref: message }, createCommandContext(world, store)))}
     >
       <form onSubmit={apply}>
-        <FormFields fields={DELAY_FIELDS} labels={texts} form={form} onChange={setForm} />
+        <FormFields fields={DELAY_FIELDS} labels={labels} form={form} onChange={setForm} />
         <ValidationErrorList problems={problems} />
-        <DialogFooter submitLabel={texts.apply} />
+        <DialogFooter submitLabel={labels.apply} />
       </form>
     </ModalDialog>
   );
@@ -184,21 +184,21 @@ function toGroups(assignment: Assignment): Address[][] {
 }
 
 function GroupPreview({ view, group }: { readonly view: ClusterView; readonly group: readonly Address[] }) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
-  const names = group.map(name).join(text.common.signs.name);
+  const names = group.map(name).join(texts.common.signs.name);
   const tallies = tallyGroup(view, group);
   if (tallies === null) return <p>{names}</p>;
 
   // Under a custom rule, an election and a commit can need different numbers.
   const { votes, copies, crashed } = tallies;
-  const { canLead, canOnlyElect, canOnlyCommit, cannotLead, withoutCrashed } = text.dialogs.partition;
+  const { canLead, canOnlyElect, canOnlyCommit, cannotLead, withoutCrashed } = texts.dialogs.partition;
   const [withCommit, withoutCommit] = votes.isEnough ? [canLead, canOnlyElect] : [canOnlyCommit, cannotLead];
   const describe = copies.isEnough ? withCommit : withoutCommit;
 
-  const sentences = [describe(names, formatTally(votes, text))];
-  if (crashed.length > 0) sentences.push(withoutCrashed(crashed.map(name).join(text.common.signs.name)));
-  return <p>{sentences.join(text.betweenSentences)}</p>;
+  const sentences = [describe(names, formatTally(votes, texts))];
+  if (crashed.length > 0) sentences.push(withoutCrashed(crashed.map(name).join(texts.common.signs.name)));
+  return <p>{sentences.join(texts.betweenSentences)}</p>;
 }
 
 /** Dialog for assigning servers to partition groups, with a preview of which group could elect a leader. */
@@ -206,7 +206,7 @@ export function PartitionDialog() {
   const {
     dialogs,
     common: { signs },
-  } = useText();
+  } = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const view = new ClusterView(useCurrentTimeline().spec, world);

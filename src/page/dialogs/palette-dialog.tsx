@@ -4,8 +4,8 @@ import { msToUs, parseDurationMs } from '#base/time.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import type { Messages } from '#texts/index.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { describeMenuTarget, listCommands } from '../commands/commands.ts';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { openSceneByRef } from '../scene/playlist.ts';
@@ -17,7 +17,7 @@ import { createCommand, createCommandContext, isEnabled, withOptions } from '../
 import { useWorldAtCursor } from '../store/hooks.ts';
 import type { SearchDocument, SearchEntry } from '../store/search-entry.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeRoute } from '../store/view/route.ts';
@@ -30,8 +30,8 @@ const VARIANT_BOOST = 0.5;
 
 /** The command palette: finds actions, scenes and event numbers by name, followed by the library's results. */
 export default function CommandPaletteDialog() {
-  const text = useText();
-  const { palette } = text;
+  const texts = useTexts();
+  const { palette } = texts;
   const { world } = useWorldAtCursor();
   const [query, setQuery] = useState('');
   const [index, setIndex] = useState(0);
@@ -107,7 +107,7 @@ export default function CommandPaletteDialog() {
             onClick={() => runItem(item)}
           >
             <span>{item.label}</span>
-            <small>{describeItem(item, text)}</small>
+            <small>{describeItem(item, texts)}</small>
           </div>
         ))}
       </div>
@@ -119,10 +119,7 @@ export default function CommandPaletteDialog() {
 type PaletteItem = UiCommand & Partial<SearchDocument>;
 
 /** Returns the item's category, or why it is disabled. */
-function describeItem(
-  { reasonIfNot, palette: category = 'action' }: PaletteItem,
-  { menus, palette }: Messages,
-): string {
+function describeItem({ reasonIfNot, palette: category = 'action' }: PaletteItem, { menus, palette }: Texts): string {
   if (reasonIfNot !== null) return menus.notNow(reasonIfNot);
   return category === 'hidden' ? '' : palette.groups[category];
 }
@@ -141,7 +138,7 @@ const isPhrase = (keyword: string): boolean => keyword.includes(' ');
 function commandItems(context: CommandContext): PaletteItem[] {
   const {
     world,
-    text: { palette },
+    texts: { palette },
   } = context;
 
   const targets: MenuTarget[] = [{ kind: 'cluster' }];
@@ -191,7 +188,7 @@ function uncommittedEntries(world: World): MenuTarget[] {
 }
 
 function sceneItems(store: AppStore): PaletteItem[] {
-  const { palette, sayings } = getMessages(store.language);
+  const { palette, sayings } = getTexts(store.language);
   const localize = (text: string): string => sayings[text] ?? text;
   return LIBRARY.flatMap((listed) => {
     const { id, title, variants } = listed;
@@ -220,7 +217,7 @@ function numberItems(query: string, store: AppStore): PaletteItem[] {
   const [, sign, value = ''] = /^(?:go to )?(#|event )?(.*)$/.exec(plain) ?? [];
   const ms = parseDurationMs(/^[\d.]+$/.test(value) ? `${value}ms` : value);
   if (ms === null) return [];
-  const { palette } = getMessages(store.language);
+  const { palette } = getTexts(store.language);
   const us = sign === undefined ? msToUs(ms) : null;
   const step = /^\d+$/.test(value) ? Number(value) : null;
 
@@ -234,10 +231,10 @@ function sortEnabledFirst(items: readonly PaletteItem[]): PaletteItem[] {
   return [...items].sort((a, b) => Number(isEnabled(b)) - Number(isEnabled(a)));
 }
 
-function toDocument(item: PaletteItem, text: Messages): SearchDocument & { readonly key: string } {
+function toDocument(item: PaletteItem, texts: Texts): SearchDocument & { readonly key: string } {
   const { label, titles = [label], topics = [], summary = [], body = [], palette: category = 'action' } = item;
   const boost = item.boost ?? (category === 'action' ? ACTION_BOOST : 1);
-  const description = describeItem(item, text);
+  const description = describeItem(item, texts);
   return { key: `${label}\n${description}`, titles, topics, summary, body: [...body, description], boost };
 }
 
@@ -254,7 +251,7 @@ export function createPaletteSearch() {
 
     const itemsByKey = new Map<string, PaletteItem[]>();
     for (const item of items) {
-      const document = toDocument(item, getMessages(store.language));
+      const document = toDocument(item, getTexts(store.language));
       if (!indexedKeys.has(document.key)) index.add(document);
       indexedKeys.add(document.key);
       itemsByKey.set(document.key, [...(itemsByKey.get(document.key) ?? []), item]);

@@ -1,12 +1,12 @@
 import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import type { Scenario } from '#scenario/types.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, listChangedSettings } from '../commands/settings-form.ts';
 
 /** Names the settings and rules in which a what-if differs from its original. */
-export function describeSettingChanges(before: Scenario, after: Scenario, text: Messages): string[] {
-  const { variant } = text.branches;
-  const labels = { ...text.dialogs.settings, ...text.dialogs.settings.switches };
+export function describeSettingChanges(before: Scenario, after: Scenario, texts: Texts): string[] {
+  const { variant } = texts.branches;
+  const labels = { ...texts.dialogs.settings, ...texts.dialogs.settings.switches };
   const settings = getScenarioSettings(after);
 
   const changed = listChangedSettings(before, after).map((name) => {
@@ -16,13 +16,13 @@ export function describeSettingChanges(before: Scenario, after: Scenario, text: 
     if (typeof value === 'boolean') return variant.flag(label, value);
 
     const field = CLUSTER_SETTINGS_FIELDS[name];
-    const unit = 'unit' in field ? ` ${text.dialogs.settings[field.unit]}` : '';
+    const unit = 'unit' in field ? ` ${texts.dialogs.settings[field.unit]}` : '';
     return variant.value(label, [value].flat().join('–') + unit);
   });
 
   const isBroken = ({ broken = [] }: Scenario, name: BrokenRuleName): boolean => broken.includes(name);
   const rules = BROKEN_RULE_NAMES.filter((name) => isBroken(before, name) !== isBroken(after, name)).map((name) =>
-    variant.rule(text.ruleTitle(getBrokenRule(name).breaks), isBroken(after, name)),
+    variant.rule(texts.ruleTitle(getBrokenRule(name).breaks), isBroken(after, name)),
   );
   const custom = Object.keys(before.rules ?? {}).filter((name) => !(name in (after.rules ?? {})));
   const oldSources = new Map(Object.entries(before.rules ?? {}));

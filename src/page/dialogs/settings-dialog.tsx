@@ -18,7 +18,7 @@ import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/moda
 import { ToolSlot } from '../loading/feature-slot.tsx';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { useSceneTextLocalizer, useText } from '../store/texts.ts';
+import { useSceneTextLocalizer, useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { describeSettingChanges } from './setting-changes.ts';
 
@@ -48,13 +48,13 @@ interface FormProps {
 }
 
 function useLabels() {
-  const { settings } = useText().dialogs;
+  const { settings } = useTexts().dialogs;
   return { ...settings, ...settings.switches };
 }
 
 /** Dialog for the cluster's size, timing, network and rules. Applying it edits a script, or opens a what-if. */
 export default function ClusterSettingsDialog() {
-  const text = useText();
+  const texts = useTexts();
   const labels = useLabels();
   const [scenario] = useState(() =>
     toScenarioWithActions(appStore.getState().scenario, currentTimeline(appStore.getState())),
@@ -67,14 +67,14 @@ export default function ClusterSettingsDialog() {
 
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
-    const read = parseFormInput(CLUSTER_SETTINGS_FIELDS, form, labels, text);
+    const read = parseFormInput(CLUSTER_SETTINGS_FIELDS, form, labels, texts);
     if ('problems' in read) return setProblems(read.problems);
     const change = (current: Scenario): Scenario => withCustomRules(withSettings(current, read.values, broken), rules);
     const changed = change(scenario);
-    const changes = describeSettingChanges(scenario, changed, text);
+    const changes = describeSettingChanges(scenario, changed, texts);
     if (changes.length === 0) return closeDialog();
 
-    applySettings(change, text.branches.variant.name(changes), (refused) => {
+    applySettings(change, texts.branches.variant.name(changes), (refused) => {
       if (refused.length > 0) setProblems(refused.map(formatScenarioProblem));
       else closeDialog();
     });
@@ -109,7 +109,7 @@ interface CustomRulesProps {
 
 /** Lists the scenario's custom rules. Clearing one puts Raft's own rule in its place. */
 function CustomRules({ all, kept, onChange }: CustomRulesProps) {
-  const { variant } = useText().branches;
+  const { variant } = useTexts().branches;
   const rules = Object.entries(all);
   if (rules.length === 0) return null;
 
@@ -166,11 +166,11 @@ function Group({ name, isCommon, ...formProps }: GroupsProps & { readonly name: 
 
 /** Selects a preset, which sets all Raft switches at once. */
 function PresetField({ form, onChange }: FormProps) {
-  const text = useText();
+  const texts = useTexts();
   const labels = useLabels();
   const localize = useSceneTextLocalizer();
 
-  const read = parseFormInput(SWITCHES, form, labels, text);
+  const read = parseFormInput(SWITCHES, form, labels, texts);
   const preset = 'values' in read ? findMatchingPreset(read.values) : null;
   const presets = PRESETS.map(({ id, title }) => ({ value: id, label: localize(title) }));
 
@@ -198,7 +198,7 @@ interface BrokenProps {
 type GroupName = keyof typeof BROKEN_RULE_GROUPS;
 
 function BrokenRules(props: BrokenProps) {
-  const labels = useText().dialogs.settings;
+  const labels = useTexts().dialogs.settings;
   return (
     <fieldset className="window-group not-raft">
       <legend>{labels.broken}</legend>
@@ -212,8 +212,8 @@ function BrokenRules(props: BrokenProps) {
 
 /** Starts collapsed unless one of its rules is broken, because there are too many rules to tab through. */
 function BrokenGroup({ group, broken, onChange }: BrokenProps & { readonly group: GroupName }) {
-  const text = useText();
-  const labels = text.dialogs.settings;
+  const texts = useTexts();
+  const labels = texts.dialogs.settings;
   const names = Object.keys(BROKEN_RULE_GROUPS[group]) as BrokenRuleName[];
   const [isOpen] = useState(() => names.some((name) => broken.includes(name)));
 
@@ -224,16 +224,16 @@ function BrokenGroup({ group, broken, onChange }: BrokenProps & { readonly group
         <div key={name} className="broken-rule">
           <CheckboxField
             label={labels.brokenRule(
-              text.brokenRules[name],
-              text.ruleTitle(getBrokenRule(name).breaks),
-              describeBrokenRuleCost(name, text),
+              texts.brokenRules[name],
+              texts.ruleTitle(getBrokenRule(name).breaks),
+              describeBrokenRuleCost(name, texts),
             )}
             checked={broken.includes(name)}
             onChange={(checked) =>
               onChange(BROKEN_RULE_NAMES.filter((other) => (other === name ? checked : broken.includes(other))))
             }
           />
-          <ToolSlot at="rule" goal={{ kind: 'anyRule' }} breaking={name} what={text.brokenRules[name]} />
+          <ToolSlot at="rule" goal={{ kind: 'anyRule' }} breaking={name} what={texts.brokenRules[name]} />
         </div>
       ))}
     </details>

@@ -26,7 +26,7 @@ import { keepEquationsWhole } from './sentence.tsx';
 /** Answer options for the headline's question. One click submits a guess, and the run then reveals the answer. */
 export function QuestionAnswers() {
   const question = useAppStateShallow(getDisplayedQuestion);
-  const { quiz } = useTextContext().text;
+  const { quiz } = useTextContext().texts;
   if (question === null) return null;
   const { stopIndex, json, stage } = question;
   if ((json.choices ?? json.tap) !== undefined) return <AnswerForm key={stopIndex} {...question} />;
@@ -54,8 +54,8 @@ function countShownChoices({ json }: DisplayedQuestion, right: QuestionGuess | n
 
 function AnswerForm(question: DisplayedQuestion) {
   const { stopIndex, json, stage } = question;
-  const texts = useTextContext();
-  const { quiz } = texts.text;
+  const textContext = useTextContext();
+  const { quiz } = textContext.texts;
   const guessed = useAppState((state) => state.guesses[stopIndex] ?? REVEALED_WITHOUT_GUESS);
 
   const answer = stage === 'resolved' ? computeCorrectAnswer(appStore.getState(), stopIndex) : null;
@@ -70,21 +70,21 @@ function AnswerForm(question: DisplayedQuestion) {
       onClickCapture={keepFocus}
       className="answers"
       data-choices={countShownChoices(question, right, isWrong)}
-      aria-label={texts.text.presentation.answers}
+      aria-label={textContext.texts.presentation.answers}
     >
       <Choices {...question} guessed={guessed} right={right} />
       {tap !== undefined && stage === 'asked' && <TargetPicker stopIndex={stopIndex} isIndex={'index' in tap} />}
       {tap !== undefined && guessed !== REVEALED_WITHOUT_GUESS && verdict !== 'right' && (
-        <p className={isWrong ? 'answer wrong' : undefined}>{quiz.running(formatGuess(texts, json, guessed))}</p>
+        <p className={isWrong ? 'answer wrong' : undefined}>{quiz.running(formatGuess(textContext, json, guessed))}</p>
       )}
       {tap !== undefined && right !== null && (
-        <p className="answer right">{quiz.rightIs(formatGuess(texts, json, right))}</p>
+        <p className="answer right">{quiz.rightIs(formatGuess(textContext, json, right))}</p>
       )}
       {stage === 'asked' && <SkipButton />}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
       {stage === 'resolved' && (
         <p className="answers-reply">
-          {isWrong && listWrongGuessFeedback(texts, json, guessed).join(' ')}{' '}
+          {isWrong && listWrongGuessFeedback(textContext, json, guessed).join(' ')}{' '}
           {verdict !== 'right' && (
             <Button className="quiet" onClick={() => resetQuestion(stopIndex)}>
               {quiz.again}
@@ -98,7 +98,7 @@ function AnswerForm(question: DisplayedQuestion) {
 
 /** A presenter skips with the clicker, so the presentation has no button for it. */
 function SkipButton() {
-  const { scenePlayback } = useTextContext().text;
+  const { scenePlayback } = useTextContext().texts;
   const { hasPaneControls } = useLayout();
 
   return (
@@ -125,7 +125,7 @@ function Choices({
   guessed,
   right,
 }: DisplayedQuestion & { readonly guessed: QuestionGuess; readonly right: QuestionGuess | null }) {
-  const { text, localize } = useTextContext();
+  const { texts, localize } = useTextContext();
   const getVerdict = (index: number): keyof typeof VERDICT_SIGNS | null => {
     if (right === index) return 'right';
     return right !== null && guessed === index ? 'wrong' : null;
@@ -144,10 +144,10 @@ function Choices({
         className={verdict === null ? 'answer' : `answer ${verdict}`}
         aria-pressed={guessed === index}
         aria-disabled={stage !== 'asked'}
-        aria-keyshortcuts={`${text.presentation.letter(index)} ${index + 1}`}
+        aria-keyshortcuts={`${texts.presentation.letter(index)} ${index + 1}`}
         onClick={() => stage === 'asked' && submitGuess(stopIndex, index)}
       >
-        <b aria-hidden="true">{verdict === null ? text.presentation.letter(index) : VERDICT_SIGNS[verdict]}</b>
+        <b aria-hidden="true">{verdict === null ? texts.presentation.letter(index) : VERDICT_SIGNS[verdict]}</b>
         {log === undefined ? <span>{keepEquationsWhole(says)}</span> : <LogChoice terms={log} label={says} />}
       </Button>
     );
@@ -170,8 +170,8 @@ function LogChoice({ terms, label }: { readonly terms: readonly number[]; readon
 
 /** Lets the user answer with one log index or a set of servers, by clicking in the picture or on these buttons. */
 function TargetPicker({ stopIndex, isIndex }: { readonly stopIndex: number; readonly isIndex: boolean }) {
-  const { text, name } = useTextContext();
-  const { quiz } = text;
+  const { texts, name } = useTextContext();
+  const { quiz } = texts;
   const servers = listRaftStates(useWorldAtCursor().world);
   const last = Math.max(0, ...servers.map(({ log }) => log.lastIndex));
   const all = isIndex ? Array.from({ length: last + 1 }, (_, index) => index) : servers.map(({ id }) => id);

@@ -3,7 +3,7 @@ import { Button } from '../controls/button.tsx';
 import { compareWith } from '../store/branches/comparison.ts';
 import { openVariant } from '../store/branches/variants.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 
 /** The no-op gives a new leader the entry from its own term that the fix waits for. */
 function withMembershipFix(scenario: Scenario): Scenario {
@@ -12,7 +12,7 @@ function withMembershipFix(scenario: Scenario): Scenario {
 
 /** Replays a run of single-server changes with the 2015 fix, beside the run that lacks it. */
 export default function CompareWithFix() {
-  const { narration } = useText();
+  const { narration } = useTexts();
 
   const compare = (): void => {
     const { branchId } = appStore.getState();

@@ -9,7 +9,7 @@ import { openPane } from '../layout/panes.ts';
 import { getPredictedLeader, isLeaderBetOpen, placeBet, reopenBet } from '../scene/bet.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 import { openRoute } from '../store/view/route.ts';
 import {
   chooseInvitation,
@@ -21,7 +21,7 @@ import {
 
 /** The row below the headline of a first visit: a bet on the next leader, and then what to try next. */
 export function FirstSteps() {
-  const { firstSteps } = useText();
+  const { firstSteps } = useTexts();
   const name = useHostNamer();
   const { timeline, step, world } = useDisplayedStep('controls');
   const bet = useAppState((state) => state.bet);
@@ -60,7 +60,7 @@ function useFocusKeeper() {
 }
 
 function Bet({ leader, servers }: { readonly leader: Address; readonly servers: readonly Address[] }) {
-  const { bet, purpose } = useText().firstSteps;
+  const { bet, purpose } = useTexts().firstSteps;
   const name = useHostNamer();
 
   return (
@@ -95,7 +95,7 @@ interface NextStepsProps {
 
 /** Offers the next of the five tutorial steps and, after the last one, the course. */
 function NextSteps({ next, hasTakenOver }: NextStepsProps) {
-  const { firstSteps } = useText();
+  const { firstSteps } = useTexts();
   const name = useHostNamer();
   if (next === 'wait') return <div className="ways" />;
 

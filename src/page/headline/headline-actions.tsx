@@ -12,7 +12,7 @@ import { findOriginalSceneBranch, getCurrentRun, getRunRules, hasStops } from '.
 import { findLatestViolation, getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { sceneHasQuestions } from '../store/scene/scene-stops.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 
@@ -26,7 +26,7 @@ const NextButton = preload(lazyComponent(() => import('./next-button.tsx')));
 
 /** Buttons for continuing from the headline. After a branch, an answer or a violation, also offers a share link. */
 export function HeadlineActions() {
-  const { scenePlayback, narration } = useText();
+  const { scenePlayback, narration } = useTexts();
   const { timeline, step } = useDisplayedStep();
   const broken = useAppState(findLatestViolation);
   const isScene = useAppState(hasStops);
@@ -82,7 +82,7 @@ function getStallCauseKey(state: AppStore): string | null {
 
 /** The way back from a what-if. One of a scene or a recording also suggests repairs. */
 export function WhatIfActions() {
-  const { scenePlayback, branches, quiz } = useText();
+  const { scenePlayback, branches, quiz } = useTexts();
   const { kind, base, original } = useAppStateShallow(getCurrentRun);
   const playing = useAppState((state) => state.playing);
   const stallKey = useAppState(getStallCauseKey);

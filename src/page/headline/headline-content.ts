@@ -9,8 +9,8 @@ import type { Violation } from '#engine/safety/invariants.ts';
 import { formatNotRaftWarning, listNotRaftReasons } from '#picture/not-raft.ts';
 import { isClaimChoice, type StopJson } from '#scenario/types.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
-import type { Messages } from '#texts/index.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
@@ -37,7 +37,7 @@ import { describeSituation, type Offer } from './situation.ts';
 
 /** Returns the scene's feedback on a wrong guess, and names the broken rule under which the guess would be correct. */
 export function listWrongGuessFeedback(
-  { text, localize }: TextContext,
+  { texts, localize }: TextContext,
   { choices = [], tap }: StopJson,
   guessed: QuestionGuess,
 ): string[] {
@@ -48,7 +48,7 @@ export function listWrongGuessFeedback(
 
   const feedback: string[] = [];
   if (reply !== undefined) feedback.push(localize(reply));
-  if (claim?.mistake !== undefined) feedback.push(text.quiz.mistake(text.brokenRules[claim.mistake]));
+  if (claim?.mistake !== undefined) feedback.push(texts.quiz.mistake(texts.brokenRules[claim.mistake]));
   return feedback;
 }
 
@@ -69,10 +69,10 @@ export interface HeadlineContent {
 }
 
 /** Builds the headline and lets tools modify it. `paced` is a throttled step that changes slowly enough to read. */
-export function buildHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
+export function buildHeadline(state: AppStore, textContext: TextContext, paced: TimelineStep): HeadlineContent {
   return getTools().reduce(
     (content, { headline }) => replaceTexts(content, headline?.(state, content)),
-    buildBaseHeadline(state, texts, paced),
+    buildBaseHeadline(state, textContext, paced),
   );
 }
 
@@ -82,20 +82,20 @@ function replaceTexts(content: HeadlineContent, changes: Partial<HeadlineContent
   return changes === undefined || changes === null ? content : { ...rest, ...changes };
 }
 
-function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
-  const stop = getRunRules(state).headline === 'stop' ? describeScene(state, texts) : null;
-  const content = stop ?? describeRun(state, texts, paced);
+function buildBaseHeadline(state: AppStore, textContext: TextContext, paced: TimelineStep): HeadlineContent {
+  const stop = getRunRules(state).headline === 'stop' ? describeScene(state, textContext) : null;
+  const content = stop ?? describeRun(state, textContext, paced);
   const broken = findLatestViolation(state);
-  return broken === null ? content : withViolation(content, broken, state, texts);
+  return broken === null ? content : withViolation(content, broken, state, textContext);
 }
 
 function withViolation(
   content: HeadlineContent,
   broken: Violation,
   state: AppStore,
-  texts: TextContext,
+  textContext: TextContext,
 ): HeadlineContent {
-  const { narration, invariants, betweenSentences } = texts.text;
+  const { narration, invariants, betweenSentences } = textContext.texts;
   const { title } = invariants[broken.invariant];
   // A script shows no event numbers.
   const isScripted = findScriptLine(currentTimeline(state).spec, broken.step) !== null;
@@ -109,7 +109,7 @@ function withViolation(
   // A later stop has something of its own to say, so the violation steps back, and does not return after it.
   if (content.kind === 'stop' && !isNow) return { ...content, above: content.above ?? rule };
   if (!isNow && hasSceneMovedOn(state, broken)) return content;
-  const main = narrator.peek()?.describeViolationDetails(broken, texts.name, texts.text) ?? title;
+  const main = narrator.peek()?.describeViolationDetails(broken, textContext.name, textContext.texts) ?? title;
   if (isNow && content.kind !== 'stop') return { kind: 'broken', main, below: rule };
   // The stop's text or the current event goes below the violation, to keep the chronological order.
   return { kind: 'broken', main, below: rule + betweenSentences + content.main };
@@ -123,15 +123,15 @@ export function hasSceneMovedOn(state: AppState, { step }: Violation): boolean {
 }
 
 /** Returns the scene's narration for the current position, or null if it has none. */
-function describeScene(state: AppStore, texts: TextContext): HeadlineContent | null {
-  const { localize } = texts;
+function describeScene(state: AppStore, textContext: TextContext): HeadlineContent | null {
+  const { localize } = textContext;
   const { cursor, playing } = state;
   const question = getDisplayedQuestion(state);
   const stopJson = getStopAtCursor(state);
-  if (question !== null) return describeQuestion(state, texts, question);
-  if (stopJson !== null) return describeStop(stopJson, texts);
+  if (question !== null) return describeQuestion(state, textContext, question);
+  if (stopJson !== null) return describeStop(stopJson, textContext);
   if (!playing && cursor.step === 0 && cursor.atUs === 0)
-    return withBrokenRules(describeOpening(state, texts), state, texts);
+    return withBrokenRules(describeOpening(state, textContext), state, textContext);
 
   const runningLine = getRunningLineStop(state);
   return runningLine === null ? null : { kind: 'stop', main: localize(runningLine.text) };
@@ -139,23 +139,23 @@ function describeScene(state: AppStore, texts: TextContext): HeadlineContent | n
 
 function describeStop(
   { text: main, outcome = '', isAttempt }: RunStop,
-  { localize, text }: TextContext,
+  { localize, texts }: TextContext,
 ): HeadlineContent {
   const content: HeadlineContent = { kind: 'stop', main: localize(main) };
-  if (isAttempt === true) return { ...content, tag: text.scenePlayback.attempt, below: outcome };
+  if (isAttempt === true) return { ...content, tag: texts.scenePlayback.attempt, below: outcome };
   return outcome === '' ? content : { ...content, below: outcome };
 }
 
 /** The scenes of the library introduce their broken rules themselves, sometimes only after a question. */
-function withBrokenRules(opening: HeadlineContent, state: AppStore, { text }: TextContext): HeadlineContent {
+function withBrokenRules(opening: HeadlineContent, state: AppStore, { texts }: TextContext): HeadlineContent {
   if (state.source.kind === 'scene') return opening;
-  const notRaft = listNotRaftReasons(state.scenario, currentTimeline(state), 0, text, true);
-  return notRaft.length === 0 ? opening : { ...opening, below: formatNotRaftWarning({ notRaft, text }) };
+  const notRaft = listNotRaftReasons(state.scenario, currentTimeline(state), 0, texts, true);
+  return notRaft.length === 0 ? opening : { ...opening, below: formatNotRaftWarning({ notRaft, texts }) };
 }
 
 /** A scene opens with the question that its summary begins with, if it has one. */
-function describeOpening(state: AppStore, { localize, text, name }: TextContext): HeadlineContent {
-  const { title = text.topbar.untitled, about = '' } = state.scenario;
+function describeOpening(state: AppStore, { localize, texts, name }: TextContext): HeadlineContent {
+  const { title = texts.topbar.untitled, about = '' } = state.scenario;
   const [, question, summary = ''] = /^([^.。?？]+[?？])?\s*(.*)$/s.exec(localize(about)) ?? [];
 
   // Presentation mode has no title bar, and the scene's summary could give away the speaker's questions.
@@ -170,21 +170,21 @@ function describeOpening(state: AppStore, { localize, text, name }: TextContext)
   if (state.scenario.script !== undefined && state.scenario.title !== undefined)
     return { kind: 'opening', main: title };
 
-  const main = question ?? describeStep({ timeline: currentTimeline(state), step: 0 }, text, name);
+  const main = question ?? describeStep({ timeline: currentTimeline(state), step: 0 }, texts, name);
   if (summary === '') return { kind: 'opening', main };
   // Only the summary's first sentence describes the setup. The rest would give away the answers.
   const [situation = ''] = summary.split(/(?<=\. |。)/);
   return {
     kind: 'opening',
     main,
-    tag: text.scenePlayback.ahead,
+    tag: texts.scenePlayback.ahead,
     above: sceneHasQuestions(state) ? situation : summary,
   };
 }
 
 function describeQuestion(
   state: AppState,
-  { localize, text }: TextContext,
+  { localize, texts }: TextContext,
   { stopIndex, json, stage }: DisplayedQuestion,
 ): HeadlineContent {
   const question = localize(json.question ?? '');
@@ -199,23 +199,23 @@ function describeQuestion(
   const guessed = state.guesses[stopIndex] ?? REVEALED_WITHOUT_GUESS;
   const answer = guessed === REVEALED_WITHOUT_GUESS ? null : computeCorrectAnswer(state, stopIndex);
   const verdict = answer !== null && isGuessCorrect(answer, guessed) ? 'right' : 'wrong';
-  const judged = answer === null ? {} : ({ verdict, tag: text.quiz[verdict] } as const);
+  const judged = answer === null ? {} : ({ verdict, tag: texts.quiz[verdict] } as const);
   if (json.because === undefined) return { kind: 'answer', ...judged, main: question };
   return { kind: 'answer', ...judged, above: question, main: localize(json.because) };
 }
 
 /** Builds a headline from the run itself, for positions without a scene's text. */
-function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
-  const { text, name } = texts;
+function describeRun(state: AppStore, textContext: TextContext, paced: TimelineStep): HeadlineContent {
+  const { texts, name } = textContext;
   const { playing, scenario } = state;
   const timeline = currentTimeline(state);
   const here = { timeline, step: state.cursor.step };
-  if (timeline.isFull && here.step === timeline.steps) return { kind: 'stop', main: text.narration.full };
+  if (timeline.isFull && here.step === timeline.steps) return { kind: 'stop', main: texts.narration.full };
 
-  const whatIf = describeUserChanges(state, texts);
+  const whatIf = describeUserChanges(state, textContext);
   // The automatic pace leaves time to read. At a fixed speed, the text follows the picture at intervals.
   const moment = playing && (getFixedSpeed(state) !== null || scenario.lesson !== undefined) ? paced : here;
-  const event = (): string => describeStep(moment, text, name);
+  const event = (): string => describeStep(moment, texts, name);
   if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };
 
   // A recorded run is read event by event. It has no information on cut links, so its leader may or may not commit.
@@ -223,32 +223,32 @@ function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): 
   const isRecorded = headline === 'event';
   // A scene may be about to ask whether the leader can commit.
   if (isRecorded || (headline === 'stop' && !isAtSceneEnd(state))) {
-    const above = sceneHasQuestions(state) ? '' : describeStall(here, texts);
+    const above = sceneHasQuestions(state) ? '' : describeStall(here, textContext);
     return isEventRequested(state) || (isRecorded && !playing)
       ? { kind: 'event', above, main: event() }
-      : { kind: 'state', above, main: describeRoles(getWorldAtCursor(state), texts) };
+      : { kind: 'state', above, main: describeRoles(getWorldAtCursor(state), textContext) };
   }
-  return { ...describeFreePlay(state, texts, moment), ...whatIf };
+  return { ...describeFreePlay(state, textContext, moment), ...whatIf };
 }
 
 /** Tells the story's current fact or the event that the user has stepped to, and the situation that it has led to. */
-function describeFreePlay(state: AppStore, texts: TextContext, moment: TimelineStep): HeadlineContent {
-  const { text, name } = texts;
+function describeFreePlay(state: AppStore, textContext: TextContext, moment: TimelineStep): HeadlineContent {
+  const { texts, name } = textContext;
   const { timeline, step } = moment;
-  const { sentence, isRemarkable, offer } = describeSituation(moment, texts);
-  const above = describeStall(moment, texts);
+  const { sentence, isRemarkable, offer } = describeSituation(moment, textContext);
+  const above = describeStall(moment, textContext);
   // The actions of a script are not the user's, who wrote lines.
   const ahead =
     state.playing || getCurrentRun(state).base === 'script'
       ? 0
       : timeline.spec.actions.length - timeline.actionsUntil(step).length;
-  const recorded = ahead > 0 ? text.narration.ahead(ahead) : '';
-  const join = (...parts: string[]): string => parts.filter(Boolean).join(text.betweenSentences);
+  const recorded = ahead > 0 ? texts.narration.ahead(ahead) : '';
+  const join = (...parts: string[]): string => parts.filter(Boolean).join(texts.betweenSentences);
   if (step === 0 || isEventRequested(state)) {
     const below = join(isRemarkable && step > 0 ? sentence : '', recorded);
-    return { kind: 'event', above, main: describeStep(moment, text, name), below };
+    return { kind: 'event', above, main: describeStep(moment, texts, name), below };
   }
-  const fact = describeFact(state, texts, moment);
+  const fact = describeFact(state, textContext, moment);
   // The first visit has its invitations, and a scene's what-if its suggested repairs.
   const hasOwnOffers = state.firstVisit || (offer !== 'send' && findOriginalSceneBranch(state) !== null);
   const common = { above, ...(offer !== undefined && !hasOwnOffers && { offer }) };
@@ -273,34 +273,34 @@ function chooseLineBelow(
 }
 
 /** Null if there is no current fact, or none is told. */
-function describeFact(state: AppState, { text, name }: TextContext, moment: TimelineStep): FactText | null {
+function describeFact(state: AppState, { texts, name }: TextContext, moment: TimelineStep): FactText | null {
   if (!isNarrated(state)) return null;
   // The first screen shows before the story has loaded, and must not change when it has.
   const sinceUs = state.firstVisit && state.cursor.atUs >= FIRST_MOMENT_US ? FIRST_MOMENT_US - 1 : -1;
-  return narrator.peek()?.describeCurrentFact(moment, text, name, sinceUs) ?? null;
+  return narrator.peek()?.describeCurrentFact(moment, texts, name, sinceUs) ?? null;
 }
 
 /** The headline names only this many of the user's most recent changes. */
 const MAX_NAMED_CHANGES = 3;
 
 /** Describes the actions that the user has added to a scene, up to the cursor. Null if the scene is unmodified. */
-function describeUserChanges(state: AppState, { text, name }: TextContext): Omit<HeadlineContent, 'main'> | null {
+function describeUserChanges(state: AppState, { texts, name }: TextContext): Omit<HeadlineContent, 'main'> | null {
   const plan = findOriginalSceneBranch(state);
   if (plan === null || findReceivedOriginal(state) !== null) return null;
   const timeline = currentTimeline(state);
   const own = timeline.appliedActions.filter(({ step }) => step > plan.cursor.step && step <= state.cursor.step);
   const named = own.slice(-MAX_NAMED_CHANGES).map(({ action, step }) => {
     const facts = 'message' in action ? timeline.eventsOf(step).map(({ fact }) => fact) : [];
-    return describeUserAction(action, name, text, facts.find((fact) => 'envelope' in fact)?.envelope.message);
+    return describeUserAction(action, name, texts, facts.find((fact) => 'envelope' in fact)?.envelope.message);
   });
   return {
     kind: 'whatIf',
-    tag: text.scenePlayback.whatIf,
-    above: own.length === 0 ? '' : text.scenePlayback.changes([...new Set(named)]),
+    tag: texts.scenePlayback.whatIf,
+    above: own.length === 0 ? '' : texts.scenePlayback.changes([...new Set(named)]),
   };
 }
 
-function describeRoles({ hosts }: World, { text, name }: Omit<TextContext, 'localize'>): string {
+function describeRoles({ hosts }: World, { texts, name }: Omit<TextContext, 'localize'>): string {
   const servers = hosts
     .filter(isServerHost)
     .filter(({ up }) => up)
@@ -308,17 +308,17 @@ function describeRoles({ hosts }: World, { text, name }: Omit<TextContext, 'loca
   const leaders = servers.filter(({ role }) => role === 'leader');
   const candidates = servers.filter(({ role }) => role === 'candidate').map(({ id }) => name(id));
 
-  const sentences = leaders.map(({ id, currentTerm }) => text.narration.leads(name(id), currentTerm));
-  if (leaders.length === 0) sentences.push(text.leadership.none);
-  if (candidates.length > 0) sentences.push(text.narration.candidates(candidates));
-  return sentences.join(text.betweenSentences);
+  const sentences = leaders.map(({ id, currentTerm }) => texts.narration.leads(name(id), currentTerm));
+  if (leaders.length === 0) sentences.push(texts.leadership.none);
+  if (candidates.length > 0) sentences.push(texts.narration.candidates(candidates));
+  return sentences.join(texts.betweenSentences);
 }
 
 /** Describes a long wait for a leader or for a client's response. Empty if there is none. */
-function describeStall({ timeline, step }: TimelineStep, { text, name }: TextContext): string {
+function describeStall({ timeline, step }: TimelineStep, { texts, name }: TextContext): string {
   const found = detectStallAt(timeline, step);
   if (found === null) return '';
-  const { answer, leader } = text.narration.standstill;
+  const { answer, leader } = texts.narration.standstill;
   const seconds = ((timeline.index.atUs(step) - found.sinceUs) / US_PER_SECOND).toFixed(1);
   return found.question.kind === 'answer' ? answer(name(found.question.client), seconds) : leader(seconds);
 }
@@ -326,20 +326,20 @@ function describeStall({ timeline, step }: TimelineStep, { text, name }: TextCon
 /** Describes a step's event in one sentence. For step 0, describes the initial state. */
 export function describeStep(
   { timeline, step }: TimelineStep,
-  text: Messages,
+  texts: Texts,
   name: HostNamer,
   event: TraceEvent | null = pickPrincipalEvent(timeline.eventsOf(step)),
 ): string {
   if (step > 0) {
     if (event === null) return '';
-    const sentence = narrator.peek()?.describeRunEvent(timeline, event, text, name);
-    return sentence ?? describeRoles(timeline.worldAt(step), { text, name });
+    const sentence = narrator.peek()?.describeRunEvent(timeline, event, texts, name);
+    return sentence ?? describeRoles(timeline.worldAt(step), { texts, name });
   }
 
-  if (timeline.spec.lesson !== undefined) return text.lessons.start;
+  if (timeline.spec.lesson !== undefined) return texts.lessons.start;
   const areFollowers = timeline
     .worldAt(0)
     .hosts.every(({ state, up }) => state.kind !== 'server' || (up && state.raft.role === 'follower'));
-  if (areFollowers) return text.narration.start;
-  return text.narration.startExplicit + text.betweenSentences + describeRoles(timeline.worldAt(0), { text, name });
+  if (areFollowers) return texts.narration.start;
+  return texts.narration.startExplicit + texts.betweenSentences + describeRoles(timeline.worldAt(0), { texts, name });
 }

@@ -30,11 +30,11 @@ const ReceivedChanges = lazyComponent(() => import('./received-changes.tsx'));
 
 /** The main caption, which describes what the picture shows. */
 export function Headline() {
-  const texts = useTextContext();
+  const textContext = useTextContext();
   const paced = useDisplayedStep();
   // Re-render when the loaded tools change, because they can modify the headline.
   useTools();
-  const content = useAppStateShallow((state) => buildHeadline(getNarratedState(state), texts, paced));
+  const content = useAppStateShallow((state) => buildHeadline(getNarratedState(state), textContext, paced));
   const { kind, tag = '', above = '', main, offer } = content;
   const { large, small, isLong } = splitMainText(main);
 
@@ -61,7 +61,7 @@ export function Headline() {
         className="headline"
         data-kind={kind}
         data-verdict={content.verdict}
-        aria-label={texts.text.narration.region}
+        aria-label={textContext.texts.narration.region}
       >
         {isVisible && changes}
         {tag + above !== '' && (
@@ -122,10 +122,10 @@ function toSelection(light: NonNullable<FocusJson['light']>): Selection {
  * empty, because screen readers announce only changes.
  */
 function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly content: HeadlineContent }) {
-  const texts = useTextContext();
+  const textContext = useTextContext();
   const slow = useDisplayedStep('speech');
   const playing = useAppState((state) => state.playing);
-  const answers = useAppState((state) => describeAnswers(state, texts));
+  const answers = useAppState((state) => describeAnswers(state, textContext));
   const parts = kind === 'answer' ? [tag, answers, main] : [tag, above, main, below, answers];
   const current = parts.filter(Boolean).join(' ');
   const [announced, setAnnounced] = useState({ slow, text: current });
@@ -137,16 +137,16 @@ function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly c
   );
 }
 
-function describeAnswers(state: AppStore, texts: TextContext): string {
-  const { quiz, presentation } = texts.text;
+function describeAnswers(state: AppStore, textContext: TextContext): string {
+  const { quiz, presentation } = textContext.texts;
   const question = getDisplayedQuestion(state);
   if (question === null || question.stage === 'running') return '';
   const { json, stopIndex } = question;
   if (question.stage === 'asked') {
     return (json.choices ?? [])
-      .map((choice, index) => `${presentation.letter(index)}: ${texts.localize(getChoiceText(choice))}`)
+      .map((choice, index) => `${presentation.letter(index)}: ${textContext.localize(getChoiceText(choice))}`)
       .join('\n');
   }
   const right = toCorrectGuess(computeCorrectAnswer(state, stopIndex));
-  return right === null ? '' : `${quiz.rightIs(formatGuess(texts, json, right))}\n`;
+  return right === null ? '' : `${quiz.rightIs(formatGuess(textContext, json, right))}\n`;
 }

@@ -8,13 +8,13 @@ import { advanceScene, isAtSceneEnd } from '../scene/presenting.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import type { FollowUp } from '../store/feature.ts';
 import { useAppStateShallow } from '../store/hooks.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 
 /** It needs the titles of the whole library, for which a link should not wait. */
 const NextSceneLabel = preload(lazyComponent(() => import('./next-scene-label.tsx'), 'rest', ContinueLabel));
 
 function ContinueLabel() {
-  return useText().scenePlayback.goOn;
+  return useTexts().scenePlayback.goOn;
 }
 
 /**
@@ -22,7 +22,7 @@ function ContinueLabel() {
  * the run plays towards the verdict, so that one press too many skips neither.
  */
 export default function NextButton() {
-  const { scenePlayback } = useText();
+  const { scenePlayback } = useTexts();
   const followUp = useFollowUp();
   const { isStart, isEnd, stage, playing, source, view } = useAppStateShallow((state) => ({
     isStart:

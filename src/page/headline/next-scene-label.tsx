@@ -1,10 +1,10 @@
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import { useSceneTitle } from '../scene/playlist-schedule.ts';
 import { useAppState } from '../store/hooks.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 
 export default function NextSceneLabel({ scene }: { readonly scene: SceneRef }) {
-  const { scenePlayback } = useText();
+  const { scenePlayback } = useTexts();
   const getSceneTitle = useSceneTitle();
   const here = useAppState(({ source }) => (source.kind === 'scene' ? source.id : null));
   return scenePlayback.nextScene(getSceneTitle(scene, here));

@@ -9,10 +9,10 @@ import type { Offer } from './situation.ts';
 const COMMANDS: { readonly [O in Offer]: (context: CommandContext) => UiCommand } = {
   send: (context) => ({
     ...getSendCommand(context, suggestOperation(context.world, context.store.scenario.script), false),
-    label: context.text.narration.situation.send,
+    label: context.texts.narration.situation.send,
   }),
   restart: getRestartCommand,
-  heal: (context) => ({ ...createHealAllCommand(context), label: context.text.actionBar.heal }),
+  heal: (context) => ({ ...createHealAllCommand(context), label: context.texts.actionBar.heal }),
 };
 
 /** The next move, inside the headline. It also resumes playback, so that its effect shows. */

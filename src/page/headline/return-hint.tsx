@@ -3,7 +3,7 @@ import { findNextWhatIfStep } from '../scene/row-stepping.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 
 const getCachedIsLast = createWeakCache<object, boolean>();
@@ -15,7 +15,7 @@ function isAtLastRow(state: AppState): boolean {
 
 /** At the last row of a presented what-if, says that the next press leaves it. */
 export default function ReturnHint() {
-  const { scenePlayback } = useText();
+  const { scenePlayback } = useTexts();
   const isScript = useAppState((state) => getCurrentRun(state).base === 'script');
   const isLast = useAppState(isAtLastRow);
   // It keeps its room, so that the picture does not move when it appears.

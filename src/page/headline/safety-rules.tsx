@@ -4,7 +4,7 @@ import { Button } from '../controls/button.tsx';
 import { ToolSlot } from '../loading/feature-slot.tsx';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 
 const RULES = Object.keys(INVARIANTS) as InvariantName[];
@@ -28,7 +28,7 @@ function hasVerdict(state: AppState, violationCount: number): boolean {
 
 /** Button that shows whether all invariants hold and opens their list. */
 export function InvariantStatus() {
-  const { narration, invariants } = useText();
+  const { narration, invariants } = useTexts();
   const broken = useAppStateShallow(findFirstViolationSteps);
   const staleReads = useAppStateShallow(listStaleReads);
   const list = useId();

@@ -6,7 +6,7 @@ import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import type { CommittedPrefix } from '#picture/logs/log-facts.ts';
 import type { Server } from '#raft/server.ts';
 import { describeLeadership } from '#texts/describe/leadership.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
 import type { TextContext } from '../store/texts.ts';
 
@@ -22,8 +22,8 @@ export interface Situation {
 }
 
 /** Says who leads and what keeps the cluster from committing, or else what the leader is doing. */
-export function describeSituation({ timeline, step }: TimelineStep, { text, name }: TextContext): Situation {
-  const { situation } = text.narration;
+export function describeSituation({ timeline, step }: TimelineStep, { texts, name }: TextContext): Situation {
+  const { situation } = texts.narration;
   const world = timeline.worldAt(step);
   const status = getLeadershipStatus(timeline.spec, world);
   const running = listServerHosts(world)
@@ -32,11 +32,11 @@ export function describeSituation({ timeline, step }: TimelineStep, { text, name
   const committed = timeline.commitments.getActualCommitPoint(timeline.spec, world);
   // Two leaders fill the headline, and the picture shows the candidates.
   const candidates = status.leaders.length > 1 ? [] : status.candidates;
-  const leadership = describeLeadership({ ...status, candidates }, { name, texts: text });
+  const leadership = describeLeadership({ ...status, candidates }, { name, texts });
 
   const [newest, ...others] = status.leaders;
   if (newest === undefined && status.cause === null)
-    return describeElection(status, running, committed, { text, name });
+    return describeElection(status, running, committed, { texts, name });
 
   const leader = running.find(({ id }) => id === newest?.server);
   if (leader === undefined || newest?.state !== 'followed' || others.length > 0)
@@ -44,7 +44,7 @@ export function describeSituation({ timeline, step }: TimelineStep, { text, name
   if (leader.commitIndex < leader.log.lastIndex && leader.log.lastTerm < leader.currentTerm) {
     const followers = running.filter(({ id }) => newest.answers.includes(id));
     const sentence = hasRaftCommitRule(timeline.spec, world, leader)
-      ? explainOlderEntries(leader, followers, committed, { text, name })
+      ? explainOlderEntries(leader, followers, committed, { texts, name })
       : null;
     return sentence === null
       ? { sentence: leadership, isRemarkable: false }
@@ -61,20 +61,20 @@ function describeElection(
   status: LeadershipStatus,
   running: readonly Server[],
   committed: CommittedPrefix | null,
-  { text, name }: Omit<TextContext, 'localize'>,
+  { texts, name }: Omit<TextContext, 'localize'>,
 ): Situation {
-  const { situation } = text.narration;
+  const { situation } = texts.narration;
   if (committed !== null && running.every(({ commitIndex }) => commitIndex < committed.index)) {
     const unknown = situation.nobodyKnows(nameEntry(committed.log, committed.index, situation));
-    return { sentence: text.leadership.none + text.betweenSentences + unknown, isRemarkable: true };
+    return { sentence: texts.leadership.none + texts.betweenSentences + unknown, isRemarkable: true };
   }
   // In a script, only a line makes a server time out.
   const areTimersRunning = status.candidates.length === 0 && name.script === undefined;
-  const timers = areTimersRunning ? text.betweenSentences + situation.timers : '';
-  return { sentence: describeLeadership(status, { name, texts: text }) + timers, isRemarkable: false };
+  const timers = areTimersRunning ? texts.betweenSentences + situation.timers : '';
+  return { sentence: describeLeadership(status, { name, texts }) + timers, isRemarkable: false };
 }
 
-type SituationTexts = Messages['narration']['situation'];
+type SituationTexts = Texts['narration']['situation'];
 
 /** Under a custom, broken or forced rule, a leader may commit without an entry of its own term. */
 function hasRaftCommitRule({ rules, broken }: ClusterSpec, { hosts }: World, leader: Server): boolean {
@@ -93,9 +93,9 @@ function explainOlderEntries(
   { id, log, commitIndex }: Server,
   followers: readonly Server[],
   committed: CommittedPrefix | null,
-  { text, name }: Omit<TextContext, 'localize'>,
+  { texts, name }: Omit<TextContext, 'localize'>,
 ): string | null {
-  const { situation } = text.narration;
+  const { situation } = texts.narration;
   // Under a wrong rule, the leader may lack the committed entry.
   if (
     committed !== null &&

@@ -1,6 +1,6 @@
 import { Button } from '../controls/button.tsx';
 import { useAppState } from '../store/hooks.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { setLegendOpen } from '../store/view/view-actions.ts';
 
 import './legend-button.css';
@@ -10,7 +10,7 @@ export function LegendButton() {
   const isOpen = useAppState((state) => state.isLegendOpen);
   return (
     <Button className="legend-button" aria-expanded={isOpen} onClick={() => setLegendOpen(!isOpen)}>
-      {useText().marks.legend}
+      {useTexts().marks.legend}
     </Button>
   );
 }

@@ -9,7 +9,7 @@ import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { Icon } from '#picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { openMarkCard, restoreFocusTo } from '../store/view/open-menu.ts';
 import { setLegendOpen } from '../store/view/view-actions.ts';
 
@@ -51,7 +51,7 @@ function listExamples(kind: MarkKind): DrawnMark[] {
 
 /** Each press opens the card of the next mark of the kind, so the keyboard reaches them all. */
 function KindButton({ kind }: { readonly kind: MarkKind }) {
-  const text = useText();
+  const texts = useTexts();
   const presses = useRef(0);
 
   const showNext = (button: Element): void => {
@@ -63,18 +63,18 @@ function KindButton({ kind }: { readonly kind: MarkKind }) {
 
   const { width, height } = SAMPLE_SIZE;
   return (
-    <Button aria-description={describeKind(kind, text)} onClick={({ currentTarget }) => showNext(currentTarget)}>
+    <Button aria-description={describeKind(kind, texts)} onClick={({ currentTarget }) => showNext(currentTarget)}>
       <SvgCanvas {...SAMPLE_SIZE} viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`} aria-hidden="true">
         <SvgMarks marks={SAMPLES[kind]} />
       </SvgCanvas>
-      <span>{text.markKinds[kind].name}</span>
+      <span>{texts.markKinds[kind].name}</span>
     </Button>
   );
 }
 
 /** Lists the kinds of mark that are on the screen. It stands below the page, and covers nothing. */
 export default function Legend() {
-  const { marks, legend } = useText();
+  const { marks, legend } = useTexts();
   const kinds = useShownKinds();
   const section = useRef<HTMLElement>(null);
   const [opener] = useState(document.activeElement);

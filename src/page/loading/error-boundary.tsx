@@ -3,7 +3,7 @@ import { createPortal } from 'react-dom';
 import { markBusy } from '#scheduler/busy.ts';
 import { Button } from '../controls/button.tsx';
 import { type LoadableResource, reloadPage, retryFailedLoads, useLoadFailures } from '../store/resource-loading.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 
 /** Id of the element that shows messages which cannot be displayed inline. */
 export const NOTICE_AREA_ID = 'notice-area';
@@ -33,7 +33,7 @@ export class ErrorBoundary extends Component<Props, { readonly isBroken: boolean
 }
 
 function RenderError({ onRetry }: { readonly onRetry: () => void }) {
-  const text = useText().missing;
+  const text = useTexts().missing;
   return (
     <p className="notice-box" role="alert">
       {text.broken} <Button onClick={onRetry}>{text.redraw}</Button>
@@ -49,7 +49,7 @@ export function LoadErrorNotice({
   readonly resource: LoadableResource;
   readonly children?: ReactNode;
 }) {
-  const text = useText().missing;
+  const text = useTexts().missing;
   const needsReload = useLoadFailures((state) => state.needsReload);
   return (
     <p className="notice-box" role="status" data-coming="">

@@ -8,7 +8,7 @@ import { PopoverMenu } from '../controls/popover-menu.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { chooseColumns, foldTable } from '../store/view/view-actions.ts';
 
 interface Props {
@@ -33,7 +33,7 @@ export function findColumnsButtonX({ sideColumns, left, right, width }: LogGrid)
 
 /** A button below the table that opens the list of optional columns. */
 export const ColumnsMenu = memo(function ColumnsMenu({ grid, zoom, columns }: Props) {
-  const { table } = useText();
+  const { table } = useTexts();
   const choices = useAppState((state) => state.columns);
   const hasSessions = useAppState((state) => currentTimeline(state).spec.raft.sessions === 'sessions');
   const { canFold } = useLayout().table;

@@ -34,7 +34,7 @@ import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { hasStopList } from '../store/scene/stop-list.ts';
 import { isScriptPresented } from '../store/script/script.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
 import { ColumnsMenu } from './columns-menu.tsx';
 import { getShownTableLayers } from './table-layers.ts';
@@ -62,7 +62,7 @@ export function LogsView() {
 function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const drawn = useDisplayedStep('picture');
   const { timeline, step } = drawn;
-  const text = useText();
+  const texts = useTexts();
   const scenario = useAppState((state) => state.scenario);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   const isAlone = useAppState((state) => getTablePlacement(state) === 'alone');
@@ -87,13 +87,13 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     },
     prefersRoles: isDebugging && isFirstRun,
     name: useHostNamer(),
-    text,
+    texts,
     ...useAppState(getShownTableLayers),
     selected,
     isWhole: hasStopList(scenario) || isAloneWithScript || isPresented,
     hidden: useAppState(getHiddenValues),
     isNeutral: useAppState(areCellsNeutral) && !isDebugging,
-    isCommitFinal: isCommitGuaranteed(timeline, listNotRaftReasons(scenario, timeline, step, text)),
+    isCommitFinal: isCommitGuaranteed(timeline, listNotRaftReasons(scenario, timeline, step, texts)),
     focus: useAppState(getStopFocus),
   };
 }
@@ -157,7 +157,7 @@ function Logs({ width, height }: Size) {
   const { step, hidden } = options;
   const frame = useTableMotion({ picture, step, hidden, zoom, marginTop: marginTop / zoom, box: { width, height } });
 
-  const text = options.text.logs;
+  const text = options.texts.logs;
   const lastFrom = lastIndex - (grid.last - grid.first);
   const slide = (by: number): void => setFrom(clamp((from ?? grid.first) + by, 1, lastFrom));
   return (
@@ -237,12 +237,12 @@ function Row({
 }: RowProps & { readonly focus: LogCell | undefined; readonly options: LogViewOptions }) {
   const { address, member, cells } = rowData;
   const { currentTerm, log, commitIndex, lastApplied } = member.raft;
-  const { logs: text, common } = options.text;
+  const { logs: text, common } = options.texts;
   if (options.hidden.log.includes(address)) return null;
 
   const name = options.name(address);
   const isMasked = options.hidden.term.includes(address);
-  const labelParts = [isMasked ? name : text.row(name, formatRole(rowData, options.text), currentTerm, log.lastIndex)];
+  const labelParts = [isMasked ? name : text.row(name, formatRole(rowData, options.texts), currentTerm, log.lastIndex)];
   if (!options.hidden.commitment) labelParts.push(text.short(commitIndex, lastApplied));
   return (
     <g {...ariaRoleProps('row', labelParts.join(common.signs.part))}>
@@ -289,9 +289,9 @@ function onClick(event: MouseEvent<SVGSVGElement>, grid: LogGrid, slide: (by: nu
 
 function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
   const { address, member, head } = props.rowData;
-  const text = useText();
-  const { common, cluster } = text;
-  const role = formatRole(props.rowData, text);
+  const texts = useTexts();
+  const { common, cluster } = texts;
+  const role = formatRole(props.rowData, texts);
   const isMasked = useAppState(getHiddenValues).term.includes(address);
   const details = isMasked ? [] : [role, cluster.term(member.raft.currentTerm)];
   const selectableProps = useSelectableProps({
@@ -317,7 +317,7 @@ const Cell = memo(function Cell(
   cell: Omit<LogCell, 'x' | 'y'> & { readonly row: number; readonly isTabStop: boolean },
 ) {
   const { index, term, command, look, isDimmed, width, height } = cell;
-  const { logs: text, table, common } = useText();
+  const { logs: text, table, common } = useTexts();
   const { isSelected, lights } = useSelectionHighlight(
     { kind: 'entry', index, term },
     'log-cell',

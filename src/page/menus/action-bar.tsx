@@ -25,7 +25,7 @@ import { useLayout } from '../layout/use-layout.ts';
 import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '../store/command.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { clearCommandDraft, editCommandDraft } from '../store/view/view-actions.ts';
 import type { ActionMenuName } from '../store/view/view-types.ts';
@@ -36,7 +36,7 @@ import type { ActionMenuName } from '../store/view/view-types.ts';
  */
 export function ActionBar() {
   const { hasCompactActionBar: isCompact, isEnlarged, hasImproviseButton } = useLayout();
-  const { actionBar: text, menus } = useText();
+  const { actionBar: text, menus } = useTexts();
   const context = useCommandContext();
   const isResting = usePointerRest(isEnlarged);
 
@@ -95,7 +95,7 @@ function discardDraftOnEscape({ key }: KeyboardEvent): void {
 /** The command field with its buttons. The field shows a suggestion until the user edits it. */
 function SendControl({ context, isCompact }: { readonly context: CommandContext; readonly isCompact: boolean }) {
   const { world } = context;
-  const text = context.text.actionBar;
+  const text = context.texts.actionBar;
   const draft = useAppState((state) => state.commandDraft);
   const [rejectedDraft, setRejectedDraft] = useState<string | null>(null);
   const field = useRef<HTMLInputElement>(null);
@@ -103,7 +103,7 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
 
   const script = useAppState((state) => state.scenario.script);
   const suggestion = suggestOperation(world, script);
-  const parsed = draft === null || isCompact ? null : parseTypedOperation(draft, context.text);
+  const parsed = draft === null || isCompact ? null : parseTypedOperation(draft, context.texts);
   const command = getSendCommand(context, parsed?.ok === true ? parsed.value : suggestion, isCompact);
   // The compact bar has no arrow for the other leader, so its button opens that menu.
   const asksForLeader = isCompact && listLeaders(world).length > 1;
@@ -174,7 +174,7 @@ interface MenuButtonProps {
 }
 
 function MenuButton({ menu, label, reasonIfNot = null }: MenuButtonProps) {
-  const title = useText().actionBar.menus[menu];
+  const title = useTexts().actionBar.menus[menu];
   const isOpen = useAppState(({ menu: open }) => open?.target.kind === 'actions' && open.target.menu === menu);
 
   const open = ({ currentTarget }: MouseEvent): void => {
@@ -206,7 +206,7 @@ function BarButton({
   onClick,
   ...button
 }: ComponentProps<typeof Button> & { readonly reasonIfNot: string | null }) {
-  const { unavailable } = useText().actionBar;
+  const { unavailable } = useTexts().actionBar;
   const reason = reasonIfNot === null ? undefined : unavailable(reasonIfNot);
   const explain = ({ currentTarget }: MouseEvent<HTMLElement>): void =>
     appStore

@@ -13,7 +13,7 @@ import { Button } from '../controls/button.tsx';
 import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { appStore, isPresentationMode } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { cancelMenu, closeMenu } from '../store/view/open-menu.ts';
 import type { MenuRequest, MenuTarget } from '../store/view/view-types.ts';
 import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './menu-entries.ts';
@@ -37,7 +37,7 @@ export function ContextMenu() {
 }
 
 function Menu({ request }: { readonly request: MenuRequest }) {
-  const { menus } = useText();
+  const { menus } = useTexts();
   // Subscribes to the whole store, because undo history, selection and more determine which commands are enabled.
   const store = useAppState((state) => state);
   const [isSmall, setSmall] = useState(request.isSmall);
@@ -126,7 +126,7 @@ function findSubmenu(outer: Submenu, id: string): Submenu {
 }
 
 function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoose: () => void }) {
-  const { menus } = useText();
+  const { menus } = useTexts();
   const isGroup = 'entries' in entry;
   const { reasonIfNot = null, keys: [hint] = [], unsafe = false, isChosen } = isGroup ? {} : entry;
 

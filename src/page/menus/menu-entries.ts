@@ -41,7 +41,7 @@ export function buildMenuEntries(
   const max = target.kind === 'event' ? MAX_COMPACT_EVENT_ENTRIES : MAX_COMPACT_ENTRIES;
   if (!isSmall || (full.length <= max && more.length <= 1)) return full;
   const shown = (compact.length === 0 ? full : compact).slice(0, max - 1);
-  return [...shown, { id: FULL_MENU_ENTRY_ID, label: context.text.menus.more, entries: full }];
+  return [...shown, { id: FULL_MENU_ENTRY_ID, label: context.texts.menus.more, entries: full }];
 }
 
 function listSection(commands: readonly UiCommand[], section: MainMenuSection): UiCommand[] {
@@ -50,7 +50,7 @@ function listSection(commands: readonly UiCommand[], section: MainMenuSection): 
 }
 
 function buildMainMenu(commands: readonly UiCommand[], context: CommandContext, isPhone: boolean): MenuEntry[] {
-  const { headings, groups } = context.text.menus;
+  const { headings, groups } = context.texts.menus;
   const offered = commands.filter(({ needsLargeScreen = false }) => !(isPhone && needsLargeScreen));
   const sections = (['picture', 'create', 'app'] as const).flatMap((section) =>
     foldGroups(listSection(offered, section), context).map((entry, index) =>
@@ -72,7 +72,7 @@ function foldGroups(commands: readonly UiCommand[], context: CommandContext): Me
     if (group === undefined || members.length === 1) return [command];
     if (command !== members[0]) return [];
     const entries = limitEntries(MAX_FULL_ENTRIES - 1, members, context);
-    return [{ id: group, label: context.text.menus.groups[group], entries }];
+    return [{ id: group, label: context.texts.menus.groups[group], entries }];
   });
 }
 
@@ -80,5 +80,5 @@ function foldGroups(commands: readonly UiCommand[], context: CommandContext): Me
 function limitEntries(max: number, entries: readonly MenuEntry[], context: CommandContext): readonly MenuEntry[] {
   if (entries.length <= max) return entries;
   const rest = limitEntries(MAX_FULL_ENTRIES - 1, entries.slice(max - 1), context);
-  return [...entries.slice(0, max - 1), { id: 'rest', label: context.text.menus.more, entries: rest }];
+  return [...entries.slice(0, max - 1), { id: 'rest', label: context.texts.menus.more, entries: rest }];
 }

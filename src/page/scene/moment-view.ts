@@ -7,7 +7,7 @@ import { createRingLayer, createTableLayers } from '#picture/moment-layers.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import { deriveMomentView, type MomentView } from '#story/moment/moment-view.ts';
 import type { Topic } from '#story/moment/subject.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { hasStops } from '../store/current-run.ts';
@@ -89,7 +89,7 @@ export function getTableLayers(state: AppState, topic: Topic, survey: SceneSurve
   const view = getMomentView(state, topic);
   const options = {
     name: getCurrentNamer(state),
-    text: getMessages(state.language),
+    texts: getTexts(state.language),
     reservedColumns: survey === null ? 0 : countSceneTallyColumns(survey, state.scenario),
     isLimited: survey !== null && hasStops(state) && view.isMoving && topic.kind === 'nothing',
     isHurried: state.playing && (getFixedSpeed(state) ?? 0) > MAX_UNHURRIED_SPEED,

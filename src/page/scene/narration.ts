@@ -1,5 +1,5 @@
 import type { Topic } from '#story/moment/subject.ts';
-import { loadMessages } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { isPictureMoving } from '../store/playback/drawn-moment.ts';
@@ -13,7 +13,7 @@ import { getDisplayedQuestion } from './quiz.ts';
 
 /** Until this has loaded, the headline describes the cluster's state, and the automatic pace is constant. */
 export const narrator = lazyModule(async () => {
-  const [module] = await Promise.all([import('./narrator.ts'), loadMessages('en')]);
+  const [module] = await Promise.all([import('./narrator.ts'), loadTexts('en')]);
   appStore.playhead.getAutomaticPace = module.getAutomaticPace;
   const { describeCurrentFact, describeRunEvent, describeViolationDetails } = module;
   const { countSceneTallyColumns, getRingLayer, getTableLayers } = module;

@@ -6,7 +6,7 @@ import { findNarratedFact } from '#story/narrated-fact.ts';
 import { Pacer } from '#story/pace.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeHeadline, type HeadlineText } from '#texts/describe/story/headline.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -18,7 +18,7 @@ import type { RunCursor } from '../store/types.ts';
 export { describeViolationDetails } from '#texts/describe/violations.ts';
 export { countSceneTallyColumns, getRingLayer, getTableLayers } from './moment-view.ts';
 
-export function describeRunEvent(timeline: Timeline, event: TraceEvent, texts: Messages, name: HostNamer): string {
+export function describeRunEvent(timeline: Timeline, event: TraceEvent, texts: Texts, name: HostNamer): string {
   return describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event)).sentence;
 }
 
@@ -32,7 +32,7 @@ const cacheText = createWeakCache<StoryFact, FactText>();
 /** Describes the fact that is the headline at a moment. Null if none has appeared after `sinceUs`. */
 export function describeCurrentFact(
   { timeline, step }: TimelineStep,
-  texts: Messages,
+  texts: Texts,
   name: HostNamer,
   sinceUs: number,
 ): FactText | null {

@@ -1,6 +1,6 @@
 import { LIBRARY } from 'virtual:library';
 import { formatPlaylist, isSelfStudyPlaylist, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
-import { useSceneTextLocalizer, useText } from '../store/texts.ts';
+import { useSceneTextLocalizer, useTexts } from '../store/texts.ts';
 
 /** A scene of a playlist with its start and end time, in minutes from the start of the playlist. */
 interface ScheduledScene {
@@ -31,7 +31,7 @@ export function buildPlaylistSchedule(list: Playlist): readonly ScheduledScene[]
  */
 export function useSceneTitle(): (ref: SceneRef, from?: string | null) => string {
   const localize = useSceneTextLocalizer();
-  const { palette, topbar } = useText();
+  const { palette, topbar } = useTexts();
   return ({ id, variant, own }, from) => {
     if (own !== undefined) return localize(own.scenario.title ?? topbar.untitled);
     const scene = LIBRARY.find((entry) => entry.id === id);

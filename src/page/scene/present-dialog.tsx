@@ -5,14 +5,14 @@ import { getCurrentRun } from '../store/current-run.ts';
 import { useTools } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { openAudienceWindow } from './audience.ts';
 import { startPresenting } from './presenting.ts';
 
 /** Starts a presentation, on one screen or with the speaker's window. */
 export default function PresentDialog() {
-  const { present, menus } = useText();
+  const { present, menus } = useTexts();
   const hasSpeakerView = useTools().some(({ parts }) => parts?.speaker !== undefined);
   // The audience window replays the scenario, which a recorded run does not have.
   const isRecorded = useAppState((state) => getCurrentRun(state).base === 'recording');

@@ -1,5 +1,5 @@
 import type { SceneRef } from '#scenario/library/playlist.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import type { SceneStop } from '#timeline/stop-finder.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { getCurrentRun } from '../store/current-run.ts';
@@ -148,7 +148,7 @@ async function openNextScene(): Promise<void> {
   if (next !== null) return openOnce(next);
 
   if (getCurrentRun(state).base !== 'script') state.play();
-  else state.setNotice({ kind: 'info', text: getMessages(state.language).scenePlayback.scriptEnded });
+  else state.setNotice({ kind: 'info', text: getTexts(state.language).scenePlayback.scriptEnded });
 }
 
 /** Jumps to where playback would pause: the question's answer or the next stop, whichever comes first. */

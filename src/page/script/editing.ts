@@ -4,7 +4,7 @@ import { splitLines } from '#script/source-lines.ts';
 import type { LineEdit } from '#script/writing/edit-lines.ts';
 import { EXAMPLE_SCRIPTS, type ExampleName } from '#script/writing/examples.ts';
 import { writeStartingLogs } from '#script/writing/from-run.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { listScriptLines } from '#timeline/source-map.ts';
 import { getSourceSceneRef } from '../scene/playlist.ts';
@@ -24,14 +24,14 @@ import { withScriptVersion } from './versions.ts';
 /** Keeps the run in step with the editor's text. */
 
 export function getExample(name: ExampleName): string {
-  return `# ${getMessages(appStore.getState().language).scriptEditor.titles[name]}\n${EXAMPLE_SCRIPTS[name]}`;
+  return `# ${getTexts(appStore.getState().language).scriptEditor.titles[name]}\n${EXAMPLE_SCRIPTS[name]}`;
 }
 
 /** Replaces typed logs by the script that leads to them. */
 export function openStepsToLogs(text: string): void {
   const logs = appStore.getState().scriptDraft ?? '';
   openText(text);
-  const { replaced, back } = getMessages(appStore.getState().language).scriptEditor.logs;
+  const { replaced, back } = getTexts(appStore.getState().language).scriptEditor.logs;
   offerWayBack(replaced, { label: back, run: () => openText(logs) });
 }
 
@@ -115,7 +115,7 @@ const EDITED: ScenarioOrigin = { kind: 'custom' };
 
 function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
   const { scenario } = getDraft(text);
-  const { shell, scriptEditor } = getMessages(appStore.getState().language);
+  const { shell, scriptEditor } = getTexts(appStore.getState().language);
   const version = { ...withoutWhatIf(snapshot), scriptDraft: text };
 
   // The scene of a playlist stays as it was saved, and stops belong to the earlier text. Undo brings both back.
@@ -188,7 +188,7 @@ export function editLines({ text, firstLine, lastLine }: LineEdit): void {
   const stop = findStop(text);
   if (stop === null || stop.line <= lastLine || stop.text === stopBefore?.text) return;
   const { language, undo } = appStore.getState();
-  const { scriptEditor, menus } = getMessages(language);
+  const { scriptEditor, menus } = getTexts(language);
   offerWayBack(fillTemplate(scriptEditor.laterLineFails, stop), { label: menus.undo, run: undo });
 }
 

@@ -1,6 +1,6 @@
 import type { Scenario } from '#scenario/types.ts';
 import type { ExampleName } from '#script/writing/examples.ts';
-import { loadMessages } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
@@ -15,7 +15,7 @@ import { followPlayback } from './playback.ts';
 export const scriptRuntime = lazyModule(async () => {
   // Knip cannot follow an import that is an element of `Promise.all`, and would call its exports unused.
   const chunk = import('./runtime.ts');
-  const [runtime] = await Promise.all([chunk, loadMessages('en')]);
+  const [runtime] = await Promise.all([chunk, loadTexts('en')]);
   setScriptStopSource(runtime.getScriptStops);
   return runtime;
 });

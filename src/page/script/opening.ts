@@ -4,7 +4,7 @@ import { normalizeLineBreaks } from '#script/source-lines.ts';
 import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '#script/transcription/write-run.ts';
 import type { ExampleName } from '#script/writing/examples.ts';
 import { describeRunDifferences } from '#texts/describe/script/written-run.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
 import { showScriptDraft } from '../store/script/script.ts';
@@ -57,8 +57,8 @@ export async function prepareOpening(example?: ExampleName): Promise<Result<Init
 /** A run that cannot be written stays as it is. */
 export function openEditor(opening: Result<InitialEditorText, Unwritable>): void {
   const { language, setNotice, undo, undoStack } = appStore.getState();
-  const messages = getMessages(language);
-  const { scriptEditor, scriptTexts, actionBar, betweenSentences } = messages;
+  const texts = getTexts(language);
+  const { scriptEditor, scriptTexts, actionBar, betweenSentences } = texts;
   closeRoute();
   if (!opening.ok) {
     const action = { label: actionBar.fromLogs, run: openEditorWithLogs };
@@ -71,7 +71,7 @@ export function openEditor(opening: Result<InitialEditorText, Unwritable>): void
   openText(text);
   // Closing the editor keeps the script's run, so the user's earlier work would seem lost.
   const wayBack = { label: scriptEditor.backToRun, run: undo };
-  const differences = written === undefined ? [] : describeRunDifferences(written, messages);
+  const differences = written === undefined ? [] : describeRunDifferences(written, texts);
   if (origin === 'run') offerWayBack([scriptEditor.writtenRun, ...differences].join(betweenSentences), wayBack);
   else if (undoStack.length > 0) offerWayBack(scriptEditor.replacedRun, wayBack);
 }

@@ -1,4 +1,4 @@
-import { getMessages, loadMessages } from '#texts/index.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { findFirstOutdatedLine } from '#timeline/source-map.ts';
 import { getDraft, prepareDraft } from '../store/script/script-drafts.ts';
@@ -16,12 +16,12 @@ export async function reportOutdatedScript(): Promise<void> {
   const { scenario, language } = appStore.getState();
   if (scenario.script === undefined) return;
 
-  await loadMessages(language);
+  await loadTexts(language);
   await prepareDraft(scenario.script.text);
   const state = appStore.getState();
   const line = state.scenario === scenario ? findOutdatedLine(state) : null;
   if (line === null) return;
 
-  const text = fillTemplate(getMessages(language).scriptEditor.outdated, { line });
+  const text = fillTemplate(getTexts(language).scriptEditor.outdated, { line });
   state.setNotice({ kind: 'problem', text, holds: () => appStore.getState().scenario.script === scenario.script });
 }

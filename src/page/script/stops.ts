@@ -4,7 +4,7 @@ import { createWeakCache } from '#base/memoize.ts';
 import type { AttachedScript, ClusterSpec } from '#engine/cluster/types.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { listOutdatedStops, listScriptStops } from '#texts/describe/script/script-stops.ts';
-import { getMessages, type Language } from '#texts/index.ts';
+import { getTexts, type Language } from '#texts/index.ts';
 import { findFirstOutdatedLine, listScriptLines } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getDraft } from '../store/script/script-drafts.ts';
@@ -25,7 +25,7 @@ export function getScriptStops(scenario: Scenario, spec: ClusterSpec, language: 
 }
 
 function deriveStops(attached: AttachedScript, language: Language): RunStop[] {
-  const texts = getMessages(language);
+  const texts = getTexts(language);
   const { script, scenario } = getDraft(attached.text, language);
   const stops = script === null ? [] : listScriptStops(script, texts);
   const outdatedLine = findFirstOutdatedLine(attached, scenario.script);

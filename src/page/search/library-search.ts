@@ -1,7 +1,7 @@
 import { LIBRARY } from 'virtual:library';
 import type { Work } from '#base/work.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { type Language, loadMessages } from '#texts/index.ts';
+import { type Language, loadTexts } from '#texts/index.ts';
 import type { ToolPlugin } from '../store/feature.ts';
 import type { SearchEntry } from '../store/search-entry.ts';
 import { listBeliefEntries, loadSceneEntries, toSceneEntry } from './scene-entries.ts';
@@ -29,7 +29,7 @@ const MIN_OVERALL_SHARE = 0.05;
 
 /** Indexes the scenes and the tools' entries, in English and in `language`. */
 export async function loadLibrarySearch(language: Language, tools: readonly ToolPlugin[]): Promise<LibrarySearch> {
-  const messages = await Promise.allSettled([loadMessages('en'), loadMessages(language)]);
+  const messages = await Promise.allSettled([loadTexts('en'), loadTexts(language)]);
   const [scenes, ...others] = await Promise.allSettled([
     loadSceneEntries(language),
     ...tools.flatMap(({ loadSearchEntries }) => loadSearchEntries?.(language) ?? []),

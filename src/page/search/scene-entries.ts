@@ -1,6 +1,6 @@
 import { LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
 import { SCENE_TRANSLATIONS } from 'virtual:scene-translations';
-import { getMessages, type Language } from '#texts/index.ts';
+import { getTexts, type Language } from '#texts/index.ts';
 import { openSceneByRef } from '../scene/playlist.ts';
 import type { QueryRating, SearchEntry } from '../store/search-entry.ts';
 import { OTHER_PROTOCOL_NAMES } from './vocabulary.ts';
@@ -21,7 +21,7 @@ function rateOtherProtocol(query: string): QueryRating {
 }
 
 function localize(text: string, language: Language): string {
-  return getMessages(language).sayings[text] ?? text;
+  return getTexts(language).sayings[text] ?? text;
 }
 
 function withTranslations(texts: readonly string[], translations: Readonly<Record<string, string>>): string[] {
@@ -34,7 +34,7 @@ export function toSceneEntry(
   language: Language,
 ): SearchEntry & Required<Pick<SearchEntry, 'topics' | 'summary' | 'boost'>> {
   const { id, title, goal, slide, aliases = [], words = [], isLesson, lectureMinutes } = scene;
-  const { sayings } = getMessages(language);
+  const { sayings } = getTexts(language);
 
   const topics = [id, ...aliases, ...words];
   if (slide !== undefined) topics.push(slide);
@@ -58,7 +58,7 @@ export async function loadSceneEntries(language: Language): Promise<SearchEntry[
     import('virtual:search/scene-texts'),
     SCENE_TRANSLATIONS[language]?.lessons(),
   ]);
-  const translations = { ...getMessages(language).sayings, ...lessons?.scenes };
+  const translations = { ...getTexts(language).sayings, ...lessons?.scenes };
 
   return LIBRARY.map((scene) => {
     const entry = toSceneEntry(scene, language);

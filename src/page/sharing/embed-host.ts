@@ -8,7 +8,7 @@ import type { ScheduledActionJson } from '#scenario/types.ts';
 import { isScript } from '#script/detect.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { getMessages, loadMessages } from '#texts/index.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
 import { isActionRefusal } from '#timeline/changes.ts';
 import { appStore, currentTimeline, isEmbedded } from '../store/store.ts';
 import { openScenarioFile, waitForSeekToFinish } from './share.ts';
@@ -114,6 +114,6 @@ async function describeRefusal(): Promise<string | null> {
   const { cursor, language, scenario } = appStore.getState();
   const refusal = currentTimeline(appStore.getState()).eventsOf(cursor.step).find(isActionRefusal);
   if (refusal === undefined) return null;
-  await loadMessages(language);
-  return describeEvent(refusal, getHostNamer(scenario), getMessages(language), null).sentence;
+  await loadTexts(language);
+  return describeEvent(refusal, getHostNamer(scenario), getTexts(language), null).sentence;
 }

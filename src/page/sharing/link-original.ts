@@ -7,7 +7,7 @@ import { applyScenarioPatch, createScenarioPatch, type LinkOriginal } from '#sce
 import { loadLesson } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario, withNewBranch } from '../store/branches/branching.ts';
@@ -86,7 +86,7 @@ export async function* loadOriginal(whatIf: Scenario, original: LinkOriginal): A
 export function branchFromOriginal(original: OriginalRun, { scenario, branch }: RunLink): void {
   const { language, reviseRun } = appStore.getState();
   const whatIf = {
-    name: branch ?? getMessages(language).shell.branchName(2),
+    name: branch ?? getTexts(language).shell.branchName(2),
     timeline: Timeline.of(shareActions(scenarioToSpec(scenario), original.timeline.spec.actions)),
     forkStep: original.forkStep,
     cursor: { step: 0, atUs: 0 },

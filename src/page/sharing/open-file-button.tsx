@@ -1,12 +1,12 @@
 import { useRef } from 'react';
 import { Button } from '../controls/button.tsx';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { openScenarioFile } from './share.ts';
 
 /** Opens a scenario or playlist file that the user chooses. */
 export function OpenFileButton(props: { readonly className: string; readonly onProblem: (problem: string) => void }) {
-  const { dialogs } = useText();
+  const { dialogs } = useTexts();
   const input = useRef<HTMLInputElement>(null);
 
   const open = async (file: File | undefined): Promise<void> => {

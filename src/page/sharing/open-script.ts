@@ -1,6 +1,6 @@
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { normalizeScriptText } from '#script/source-lines.ts';
-import { getMessages, loadMessages } from '#texts/index.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
 import type { Navigation } from '../store/navigation.ts';
 import { chooseScriptLine, showScriptDraft } from '../store/script/script.ts';
 import { getDraft, prepareDraft } from '../store/script/script-drafts.ts';
@@ -18,7 +18,7 @@ export async function openScript(
   navigation: Navigation,
 ): Promise<OpenScriptResult> {
   const { language } = appStore.getState();
-  await loadMessages(language);
+  await loadTexts(language);
   const text = normalizeScriptText(written);
   await prepareDraft(text);
   const { script, scenario, problems } = getDraft(text);
@@ -41,7 +41,7 @@ export async function openScript(
 /** For a link that has no run to compare with. Version 0.6.0 wrote no version into its links. */
 export function reportCorrectedScript(written: string, hasVersion: boolean): void {
   const { language, setNotice } = appStore.getState();
-  const { scriptEditor } = getMessages(language);
+  const { scriptEditor } = getTexts(language);
   const { script, scenario } = getDraft(normalizeScriptText(written));
 
   const remarks = script?.lines.flatMap((line) => line.remarks) ?? [];

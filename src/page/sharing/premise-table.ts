@@ -33,14 +33,14 @@ const MAX_LOG_COLUMNS = 16;
 
 /** `isComplete` is false if the logs are too long for the table. */
 export function buildPremiseTable(heading: string, input: TableInput): { table: Premise; isComplete: boolean } {
-  const { view, hidden, text } = input;
+  const { view, hidden, texts } = input;
   const servers = listLogRows(view.world);
   const logs = servers.filter(({ address }) => !hidden.log.includes(address)).map(({ member }) => member.raft.log);
   const indexes = listIndexes(logs);
 
   const logColumns = indexes.slice(-MAX_LOG_COLUMNS).map(
     (index): Column => ({
-      heading: text.premises.index(index),
+      heading: texts.premises.index(index),
       reveals: 'log',
       read: ({ member }) => describeEntry(member.raft.log, index, input),
     }),
@@ -51,13 +51,13 @@ export function buildPremiseTable(heading: string, input: TableInput): { table: 
   );
 
   const sentences = [heading];
-  if (indexes.length > 0) sentences.push(text.premises.entries);
-  else if (hidden.log.length === 0) sentences.push(text.premises.emptyLogs);
-  if (rows.flat().includes(HIDDEN_CELL)) sentences.push(text.premises.covered);
-  if (hidden.log.length > 0) sentences.push(text.premises.coveredLog);
+  if (indexes.length > 0) sentences.push(texts.premises.entries);
+  else if (hidden.log.length === 0) sentences.push(texts.premises.emptyLogs);
+  if (rows.flat().includes(HIDDEN_CELL)) sentences.push(texts.premises.covered);
+  if (hidden.log.length > 0) sentences.push(texts.premises.coveredLog);
 
   const head = columns.map((column) => column.heading);
-  const table: Premise = { kind: 'table', text: sentences.join(text.betweenSentences), head, rows };
+  const table: Premise = { kind: 'table', text: sentences.join(texts.betweenSentences), head, rows };
   return { table, isComplete: indexes.length <= MAX_LOG_COLUMNS };
 }
 
@@ -68,11 +68,11 @@ function listIndexes(logs: readonly Log[]): number[] {
 }
 
 function listStateColumns(servers: readonly LogRowData[], input: TableInput): Column[] {
-  const { view, hidden, text, name } = input;
-  const headings = text.table.columns;
+  const { view, hidden, texts, name } = input;
+  const headings = texts.table.columns;
   const states = servers.map(({ member }) => member.raft);
   const columns: Column[] = [
-    { heading: text.common.server, read: ({ address }) => name(address) },
+    { heading: texts.common.server, read: ({ address }) => name(address) },
     { heading: headings.role, reveals: 'role', read: (row) => describeCondition(row, input) },
     { heading: headings.term, reveals: 'term', read: ({ member }) => String(member.raft.currentTerm) },
   ];
@@ -87,7 +87,7 @@ function listStateColumns(servers: readonly LogRowData[], input: TableInput): Co
   const doAllVote = ({ voters, old }: Configuration): boolean => old === null && voters.length === servers.length;
   if (!states.every((state) => doAllVote(view.configurationOf(state)))) {
     const read = ({ member }: LogRowData): string => describeConfiguration(view.configurationOf(member.raft), input);
-    columns.push({ heading: text.premises.members, reveals: 'log', read });
+    columns.push({ heading: texts.premises.members, reveals: 'log', read });
   }
 
   if (hidden.commitment) return columns;
@@ -101,15 +101,15 @@ function listStateColumns(servers: readonly LogRowData[], input: TableInput): Co
   return columns;
 }
 
-function describeCondition({ member, isUp, isPaused }: LogRowData, { text }: TextContext): string {
-  const role = describeRole(member.raft, isUp, text);
-  return isPaused ? role + text.common.signs.part + text.common.paused : role;
+function describeCondition({ member, isUp, isPaused }: LogRowData, { texts }: TextContext): string {
+  const role = describeRole(member.raft, isUp, texts);
+  return isPaused ? role + texts.common.signs.part + texts.common.paused : role;
 }
 
 function describeEntry(log: Log, index: number, input: TableInput): string {
-  const { view, text, name } = input;
-  if (index < log.baseIndex) return text.premises.snapshot;
-  if (index === log.baseIndex) return text.premises.snapshotEnd(log.baseTerm);
+  const { view, texts, name } = input;
+  if (index < log.baseIndex) return texts.premises.snapshot;
+  if (index === log.baseIndex) return texts.premises.snapshotEnd(log.baseTerm);
 
   const [entry] = index > log.lastIndex ? [] : entriesOf(log.range(index, index));
   if (entry === undefined) return EMPTY_CELL;
@@ -119,7 +119,7 @@ function describeEntry(log: Log, index: number, input: TableInput): string {
     command.kind === 'configuration'
       ? describeConfiguration(command.configuration, input)
       : formatEntryLabel(view.spec, index, entry, name);
-  return label === '' ? String(term) : String(term) + text.common.signs.colon + label;
+  return label === '' ? String(term) : String(term) + texts.common.signs.colon + label;
 }
 
 function describeConfiguration(configuration: Configuration, context: TextContext): string {

@@ -33,11 +33,14 @@ interface AskedQuestion {
   readonly revealStep: number;
 }
 
-export function buildPremises(question: AskedQuestion, texts: TextContext): Pick<QuizItem, 'premises' | 'caveat'> {
+export function buildPremises(
+  question: AskedQuestion,
+  textContext: TextContext,
+): Pick<QuizItem, 'premises' | 'caveat'> {
   const { scenario, timeline, stop, askedStep } = question;
-  const labels = texts.text.premises;
-  const steps = describeSteps(question, texts);
-  const remark = toParagraph(texts.localize(stop.parts === undefined ? stop.text : { en: stop.parts.said }));
+  const labels = textContext.texts.premises;
+  const steps = describeSteps(question, textContext);
+  const remark = toParagraph(textContext.localize(stop.parts === undefined ? stop.text : { en: stop.parts.said }));
   // A small protocol has no table of servers.
   if (scenario.lesson !== undefined) {
     const protocol = toParagraph(labels.otherProtocol(scenario.lesson.protocol));
@@ -47,17 +50,17 @@ export function buildPremises(question: AskedQuestion, texts: TextContext): Pick
   const view = new ClusterView(timeline.spec, timeline.worldAt(askedStep));
   const hidden = findHiddenValues(stop, view.world);
   const columns = [...(scenario.view?.columns ?? []), ...(stop.focus?.columns ?? [])];
-  const now = buildPremiseTable(labels.now, { ...texts, view, hidden, columns });
+  const now = buildPremiseTable(labels.now, { ...textContext, view, hidden, columns });
   const hasActed = [...question.earlierStops, stop].some(({ parts }) => Boolean(parts?.action));
-  const start = buildStartingTable(hasActed ? labels.atStart : labels.now, question, texts);
+  const start = buildStartingTable(hasActed ? labels.atStart : labels.now, question, textContext);
 
-  const premises = [describeRules(question, view, texts)];
+  const premises = [describeRules(question, view, textContext)];
   if (start !== null) premises.push(start);
   premises.push(...steps);
   if (start === null || hasActed) premises.push(now.table);
-  premises.push(...toParagraph(describeCuts(findPremises(view, hidden), texts)));
-  if (!hidesServerState(hidden)) premises.push(...describeMessages(view, stop, texts));
-  premises.push(...toParagraph(describeAssumptions(view, stop, hidden, texts)), ...remark);
+  premises.push(...toParagraph(describeCuts(findPremises(view, hidden), textContext)));
+  if (!hidesServerState(hidden)) premises.push(...describeMessages(view, stop, textContext));
+  premises.push(...toParagraph(describeAssumptions(view, stop, hidden, textContext)), ...remark);
 
   if (!now.isComplete) return { premises, caveat: labels.caveats.picture };
   return { premises, caveat: dependsOnTiming(question, hidesServerState(hidden)) ? labels.caveats.timing : null };
@@ -68,22 +71,29 @@ function toParagraph(text: string): Premise[] {
 }
 
 /** The state that a script begins with is given, so none of it is hidden. Null if all servers begin empty. */
-function buildStartingTable(heading: string, { timeline, stop }: AskedQuestion, texts: TextContext): Premise | null {
+function buildStartingTable(
+  heading: string,
+  { timeline, stop }: AskedQuestion,
+  textContext: TextContext,
+): Premise | null {
   const view = new ClusterView(timeline.spec, timeline.worldAt(0));
   const isEmpty = view.serverIds.every((id) => view.server(id)?.currentTerm === 0);
   if (stop.parts === undefined || isEmpty) return null;
 
-  return buildPremiseTable(heading, { ...texts, view, hidden: NOTHING_HIDDEN, columns: [] }).table;
+  return buildPremiseTable(heading, { ...textContext, view, hidden: NOTHING_HIDDEN, columns: [] }).table;
 }
 
 function describeRules(
   { scenario, timeline, askedStep }: AskedQuestion,
   view: ClusterView,
-  texts: TextContext,
+  textContext: TextContext,
 ): Premise {
-  const { premises, topbar, common } = texts.text;
-  const broken = listNotRaftReasons(scenario, timeline, askedStep, texts.text, true);
-  const items = [...describeSwitches(view, texts), ...broken.map((rule) => topbar.notRaft + common.signs.colon + rule)];
+  const { premises, topbar, common } = textContext.texts;
+  const broken = listNotRaftReasons(scenario, timeline, askedStep, textContext.texts, true);
+  const items = [
+    ...describeSwitches(view, textContext),
+    ...broken.map((rule) => topbar.notRaft + common.signs.colon + rule),
+  ];
 
   return items.length === 0
     ? { kind: 'paragraph', text: premises.basicRaft }
@@ -91,8 +101,8 @@ function describeRules(
 }
 
 /** An action can change the switches of single servers during a run. */
-function describeSwitches(view: ClusterView, { text, name }: TextContext): string[] {
-  const { switches, options } = text.dialogs.settings;
+function describeSwitches(view: ClusterView, { texts, name }: TextContext): string[] {
+  const { switches, options } = texts.dialogs.settings;
   const settings: string[] = [];
 
   for (const key of SWITCH_NAMES) {
@@ -101,27 +111,27 @@ function describeSwitches(view: ClusterView, { text, name }: TextContext): strin
       if (value === DEFAULT_SWITCHES[key]) continue;
 
       let setting = switches[key];
-      if (typeof value !== 'boolean') setting += text.common.signs.colon + (options[value] ?? String(value));
+      if (typeof value !== 'boolean') setting += texts.common.signs.colon + (options[value] ?? String(value));
       if (servers.length < view.serverIds.length)
-        setting = text.premises.onlyOn(setting, formatHostList(servers, { name, texts: text }));
+        setting = texts.premises.onlyOn(setting, formatHostList(servers, { name, texts }));
       settings.push(setting);
     }
   }
   return settings;
 }
 
-function describeSteps({ earlierStops, stop }: AskedQuestion, texts: TextContext): Premise[] {
-  const { steps, scriptSteps } = texts.text.premises;
-  const told = earlierStops.map((earlier) => describeStep(earlier, texts));
+function describeSteps({ earlierStops, stop }: AskedQuestion, textContext: TextContext): Premise[] {
+  const { steps, scriptSteps } = textContext.texts.premises;
+  const told = earlierStops.map((earlier) => describeStep(earlier, textContext));
   // One line can act and then ask.
-  if (stop.parts !== undefined) told.push(describeStep(stop, texts));
+  if (stop.parts !== undefined) told.push(describeStep(stop, textContext));
 
   const items = told.filter((step) => step !== '');
   return items.length === 0 ? [] : [{ kind: 'steps', text: stop.parts === undefined ? steps : scriptSteps, items }];
 }
 
 /** Leaves out a script's checks and verdicts, which state what a question may ask. */
-function describeStep(stop: RunStop, { text, localize }: TextContext): string {
+function describeStep(stop: RunStop, { texts, localize }: TextContext): string {
   if (stop.parts === undefined) return localize(stop.text);
 
   const { action, said, question } = stop.parts;
@@ -131,25 +141,25 @@ function describeStep(stop: RunStop, { text, localize }: TextContext): string {
   const sentences: string[] = [];
   // A script's lines are English in every language.
   if (action !== '' && !isRepeated) sentences.push(/[.?!。]$/.test(action) ? action : `${action}.`);
-  if (action !== '' && stop.isAttempt === true) sentences.push(text.premises.refused);
+  if (action !== '' && stop.isAttempt === true) sentences.push(texts.premises.refused);
   if (comment !== '') sentences.push(comment);
   return sentences.join(' ');
 }
 
 /** A script's steps do not say which messages are left over. A timed scene's own texts name those that matter. */
-function describeMessages(view: ClusterView, { parts }: RunStop, { text, name }: TextContext): Premise[] {
+function describeMessages(view: ClusterView, { parts }: RunStop, { texts, name }: TextContext): Premise[] {
   if (parts === undefined) return [];
 
   // A reply to a client would tell what is committed.
   const pending = messagesInFlight(view.world).filter(
     ({ message, doomed }) => !doomed && message.type !== 'ClientResponse',
   );
-  const describe = ({ message }: ClusterEnvelope): string => describeWireMessage(message, text);
+  const describe = ({ message }: ClusterEnvelope): string => describeWireMessage(message, texts);
   const items = groupBy(pending, (envelope) => `${envelope.from} ${describe(envelope)}`).map((alike) => {
-    const recipients = formatHostList([...new Set(alike.map(({ to }) => to))], { name, texts: text });
-    return text.cluster.message(name(alike[0].from), recipients, describe(alike[0]), false);
+    const recipients = formatHostList([...new Set(alike.map(({ to }) => to))], { name, texts });
+    return texts.cluster.message(name(alike[0].from), recipients, describe(alike[0]), false);
   });
-  return items.length === 0 ? [] : [{ kind: 'list', text: text.premises.inFlight, items }];
+  return items.length === 0 ? [] : [{ kind: 'list', text: texts.premises.inFlight, items }];
 }
 
 /** Says what a script's key takes for granted, which its question does not. */
@@ -157,11 +167,11 @@ function describeAssumptions(
   view: ClusterView,
   { parts }: RunStop,
   hidden: HiddenValues,
-  { text }: TextContext,
+  { texts }: TextContext,
 ): string {
   if (parts === undefined) return '';
 
-  const { premises } = text;
+  const { premises } = texts;
   const isHealthy = view.serverIds.every((id) => view.isRunning(id)) && findPartition(view.world)?.length === 1;
   // Under an unsafe rule, only what a server has committed counts.
   const hasRaftRules = view.spec.broken.length === 0 && view.spec.rules === undefined;
@@ -177,7 +187,7 @@ function describeAssumptions(
   if (asksWhoCanWin) sentences.push(premises.winning);
   if (parts.future === 'any') sentences.push(premises.faultsChange, premises.fates);
   if (parts.future === 'sameFaults' && !isHealthy) sentences.push(premises.faultsStay);
-  return sentences.join(text.betweenSentences);
+  return sentences.join(texts.betweenSentences);
 }
 
 const TIME_IN_CONDITION = /\b(?:time|leaseUntil|TimerFired|\w+[a-z][MU]s)\b/;

@@ -1,7 +1,7 @@
 import './printed-question.css';
 import { Children, type ReactNode } from 'react';
 import type { Premise, QuizItem } from '#analysis/questions/quiz-item.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { isLocalUrl } from '../store/view/page-url.ts';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 
@@ -14,7 +14,7 @@ interface Props {
 
 /** `children` are pictures of the moment. */
 export function PrintedQuestion({ number, item, children }: Props & { readonly children?: ReactNode }) {
-  const { premises } = useText();
+  const { premises } = useTexts();
   return (
     <li className="printed-item">
       <h3>{premises.question(number)}</h3>
@@ -75,7 +75,7 @@ function AnswerSpace({
   readonly choices: QuizItem['choices'];
   readonly answerKey: QuizItem['key'];
 }) {
-  const { presentation, premises } = useText();
+  const { presentation, premises } = useTexts();
   if (choices.length > 0)
     return Children.map(choices, (choice, index) => (
       <p>
@@ -102,7 +102,7 @@ function AnswerSpace({
 const MAX_PRINTED_LINK_LENGTH = 120;
 
 function Caveat({ caveat, link }: Pick<QuizItem, 'caveat' | 'link'>) {
-  const { embed } = useText();
+  const { embed } = useTexts();
   const isReachable = !isLocalUrl(link);
   const isShort = link.length <= MAX_PRINTED_LINK_LENGTH;
   return (
@@ -117,7 +117,7 @@ function Caveat({ caveat, link }: Pick<QuizItem, 'caveat' | 'link'>) {
 
 /** `title` names the question's scene. It can give the answer away, so only the key has it. */
 export function PrintedAnswer({ number, item, title }: Props & { readonly title?: string }) {
-  const { presentation } = useText();
+  const { presentation } = useTexts();
   const { question, right, because, key } = item;
   return (
     <div className="printed-key">

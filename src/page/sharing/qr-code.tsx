@@ -1,6 +1,6 @@
 import { encode } from 'uqr';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { isLocalUrl } from '../store/view/page-url.ts';
 import type { DialogRequest } from '../store/view/view-types.ts';
 
@@ -43,7 +43,7 @@ type CodeRequest = Extract<DialogRequest, { readonly kind: 'code' }>;
 
 /** Dialog that shows a link's QR code as large as possible for an audience, with the URL below it. */
 export default function QrCodeDialog({ request }: { readonly request: CodeRequest }) {
-  const { embed } = useText();
+  const { embed } = useTexts();
   return (
     <ModalDialog title={embed.qrOf(request.title)} wide>
       <div className="code-large">

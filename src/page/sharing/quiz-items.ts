@@ -22,7 +22,7 @@ interface SceneQuestion extends QuizItem {
 }
 
 /** Returns all questions of the current scene with their answers, simulating the unmodified scene up to each reveal. */
-export async function buildQuizItems(state: AppState, texts: TextContext): Promise<readonly SceneQuestion[]> {
+export async function buildQuizItems(state: AppState, textContext: TextContext): Promise<readonly SceneQuestion[]> {
   await loadScriptStops(state.scenario);
   const scene = withUnmodifiedScene(state);
   // Links and premises need the run, although a script's keys do not.
@@ -30,7 +30,7 @@ export async function buildQuizItems(state: AppState, texts: TextContext): Promi
   const questions = getRunStops(scene).flatMap((json, stopIndex) =>
     json.question === undefined
       ? []
-      : [{ json, stopIndex, question: json.parts?.question ?? texts.localize(json.question) }],
+      : [{ json, stopIndex, question: json.parts?.question ?? textContext.localize(json.question) }],
   );
 
   return Promise.all(
@@ -39,12 +39,12 @@ export async function buildQuizItems(state: AppState, texts: TextContext): Promi
       const right = toCorrectGuess(answer);
       return {
         stopIndex,
-        ...describeSituation(scene, json, stopIndex, texts),
+        ...describeSituation(scene, json, stopIndex, textContext),
         question,
-        choices: (json.choices ?? []).map((choice) => texts.localize(getChoiceText(choice))),
-        key: buildAnswerKey(answer, scene, stopIndex, texts),
-        right: right === null ? null : formatGuess(texts, json, right),
-        because: json.because === undefined ? '' : texts.localize(json.because),
+        choices: (json.choices ?? []).map((choice) => textContext.localize(getChoiceText(choice))),
+        key: buildAnswerKey(answer, scene, stopIndex, textContext),
+        right: right === null ? null : formatGuess(textContext, json, right),
+        because: json.because === undefined ? '' : textContext.localize(json.because),
         link: await buildQuestionLink(scene, state.source, stopIndex),
       };
     }),
@@ -55,12 +55,12 @@ function describeSituation(
   scene: AppState,
   stop: RunStop,
   stopIndex: number,
-  texts: TextContext,
+  textContext: TextContext,
 ): Pick<QuizItem, 'premises' | 'caveat'> {
   const reached = getStopFinder(scene).all();
   const asked = findStopByIndex(getStopFinder(scene), stopIndex);
   // The author may have changed the run so that it never gets to the question.
-  if (asked === null) return { premises: [{ kind: 'paragraph', text: texts.localize(stop.text) }], caveat: null };
+  if (asked === null) return { premises: [{ kind: 'paragraph', text: textContext.localize(stop.text) }], caveat: null };
 
   const before = reached.slice(
     0,
@@ -74,14 +74,14 @@ function describeSituation(
     askedStep: asked.step,
     revealStep: findRevealByIndex(scene, stopIndex)?.step ?? asked.step,
   };
-  return buildPremises(question, texts);
+  return buildPremises(question, textContext);
 }
 
 function buildAnswerKey(
   answer: CorrectAnswer | null,
   scene: AppState,
   stopIndex: number,
-  { name, text }: TextContext,
+  { name, texts }: TextContext,
 ): QuizAnswerKey | null {
   if (answer === null) return null;
   if (answer.kind === 'choice') return answer.right === null ? null : { kind: 'choice', right: answer.right };
@@ -89,7 +89,10 @@ function buildAnswerKey(
   const { hosts } = currentTimeline(scene).worldAt(findRevealByIndex(scene, stopIndex)?.step ?? 0);
   const servers = hosts.filter(isServerHost);
   const options = servers.map(({ address }) => ({ name: name(address), isRight: answer.servers.includes(address) }));
-  return { kind: 'servers', options: [...options, { name: text.quiz.noServer, isRight: answer.servers.length === 0 }] };
+  return {
+    kind: 'servers',
+    options: [...options, { name: texts.quiz.noServer, isRight: answer.servers.length === 0 }],
+  };
 }
 
 /** Returns a link to the moment of a question. Empty for a page opened from a file, which others cannot reach. */

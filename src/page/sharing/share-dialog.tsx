@@ -14,7 +14,7 @@ import { ToolSlot } from '../loading/feature-slot.tsx';
 import { getTools } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useScenarioTitle, useText } from '../store/texts.ts';
+import { useScenarioTitle, useTexts } from '../store/texts.ts';
 import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../store/view/page-url.ts';
 import { OpenFileButton } from './open-file-button.tsx';
@@ -24,7 +24,7 @@ import { buildShareUrl, type ShareUrl } from './share.ts';
 
 /** Dialog for sharing what is on the screen. A page has a link and a QR code, and a run also an iframe and a file. */
 export default function ShareDialog() {
-  const { dialogs, embed } = useText();
+  const { dialogs, embed } = useTexts();
   const labels = dialogs.share;
   const isPage = useRoute() !== null;
   const hasScenario = useAppState((state) => state.route === null && getCurrentRun(state).base !== 'recording');
@@ -64,7 +64,7 @@ export default function ShareDialog() {
 
 /** Says where the link has less, or more, than the screen shows. */
 function LinkContentsNote() {
-  const { page, includesNotes } = useText().dialogs.share;
+  const { page, includesNotes } = useTexts().dialogs.share;
   const note = useAppState(({ route, resultLinks, source, scenario }) => {
     if (route === null) return source.kind !== 'scene' && hasNotes(scenario) ? includesNotes : null;
     return resultLinks.length > 0 ? page.withResult : page.withoutOwnData;
@@ -79,7 +79,7 @@ interface RunOptionsProps {
 }
 
 function RunOptions({ url, hasScenario, onProblem }: RunOptionsProps) {
-  const labels = useText().dialogs.share;
+  const labels = useTexts().dialogs.share;
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
   return (
     <>
@@ -119,7 +119,7 @@ type ProblemHandler = (problem: string) => void;
 
 /** Returns the URL of the screen with the given view options, or null while it is being built. */
 function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: ProblemHandler): ShareUrl | null {
-  const { failed } = useText().dialogs.share;
+  const { failed } = useTexts().dialogs.share;
   const [shareUrl, setShareUrl] = useState<ShareUrl | null>(null);
   useEffect(() => {
     let isOpen = true;
@@ -157,7 +157,7 @@ function CopyField(props: {
   readonly children?: ReactNode;
 }) {
   const { text, rows, isReady, copied, onProblem } = props;
-  const { notCopied } = useText().dialogs.share;
+  const { notCopied } = useTexts().dialogs.share;
   const id = useId();
   const field = {
     id,
@@ -201,7 +201,7 @@ function CopyField(props: {
 
 /** Offers the run's script as Markdown, with its verdicts and the link. */
 function ScriptSection({ url, onProblem }: { readonly url: string | undefined; readonly onProblem: ProblemHandler }) {
-  const texts = useText();
+  const texts = useTexts();
   const script = useAppState(({ scenario }) => scenario.script);
   const block = useMemo(() => script && formatScriptAsMarkdown(getDraft(script.text), texts), [script, texts]);
   if (block === undefined) return null;
@@ -225,7 +225,7 @@ function ScriptSection({ url, onProblem }: { readonly url: string | undefined; r
 
 /** Shows the link as a QR code, with a button to enlarge it for an audience. */
 function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
-  const { embed } = useText();
+  const { embed } = useTexts();
   const runTitle = useScenarioTitle();
   const url = withoutLinkOriginal(shareUrl.url);
   const enlarge = (): void => {
@@ -250,7 +250,7 @@ type FrameTheme = (typeof FRAME_THEMES)[number];
 
 /** Shows the iframe code that embeds this moment in another page (docs/guides/embedding.md). */
 function EmbedSection({ onProblem }: { readonly onProblem: ProblemHandler }) {
-  const { embed } = useText();
+  const { embed } = useTexts();
   const title = useScenarioTitle();
   const [theme, setTheme] = useState<FrameTheme>('own');
   const shareUrl = useShareUrl({ mode: 'embed', ...(theme !== 'own' && { theme }) }, onProblem);
@@ -279,7 +279,7 @@ function EmbedSection({ onProblem }: { readonly onProblem: ProblemHandler }) {
 
 /** Link for downloading the single-file build of the app, shown only where that file is served. */
 function SingleFileDownload() {
-  const { embed } = useText();
+  const { embed } = useTexts();
   if (document.querySelector('link[rel="manifest"]') === null) return null;
   return (
     <p className="window-note">

@@ -36,7 +36,7 @@ import { deflateCompression } from '#scheduler/compression.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { isScript } from '#script/detect.ts';
 import { describeQueryError, summarizeUnusedInput } from '#texts/describe/problems.ts';
-import { getMessages, loadMessages, matchLanguageTag } from '#texts/index.ts';
+import { getTexts, loadTexts, matchLanguageTag } from '#texts/index.ts';
 import { listLanguages } from '#texts/languages.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { resolveLinkVariant } from '#timeline/older-links/former-run.ts';
@@ -210,7 +210,7 @@ async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWor
   yield;
   if (navigation.isSuperseded()) return SUPERSEDED;
   if (read.ok) {
-    const link = hideSecretRules(read.value, getMessages(appStore.getState().language).shell.branchName);
+    const link = hideSecretRules(read.value, getTexts(appStore.getState().language).shell.branchName);
     return yield* openLinkScreen(link.screen, yield* openLink(link, navigation), navigation);
   }
   const problem = read.error;
@@ -382,8 +382,8 @@ async function* validateQuestions(scenario: Scenario): AsyncWork<string | null> 
   for (const [index, stop] of getStops(scenario).entries()) {
     const [found] = listQuestionParseErrors(withStops(scenario, [stop]), servers);
     if (found !== undefined) {
-      await loadMessages(appStore.getState().language);
-      const texts = getMessages(appStore.getState().language);
+      await loadTexts(appStore.getState().language);
+      const texts = getTexts(appStore.getState().language);
       return `beats[${index}].${found.member}, “${found.source}”: ${describeQueryError(found.problem, texts)}`;
     }
     yield;
@@ -397,8 +397,8 @@ const MAX_FILE_BYTES = 8_000_000;
 /** Opens a scenario, script or playlist. Errors give their location in the file, and warnings are shown as a notice. */
 export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
   const navigation = beginNavigation();
-  await loadMessages(appStore.getState().language);
-  const texts = getMessages(appStore.getState().language);
+  await loadTexts(appStore.getState().language);
+  const texts = getTexts(appStore.getState().language);
   const { links } = texts;
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { reloadIfOutdated } from './offline.ts';
 
 /** For a subpage that a tool does not know. A newer version may have it, so a page from the cache updates itself. */
@@ -7,7 +7,7 @@ export function UnknownPageNotice({ part }: { readonly part: string }) {
   useEffect(() => void reloadIfOutdated(), []);
   return (
     <p className="window-note" role="alert">
-      {useText().links.noPage(part)}
+      {useTexts().links.noPage(part)}
     </p>
   );
 }

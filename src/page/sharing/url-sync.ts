@@ -3,7 +3,8 @@ import { findUnusedLinkInput, withoutSecrets } from '#scenario/checks/unused-inp
 import type { LinkScreen } from '#scenario/links/link-screen.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { describeLinkMistakes, summarizeUnusedInput } from '#texts/describe/problems.ts';
-import { getMessages, loadMessages, type Messages } from '#texts/index.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { isCorrectedRun } from '#timeline/older-links/corrected-run.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { FIRST_MOMENT_US, isFirstRunUnchanged } from '../scene/first-run.ts';
@@ -248,7 +249,7 @@ function reportLongAddress(source: AppState['source']): void {
   if (state.source !== source || state.notice !== null || isShownToOthers(state) || reportedSources.has(source)) return;
 
   reportedSources.add(source);
-  state.setNotice({ kind: 'info', text: getMessages(state.language).links.tooLongForAddress });
+  state.setNotice({ kind: 'info', text: getTexts(state.language).links.tooLongForAddress });
 }
 
 /**
@@ -411,14 +412,12 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   if (!isOpen) startFresh();
 
   const { scenario, view } = appStore.getState();
-  if (outcome.kind !== 'home') await loadMessages(appStore.getState().language);
-  const messages = getMessages(appStore.getState().language);
-  const notices = [describeLinkProblem(outcome, messages)];
+  if (outcome.kind !== 'home') await loadTexts(appStore.getState().language);
+  const texts = getTexts(appStore.getState().language);
+  const notices = [describeLinkProblem(outcome, texts)];
   const request = outcome.kind === 'written' ? outcome.request : null;
   if (isOpen)
-    notices.push(
-      summarizeUnusedInput(withoutSecrets(findUnusedLinkInput(scenario, view, request), scenario), messages),
-    );
+    notices.push(summarizeUnusedInput(withoutSecrets(findUnusedLinkInput(scenario, view, request), scenario), texts));
   for (const { openLink } of getTools()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
 
   const text = notices.filter(Boolean).join(' ');
@@ -433,7 +432,7 @@ async function reportCorrectedRun(navigation: Navigation): Promise<void> {
 
   const isCorrected = await runWork(isCorrectedRun(currentTimeline(state).spec, state.cursor.step));
   if (isCorrected && !navigation.isSuperseded())
-    state.setNotice({ kind: 'info', text: getMessages(state.language).links.runCorrected });
+    state.setNotice({ kind: 'info', text: getTexts(state.language).links.runCorrected });
 }
 
 /** Whether the link has something that this version does not know: a route, a scene, a parameter or a scenario member. */
@@ -444,7 +443,7 @@ function mayNeedNewerVersion(outcome: OpenLinkResult): boolean {
 }
 
 /** Returns the notice to show for a link, or null if it opened correctly. */
-function describeLinkProblem(outcome: OpenLinkResult, text: Messages): string | null {
+function describeLinkProblem(outcome: OpenLinkResult, texts: Texts): string | null {
   switch (outcome.kind) {
     case 'fine':
     case 'home':
@@ -454,14 +453,14 @@ function describeLinkProblem(outcome: OpenLinkResult, text: Messages): string | 
       return outcome.message;
     case 'badLink':
       return outcome.problem.kind === 'noScene'
-        ? text.links.noScene(outcome.problem.scene, outcome.problem.meant)
-        : text.links.problems[outcome.problem.kind];
+        ? texts.links.noScene(outcome.problem.scene, outcome.problem.meant)
+        : texts.links.problems[outcome.problem.kind];
     case 'badScreen':
     case 'badOriginal':
-      return text.links[outcome.kind];
+      return texts.links[outcome.kind];
     case 'written':
-      return describeLinkMistakes(outcome.slips, text);
+      return describeLinkMistakes(outcome.slips, texts);
     case 'differs':
-      return text.links.differs(outcome.step);
+      return texts.links.differs(outcome.step);
   }
 }

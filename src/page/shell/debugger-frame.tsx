@@ -8,7 +8,7 @@ import type { PaneSlot } from '../layout/layout.ts';
 import { bringTabToFront } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
 import { persistedValue } from '../store/persisted.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import type { DebuggerArea } from '../store/view/pane-choice.ts';
 import { maximiseArea } from '../store/view/view-actions.ts';
 import { useGrowingEventPane } from './use-growing-event-pane.ts';
@@ -43,7 +43,7 @@ interface Props {
 
 /** The debugger's layout: three areas that the user can resize and maximise. */
 export default function Debugger({ story, now, event, side, asks }: Props) {
-  const { areas } = useText().workbench;
+  const { areas } = useTexts().workbench;
   // Beside a script, Now is so narrow that the table stands below the cluster, and both need height.
   const nowSplit = useAppState((state) => (state.scriptDraft === null ? 'now' : 'nowBesideScript'));
   const left = (
@@ -101,7 +101,7 @@ interface SplitProps {
 }
 
 function Split({ name, orientation, first, second }: SplitProps) {
-  const { splits } = useText().workbench;
+  const { splits } = useTexts().workbench;
   const firstId = `split-${name}-1`;
   const secondId = `split-${name}-2`;
   const share = getShare(name);
@@ -136,7 +136,7 @@ function Split({ name, orientation, first, second }: SplitProps) {
 /** A maximised area covers the others, which stay mounted so that they keep their filters and scroll positions. */
 function Area({ name, children }: { readonly name: DebuggerArea; readonly children: ReactNode }) {
   const isMaximised = useAppState((state) => state.maximised === name);
-  const { maximise, restore, areas } = useText().workbench;
+  const { maximise, restore, areas } = useTexts().workbench;
   const label = isMaximised ? restore : maximise(areas[name]);
   return (
     <div className={`workbench-area area-${name}`} data-maximised={isMaximised || undefined}>

@@ -1,4 +1,4 @@
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { openScenarioFile } from '../sharing/share.ts';
 import { getTools } from '../store/feature.ts';
@@ -26,7 +26,7 @@ export function reportFailedLoads(): void {
     const resource = getFailedResource(event.reason, failed);
     if (resource === null) return;
     event.preventDefault();
-    const { things, tryLater } = getMessages(appStore.getState().language).missing;
+    const { things, tryLater } = getTexts(appStore.getState().language).missing;
     appStore.getState().setNotice({ kind: 'problem', text: `${things[resource]} ${tryLater}` });
   });
 }

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useAppState } from '../store/hooks.ts';
-import { useScenarioTitle, useText } from '../store/texts.ts';
+import { useScenarioTitle, useTexts } from '../store/texts.ts';
 import { useRoute } from '../store/view/route.ts';
 
 /** The title of index.html. */
@@ -8,7 +8,7 @@ const APP_NAME = document.title;
 
 /** Names what is open in the tab's title, and so in bookmarks and the history. */
 export function useDocumentTitle(): void {
-  const { topbar } = useText();
+  const { topbar } = useTexts();
   const route = useRoute();
   const title = useScenarioTitle();
   const isOpening = useAppState((state) => state.isOpeningLink);

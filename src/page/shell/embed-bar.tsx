@@ -4,14 +4,14 @@ import { Button } from '../controls/button.tsx';
 import { toggleFullScreen } from '../scene/presenting.ts';
 import { buildShareUrl } from '../sharing/share.ts';
 import { useAppState } from '../store/hooks.ts';
-import { useScenarioTitle, useText } from '../store/texts.ts';
+import { useScenarioTitle, useTexts } from '../store/texts.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { enableSandboxedFormSubmit, getPageBaseUrl, isSandboxed } from '../store/view/page-url.ts';
 import { NotRaftWarning } from './not-raft.tsx';
 
 /** Replaces the top bar in an embedded page (docs/guides/embedding.md) with the title and a link to the full page. */
 export default function EmbedBar() {
-  const { embed } = useText();
+  const { embed } = useTexts();
   const hasFocus = useSyncExternalStore(subscribeFocus, () => document.hasFocus());
   useEffect(enableSandboxedFormSubmit, []);
   return (
@@ -37,7 +37,7 @@ function subscribeFocus(onChange: () => void): () => void {
 
 /** Links to the current moment on the full page. If the sandbox blocks popups, opens the share dialog instead. */
 function OpenFullPageLink() {
-  const { embed } = useText();
+  const { embed } = useTexts();
   const [url, setUrl] = useState(() => getPageBaseUrl().url);
   const cursor = useAppState((state) => (state.playing ? null : state.cursor));
   const branch = useAppState((state) => state.branchId);
@@ -68,7 +68,7 @@ function OpenFullPageLink() {
 
 /** Toggles full screen. Hidden if the host page does not allow it. */
 function FullScreenButton() {
-  const { embed } = useText();
+  const { embed } = useTexts();
   const isFull = useSyncExternalStore(subscribe, () => document.fullscreenElement !== null);
   if (!document.fullscreenEnabled) return null;
   return (

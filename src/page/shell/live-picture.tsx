@@ -22,7 +22,7 @@ import { scriptRuntime } from '../script/open.ts';
 import { hasStops } from '../store/current-run.ts';
 import { useTools } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { unfoldTable } from '../store/view/view-actions.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
@@ -151,7 +151,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
 function UnfoldTableButton() {
   return (
     <Button className="quiet unfold-table" onClick={unfoldTable}>
-      {useText().table.unfold}
+      {useTexts().table.unfold}
     </Button>
   );
 }

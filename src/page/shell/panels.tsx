@@ -17,7 +17,7 @@ import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { toggleScriptEditor } from '../script/open.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { appStore, isRunLong } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
 
@@ -57,7 +57,7 @@ function PaneContent({ id }: { readonly id: PaneId }) {
 }
 
 function useTitles(areShort = false): { readonly [P in PaneId]: string } {
-  const { shell, lessons, pictures, branches } = useText();
+  const { shell, lessons, pictures, branches } = useTexts();
   const picture = useAppState(getSceneDiagram);
   const drawing = useAppState(getLessonPanes)?.drawing;
   return {
@@ -95,7 +95,7 @@ export function PaneRegion({ slot, isMain = false, content, note }: RegionProps)
   // interrupting it.
   const isReady = useDeferredValue(true, appStore.getState().playing || !isRunLong());
   const title = useTitles()[active];
-  const close = useText().shell.closePane(title);
+  const close = useTexts().shell.closePane(title);
   const { isDebugging } = useLayout();
   const box = useEnterAnimation<HTMLElement>(isMain || isDebugging ? null : 'opened', slideInFromRight);
 
@@ -123,7 +123,7 @@ export function PaneTabs({ slot: { panes, active }, isMain = false }: SlotProps)
   const titles = useTitles(isMain);
   return (
     <TabList
-      label={useText().shell.views}
+      label={useTexts().shell.views}
       tabs={panes.map((id) => ({ id, title: titles[id] }))}
       active={active}
       controls={`view-${panes[0]}`}
@@ -168,7 +168,7 @@ export function ScriptButton() {
   return (
     <div className="action-group action-script">
       <Button aria-pressed={isOpen} onClick={toggleScriptEditor}>
-        {useText().actionBar.script}
+        {useTexts().actionBar.script}
       </Button>
     </div>
   );
@@ -183,7 +183,7 @@ export function DebuggerButton() {
         onMouseDown={(event) => event.preventDefault()}
         onClick={toggleDebugger}
       >
-        {useText().actionBar.debugger}{' '}
+        {useTexts().actionBar.debugger}{' '}
         <span aria-hidden="true">
           <kbd>P</kbd>
         </span>

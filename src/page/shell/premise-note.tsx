@@ -12,16 +12,16 @@ export default function PremiseNote() {
   const { spec } = useCurrentTimeline();
   const { world } = useWorldAtCursor();
   const hidden = useAppState(getHiddenValues);
-  const { text, name } = useTextContext();
+  const { texts, name } = useTextContext();
   const { main } = useLayout();
 
   const view = new ClusterView(spec, world);
-  const sentences = [describePremises(findPremises(view, hidden), { text, name })];
+  const sentences = [describePremises(findPremises(view, hidden), { texts, name })];
   // In a tab, the table may be too narrow for its column of roles.
   const leaders = main.active === 'logs' && main.panes.length > 1 ? listShownLeaders(view, hidden) : [];
   if (leaders.length > 0)
-    sentences.unshift(text.premises.leaders(formatHostList(leaders, { name, texts: text }), leaders.length));
+    sentences.unshift(texts.premises.leaders(formatHostList(leaders, { name, texts }), leaders.length));
 
-  const note = sentences.join(text.betweenSentences).trim();
+  const note = sentences.join(texts.betweenSentences).trim();
   return note !== '' && <div className="premise-note">{note}</div>;
 }

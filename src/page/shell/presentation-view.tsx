@@ -9,7 +9,7 @@ import { toggleScriptEditor } from '../script/open.ts';
 import { useAppState } from '../store/hooks.ts';
 import { isEditorShown } from '../store/script/script.ts';
 import { appStore, isAudienceWindow } from '../store/store.ts';
-import { useScenarioTitle, useText } from '../store/texts.ts';
+import { useScenarioTitle, useTexts } from '../store/texts.ts';
 import { clearPenStrokes, updateOverlay } from '../store/view/presentation-overlay.ts';
 import type { OverlayPoint } from '../store/view/view-types.ts';
 import { PlaybackBar } from '../timeline/timeline-bar.tsx';
@@ -20,7 +20,7 @@ import './presentation.css';
 
 /** Presentation mode: the picture fills the window. Touch devices get buttons in place of the keys. */
 export default function PresentationView() {
-  const { actionBar, presentation } = useText();
+  const { actionBar, presentation } = useTexts();
   const { fullScreen, leave, next } = presentation;
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
   const showsEditor = useAppState(isEditorShown);

@@ -3,12 +3,12 @@ import '../styles/controls.css';
 import '../styles/dialogs.css';
 import './places.css';
 import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { ToolSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
 import { formatRouteHash, useRoute } from '../store/view/route.ts';
 import type { RouteLocation } from '../store/view/view-types.ts';
@@ -21,7 +21,7 @@ export default function RoutePage() {
 }
 
 function Page({ place, part }: RouteLocation) {
-  const { places } = useText().topbar;
+  const { places } = useTexts().topbar;
   const page = useRef<HTMLElement>(null);
   // Move the focus to the new page for keyboard and screen reader users, unless a child has already taken it.
   useEffect(() => {
@@ -76,7 +76,7 @@ export function LazySceneThumbnail(props: ComponentProps<typeof SceneThumbnail>)
 /** Copies a link with this hash and shows a confirmation. If the clipboard is blocked, the notice shows the link. */
 export async function copyLinkToClipboard(hash: string, confirmation?: string): Promise<void> {
   const { language, setNotice } = appStore.getState();
-  const { playlists: labels, embed, betweenSentences } = getMessages(language);
+  const { playlists: labels, embed, betweenSentences } = getTexts(language);
   const link = getPageBaseUrl().url + hash;
   try {
     await navigator.clipboard.writeText(link);

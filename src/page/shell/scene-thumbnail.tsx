@@ -5,15 +5,15 @@ import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { markBusy } from '#scheduler/busy.ts';
-import type { Messages } from '#texts/index.ts';
-import { useText } from '../store/texts.ts';
+import type { Texts } from '#texts/texts.ts';
+import { useTexts } from '../store/texts.ts';
 
 /** Thumbnails are built one at a time, so that the page stays responsive. */
 let queue: Promise<unknown> = Promise.resolve();
 
 /** A scene's thumbnail. It is decorative, so it stays empty if the scene fails to load. */
 export default function SceneThumbnail({ scene }: { readonly scene: string }) {
-  const text = useText();
+  const texts = useTexts();
   const [marks, setMarks] = useState<readonly FigureMark[] | null>(null);
   useSvgPatterns();
 
@@ -21,13 +21,13 @@ export default function SceneThumbnail({ scene }: { readonly scene: string }) {
     let isWanted = true;
     queue = queue
       .then(() => new Promise((resolve) => setTimeout(resolve)))
-      .then(() => (isWanted ? buildThumbnailMarks(scene, text) : null))
+      .then(() => (isWanted ? buildThumbnailMarks(scene, texts) : null))
       .then(setMarks, () => undefined)
       .finally(markBusy());
     return () => {
       isWanted = false;
     };
-  }, [scene, text]);
+  }, [scene, texts]);
 
   if (marks === null) return null;
   return (
@@ -37,9 +37,9 @@ export default function SceneThumbnail({ scene }: { readonly scene: string }) {
   );
 }
 
-async function buildThumbnailMarks(scene: string, text: Messages): Promise<FigureMark[] | null> {
+async function buildThumbnailMarks(scene: string, texts: Texts): Promise<FigureMark[] | null> {
   const opened = await loadSceneScenario(scene);
-  return opened.ok ? drawThumbnail(opened.value, text) : null;
+  return opened.ok ? drawThumbnail(opened.value, texts) : null;
 }
 
 /** Sets the viewBox to the bounding box of the content. */

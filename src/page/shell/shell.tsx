@@ -9,7 +9,7 @@ import { useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { type LoadableResource, useLoadFailures } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
-import { useText } from '../store/texts.ts';
+import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeMenu } from '../store/view/open-menu.ts';
 import { rememberClickedCard } from '../store/view/page-actions.ts';
@@ -77,7 +77,7 @@ export function AppShell() {
 function SkipLink() {
   return (
     <Button className="skip-link" onClick={() => document.querySelector<HTMLElement>('.transport-play')?.focus()}>
-      {useText().shell.skipToPlayback}
+      {useTexts().shell.skipToPlayback}
     </Button>
   );
 }
@@ -114,14 +114,14 @@ function rememberCard({ target }: MouseEvent): void {
 
 /** A black screen that directs the audience's attention to the speaker. */
 function BlankScreen() {
-  const { blank } = useText().shell;
+  const { blank } = useTexts().shell;
   if (!useAppState((state) => state.overlay.blank)) return null;
   return <Button className="blank" aria-label={blank} onClick={() => updateOverlay({ blank: false })} />;
 }
 
 /** Shows the progress of a long seek, with a button to cancel it. */
 function Progress() {
-  const text = useText().shell;
+  const text = useTexts().shell;
   const progress = useAppState((state) => state.progress);
   if (progress === null) return null;
   const status = text.progress(Math.floor(progress * 100));
@@ -134,7 +134,7 @@ function Progress() {
 }
 
 function Notice() {
-  const { dismiss } = useText().shell;
+  const { dismiss } = useTexts().shell;
   const notice = useAppState((state) => state.notice);
   if (notice === null) return null;
   return (
@@ -150,7 +150,7 @@ function Notice() {
 
 /** Reports load failures that cannot be shown inline: a requested dialog or menu, a link, or a language. */
 function GlobalLoadError() {
-  const text = useText().missing;
+  const text = useTexts().missing;
   const all = [...useLoadFailures((state) => state.resources).values()];
   const isRequested: { readonly [T in LoadableResource]?: boolean } = {
     part: false,

@@ -11,7 +11,7 @@ import { getActivePlaylist } from '../scene/playlist.ts';
 import { useTools } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useScenarioTitle, useText } from '../store/texts.ts';
+import { useScenarioTitle, useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
@@ -58,7 +58,7 @@ function needsIntroduction({ source, scenario, view }: AppState): boolean {
 
 /** Shows the current title, the navigation links, the menu of tools, the share button and the main menu. */
 export function TopBar({ children }: { readonly children?: ReactNode }) {
-  const { topbar } = useText();
+  const { topbar } = useTexts();
   const title = useScenarioTitle();
   const isFirstVisit = useAppState((state) => state.firstVisit);
   const subtitle = useAppState(needsIntroduction) ? topbar.subtitle : undefined;

@@ -1,5 +1,6 @@
 import type { ClusterHost, World } from '#engine/cluster/types.ts';
-import { getMessages, type Messages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { getCurrentRun } from './current-run.ts';
 import { getCurrentNamer } from './texts.ts';
@@ -25,7 +26,7 @@ export interface CommandOptions {
   /** Such as `Shift F8`; menus show the first. The keys of an item's command work only while its menu is open. */
   readonly keys?: readonly string[];
   /** The section of the help, by default 'page'. Keys of 'panels' work only outside a presentation, those of 'presentation' only in it. */
-  readonly keySection?: keyof Messages['dialogs']['help']['groups'];
+  readonly keySection?: keyof Texts['dialogs']['help']['groups'];
   /** The smallest form of the context menu that has it. */
   readonly contextMenu?: 'compact' | 'full';
   /**
@@ -36,7 +37,7 @@ export interface CommandOptions {
   /** Commands of the same group share a submenu. */
   readonly group?: keyof Menus['groups'];
   /** The palette's category, by default 'action'. */
-  readonly palette?: keyof Messages['palette']['groups'] | 'hidden';
+  readonly palette?: keyof Texts['palette']['groups'] | 'hidden';
   /** True if it makes sense over a route page, such as Learn. The palette closes that page for all other commands. */
   readonly keepsRoute?: boolean;
   /** True if a phone's main menu leaves it out. */
@@ -49,14 +50,14 @@ export interface CommandOptions {
 
 export type MainMenuSection = 'phone' | 'places' | 'tools' | keyof Menus['headings'];
 
-type Menus = Messages['menus'];
+type Menus = Texts['menus'];
 export type MenuLabelKey = { [K in keyof Menus]: Menus[K] extends string ? K : never }[keyof Menus];
 
 /** The state and helpers needed to build commands. */
 export interface CommandContext {
   readonly world: World;
   readonly store: AppStore;
-  readonly text: Messages;
+  readonly texts: Texts;
   readonly name: HostNamer;
   /** Localized reasons why a command is disabled. */
   readonly why: Menus['why'];
@@ -65,9 +66,9 @@ export interface CommandContext {
 }
 
 export function createCommandContext(world: World, store: AppStore): CommandContext {
-  const text = getMessages(store.language);
-  const item: CommandContext['item'] = (id, ...rest) => createCommand(id, text.menus[id], ...rest);
-  return { world, store, text, name: getCurrentNamer(store), why: text.menus.why, item };
+  const texts = getTexts(store.language);
+  const item: CommandContext['item'] = (id, ...rest) => createCommand(id, texts.menus[id], ...rest);
+  return { world, store, texts, name: getCurrentNamer(store), why: texts.menus.why, item };
 }
 
 export function createCommand(id: string, label: string, run: () => void, options: CommandOptions = {}): UiCommand {
@@ -93,7 +94,7 @@ export function getHostUnavailableReason(host: ClusterHost, { why }: CommandCont
 }
 
 /** Creates a command that navigates to a route. */
-export function createRouteCommand(route: RouteName, { topbar }: Messages, options: CommandOptions = {}): UiCommand {
+export function createRouteCommand(route: RouteName, { topbar }: Texts, options: CommandOptions = {}): UiCommand {
   return createCommand(`place.${route}`, topbar.places[route], () => openRoute(route), options);
 }
 

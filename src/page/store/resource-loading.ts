@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { whileBusy } from '#scheduler/busy.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 
 /** The kinds of resource for which the page can report a load failure. */
-export type LoadableResource = keyof Messages['missing']['things'];
+export type LoadableResource = keyof Texts['missing']['things'];
 
 type Load = () => Promise<unknown>;
 

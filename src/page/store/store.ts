@@ -7,8 +7,9 @@ import { defaultScenario } from '#scenario/defaults.ts';
 import { setLessonTextsLoader } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { getMessages, type Messages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { loadLessonTexts } from '#texts/protocols/load.ts';
+import type { Texts } from '#texts/texts.ts';
 import { isStepAmong } from '#timeline/playback/following.ts';
 import { findLastScriptedStep, skipScaffolding } from '#timeline/source-map.ts';
 import { type SceneStop, toCursor } from '#timeline/stop-finder.ts';
@@ -67,8 +68,8 @@ appStore.subscribe((state, before) => {
 // Load the lesson texts together with the lesson protocols, so that no lesson is shown without them.
 setLessonTextsLoader(() => loadLessonTexts(appStore.getState().language));
 
-function texts(): Messages['shell'] {
-  return getMessages(appStore.getState().language).shell;
+function texts(): Texts['shell'] {
+  return getTexts(appStore.getState().language).shell;
 }
 
 export function currentBranch(state: AppState): Branch {
@@ -172,7 +173,7 @@ function createInitialState(): AppState {
   const initialLanguage = getInitialLanguage(viewState.preferences);
 
   return {
-    ...createInitialSnapshot(defaultScenario, { kind: 'first' }, getMessages(initialLanguage.language).shell),
+    ...createInitialSnapshot(defaultScenario, { kind: 'first' }, getTexts(initialLanguage.language).shell),
     ...viewState,
     editId: 0,
     revision: 0,
@@ -194,7 +195,7 @@ function createInitialState(): AppState {
 export function createInitialSnapshot(
   scenario: Scenario,
   source: ScenarioOrigin,
-  { mainBranch }: Messages['shell'],
+  { mainBranch }: Texts['shell'],
   timeline = Timeline.of(scenarioToSpec(scenario)),
 ): UndoSnapshot {
   const cursor: RunCursor = { step: 0, atUs: 0 };

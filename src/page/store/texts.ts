@@ -3,7 +3,8 @@ import { formatMs } from '#base/time.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { TranslatedTextJson } from '#scenario/types.ts';
 import { getHostNamer, getNamerAt } from '#texts/host-namer.ts';
-import { getMessages, type Language, type Messages } from '#texts/index.ts';
+import { getTexts, type Language } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { useAppState } from './hooks.ts';
@@ -11,8 +12,8 @@ import { currentTimeline, showsEveryEvent } from './store.ts';
 import type { AppState } from './types.ts';
 
 /** Returns the UI texts in the user's language. */
-export function useText(): Messages {
-  return getMessages(useAppState((state) => state.language));
+export function useTexts(): Texts {
+  return getTexts(useAppState((state) => state.language));
 }
 
 /** Returns a tool's texts in the user's language. `getTexts` comes from the tool's `texts` folder. */
@@ -32,7 +33,7 @@ export function createSceneTextLocalizer(
   language: Language,
   about: string | undefined,
 ): (text: TranslatedTextJson | string) => string {
-  const { sayings } = getMessages(language);
+  const { sayings } = getTexts(language);
   return (text) => {
     if (typeof text === 'string') return sayings[text] ?? text;
     const translated: string | undefined = (text as Partial<TranslatedTextJson>)[language];
@@ -52,7 +53,7 @@ export function getScenarioTitle(state: AppState): string | undefined {
 /** Returns the localized title of the current scenario. */
 export function useScenarioTitle(): string {
   const localize = useSceneTextLocalizer();
-  const { topbar } = useText();
+  const { topbar } = useTexts();
   const title = useAppState(getScenarioTitle);
   return title === undefined ? topbar.untitled : localize(title);
 }
@@ -69,18 +70,18 @@ export function useHostNamer(): HostNamer {
 }
 
 /** Says briefly when a step is: its script line, such as `line 4`, or else its time. */
-export function formatStepPosition({ index }: Timeline, step: number, name: HostNamer, text: Messages): string {
+export function formatStepPosition({ index }: Timeline, step: number, name: HostNamer, texts: Texts): string {
   const line = name.script?.findLine(step) ?? null;
-  return line === null ? `${formatMs(index.atUs(step))} ms` : text.transport.line(line);
+  return line === null ? `${formatMs(index.atUs(step))} ms` : texts.transport.line(line);
 }
 
 /** Everything needed to build UI text: the message table, a localizer for scene texts, and host names. */
 export interface TextContext {
-  readonly text: Messages;
+  readonly texts: Texts;
   readonly localize: ReturnType<typeof useSceneTextLocalizer>;
   readonly name: HostNamer;
 }
 
 export function useTextContext(): TextContext {
-  return { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
+  return { texts: useTexts(), localize: useSceneTextLocalizer(), name: useHostNamer() };
 }

@@ -10,7 +10,7 @@ import { Button } from '../controls/button.tsx';
 import { openWhatIfs } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentBranch } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 import type { Pin } from './pin-list.ts';
 import { useLapsedActions } from './use-lapsed-actions.ts';
 import { goToPin, usePinEditing } from './use-pin-editing.ts';
@@ -36,7 +36,7 @@ interface Props {
 
 /** The run's actions as labelled pins. Moving or removing one replays the run as a what-if. */
 export function Pins({ pins, span, width }: Props) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const helpId = useId();
   const lapsed = useLapsedActions(useAppState(currentBranch));
@@ -47,22 +47,22 @@ export function Pins({ pins, span, width }: Props) {
     const labelled = pins.map((pin): LabelledPin => {
       const [{ action, place }] = pin.actions;
       const atUs = pin.id === dragged?.id ? dragged.atUs : pin.atUs;
-      const short = truncateWithEllipsis(getShortActionLabel(action, name, text), MAX_LABEL_LETTERS);
+      const short = truncateWithEllipsis(getShortActionLabel(action, name, texts), MAX_LABEL_LETTERS);
       const label = 'repeat' in place ? `${short} ↻` : short;
       return { ...pin, atUs, label, x: (atUs / span) * width, width: measureLabel(label) };
     });
     return layOutPins(
       labelled.sort((a, b) => a.x - b.x),
       width,
-      (merged) => measureLabel(text.pins.several(merged.length)),
+      (merged) => measureLabel(texts.pins.several(merged.length)),
     );
-  }, [pins, dragged, span, width, text, name]);
+  }, [pins, dragged, span, width, texts, name]);
 
   const renderPin = (pin: LabelledPin, left: number, row = 0) => {
     const [placed] = pin.actions;
     const lapse = lapsed.find(({ action }) => action === placed.action);
     const description =
-      lapse === undefined ? describeUserAction(placed.action, name, text) : describeLapsedAction(lapse, name, text);
+      lapse === undefined ? describeUserAction(placed.action, name, texts) : describeLapsedAction(lapse, name, texts);
     const time = `${usToMs(pin.atUs)} ms`;
     const style = { left, width: pin.width, '--stem': `${pin.x - left}px`, '--row': row } as CSSProperties;
     const element = (
@@ -72,7 +72,7 @@ export function Pins({ pins, span, width }: Props) {
           style={style}
           role="slider"
           tabIndex={0}
-          title={`${description}, ${time}\n${text.pins.help}`}
+          title={`${description}, ${time}\n${texts.pins.help}`}
           aria-label={description}
           aria-describedby={helpId}
           aria-valuemin={0}
@@ -84,14 +84,14 @@ export function Pins({ pins, span, width }: Props) {
           {...(isEditable(placed) ? getHandlers(pin) : { onPointerUp: () => goToPin(pin) })}
         >
           {pin.label}
-          {pin.id === dragged?.id && <span className="pin-time">{dragged.isLive ? time : text.pins.onRelease}</span>}
+          {pin.id === dragged?.id && <span className="pin-time">{dragged.isLive ? time : texts.pins.onRelease}</span>}
         </div>
         {isEditable(placed) && dragged === null && (
           <Button
             className="pin-delete"
             style={{ ...style, left: left + pin.width, width: undefined }}
             tabIndex={-1}
-            aria-label={text.pins.remove(description)}
+            aria-label={texts.pins.remove(description)}
             onClick={() => remove(pin)}
           >
             <Icon name="close" />
@@ -116,7 +116,7 @@ export function Pins({ pins, span, width }: Props) {
         style={{ left, width: labelWidth, '--stem': `${first.x - left}px` } as CSSProperties}
         title={members
           .slice(0, MAX_FANNED_PINS)
-          .map(({ actions }) => describeUserAction(actions[0].action, name, text))
+          .map(({ actions }) => describeUserAction(actions[0].action, name, texts))
           .join('\n')}
         aria-expanded={isFanned}
         onFocus={() => setFocusedId(null)}
@@ -125,7 +125,7 @@ export function Pins({ pins, span, width }: Props) {
           else setFannedId(isFanned ? null : first.id);
         }}
       >
-        {text.pins.several(members.length)}
+        {texts.pins.several(members.length)}
       </Button>
     );
     return [
@@ -136,7 +136,7 @@ export function Pins({ pins, span, width }: Props) {
   return (
     <fieldset
       className="pins"
-      aria-label={text.pins.region}
+      aria-label={texts.pins.region}
       onBlur={({ currentTarget, relatedTarget }) => {
         if (currentTarget.contains(relatedTarget)) return;
         setFocusedId(null);
@@ -146,7 +146,7 @@ export function Pins({ pins, span, width }: Props) {
       {/* Reordering elements would release the pointer capture, so pins keep the order of the run's action list. */}
       {elements.sort((a, b) => a.order - b.order).map(({ element }) => element)}
       <span id={helpId} hidden>
-        {text.pins.help}
+        {texts.pins.help}
       </span>
     </fieldset>
   );

@@ -20,7 +20,7 @@ import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../store/store.ts';
-import { formatStepPosition, useHostNamer, useText } from '../store/texts.ts';
+import { formatStepPosition, useHostNamer, useTexts } from '../store/texts.ts';
 import { usePins } from './pin-list.ts';
 import { Pins } from './pins.tsx';
 
@@ -108,8 +108,8 @@ function useSpan(timeline: Timeline, plan: SceneProgress | null, lastPinUs: numb
 
 /** Slider that shows the run's terms and stops over time and seeks within it. */
 export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null }) {
-  const text = useText();
-  const { transport } = text;
+  const texts = useTexts();
+  const { transport } = texts;
   const name = useHostNamer();
   const [frame, { width }] = useElementSize<HTMLDivElement>({ width: 600, height: HEIGHT });
   // During playback the terms re-render a few times per second; only the thumb moves on every frame.
@@ -137,7 +137,7 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
       aria-valuemin={0}
       aria-valuemax={timeline.steps}
       aria-valuenow={step}
-      aria-valuetext={transport.position(step, timeline.steps, formatStepPosition(timeline, step, name, text))}
+      aria-valuetext={transport.position(step, timeline.steps, formatStepPosition(timeline, step, name, texts))}
       onKeyDown={onKey}
       // Do not take the focus, or the next key press would show a focus ring to the audience. The keys still work,
       // through the global shortcuts.
@@ -218,7 +218,7 @@ const MIN_LATEST_TERM_WIDTH = 32;
 /** Draws the terms twice: pale for the future, and solid up to the thumb. The thumb is moved through a ref. */
 function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
   const { run, endUs, span, width, xOf } = props;
-  const { cluster } = useText();
+  const { cluster } = useTexts();
   const cursorStep = useDisplayedStep().step;
   const clip = useId();
   const past = useRef<SVGRectElement>(null);
@@ -288,7 +288,7 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
 
 /** Draws a dot for each stop. Overlapping dots are spread apart, so that each stays clickable. */
 function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
-  const { transport } = useText();
+  const { transport } = useTexts();
   const { stops, passed, isLeft } = plan;
 
   const pitch = Math.min(STOP_WIDTH, width / stops.length);
@@ -330,7 +330,7 @@ function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
 
 /** Marks where child branches fork from the current run, and where it forks from its parent. */
 function Forks({ xOf }: Pick<Scale, 'xOf'>) {
-  const { transport } = useText();
+  const { transport } = useTexts();
   const branches = useAppState((state) => state.branches);
   const { id: shown, timeline } = useAppState(currentBranch);
   return branches
@@ -347,7 +347,7 @@ function Forks({ xOf }: Pick<Scale, 'xOf'>) {
 
 /** Marks the time at which two compared runs first differ. */
 function FirstDifferenceMark({ xOf }: Pick<Scale, 'xOf'>) {
-  const { side } = useText().branches;
+  const { side } = useTexts().branches;
   const atUs = useAppState((state) => state.firstDifferenceUs);
   if (atUs === null) return null;
   return (

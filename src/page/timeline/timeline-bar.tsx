@@ -11,7 +11,7 @@ import { subscribeFrame } from '../store/playback/frame.ts';
 import { formatPlaybackSpeed, getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { countScriptLines, getReachedLine } from '../store/script/script.ts';
 import { appStore, currentBranch, findVisibleStep } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
 
@@ -20,7 +20,7 @@ const CLOCK_UPDATE_INTERVAL_MS = 60;
 
 /** The playback controls and timeline at the bottom of the page. Their positions and widths never depend on the run. */
 export function PlaybackBar() {
-  const { transport } = useText();
+  const { transport } = useTexts();
   const plan = useSceneProgress();
   const playing = useAppState((state) => state.playing);
   const hasStops = plan?.isLeft === false;
@@ -60,7 +60,7 @@ export function PlaybackBar() {
 const SPEED_CHANGE_MS = 2000;
 
 function SpeedButton() {
-  const { transport } = useText();
+  const { transport } = useTexts();
   const speed = useAppState(getFixedSpeed);
   const [isNew, setNew] = useState(false);
 
@@ -93,7 +93,7 @@ function SpeedButton() {
 }
 
 function Position({ plan }: { readonly plan: SceneProgress | null }) {
-  const { transport, actionBar } = useText();
+  const { transport, actionBar } = useTexts();
   const linePosition = useAppState((state) => {
     const line = getReachedLine(state);
     return line === null ? null : actionBar.lineOf(line, Math.max(line, countScriptLines(state)));

@@ -5,7 +5,7 @@ import { describeUserAction } from '#texts/describe/actions.ts';
 import { moveActionTo } from '#timeline/editing/edit.ts';
 import { ActionEdit, editActions } from '../store/branches/action-edit.ts';
 import { appStore, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 import type { Pin } from './pin-list.ts';
 
 /** The pointer must travel this many px before a press becomes a drag. */
@@ -45,13 +45,13 @@ export function goToPin({ atUs }: Pin): void {
 
 /** Moves and removes pins by pointer and keyboard. `span` is the duration that `width` px stand for. */
 export function usePinEditing(span: number, width: number): PinEditing {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const move = useRef<Move | null>(null);
   const [dragged, setDragged] = useState<DraggedPin | null>(null);
   useEffect(() => () => cancelAnimationFrame(move.current?.frame ?? 0), []);
 
-  const describe = (pin: Pin): string => describeUserAction(pin.actions[0].action, name, text);
+  const describe = (pin: Pin): string => describeUserAction(pin.actions[0].action, name, texts);
   const snapToTimeline = (atUs: number): number => clamp(Math.round(atUs / US_PER_MS) * US_PER_MS, 0, span);
   const replay = (current: Move): void => {
     cancelAnimationFrame(current.frame ?? 0);
@@ -61,7 +61,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
     current.shownUs = wantedUs;
     if (wantedUs === pin.atUs) return edit.cancel();
     const replacements = new Map(pin.actions.map((placed) => [placed, [moveActionTo(placed, wantedUs)]]));
-    edit.apply(replacements, text.pins.at(describe(pin), String(usToMs(wantedUs))));
+    edit.apply(replacements, texts.pins.at(describe(pin), String(usToMs(wantedUs))));
   };
   const begin = (pin: Pin, from: Pick<Move, 'fromX'> = {}): Move => {
     move.current = { edit: new ActionEdit(), pin, wantedUs: pin.atUs, shownUs: pin.atUs, ...from };
@@ -101,7 +101,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
   };
 
   const remove = (pin: Pin): void =>
-    editActions(new Map(pin.actions.map((placed) => [placed, []])), text.branches.without(describe(pin)));
+    editActions(new Map(pin.actions.map((placed) => [placed, []])), texts.branches.without(describe(pin)));
 
   const onPointerUp = ({ currentTarget }: PointerEvent<HTMLElement>, pin: Pin): void => {
     const isClick = move.current?.fromX !== undefined && dragged === null;

@@ -53,7 +53,7 @@ const DEFAULT_SIZE = { width: 520, height: 476 };
  * Draws the cluster at a moment. The live view draws the same layers in the same order, updating each as it changes.
  */
 export function buildClusterFigure(
-  { timeline, step, atUs, pace, name, text, hidden, omits }: FigureInput,
+  { timeline, step, atUs, pace, name, texts, hidden, omits }: FigureInput,
   size: Size = DEFAULT_SIZE,
   overlays: Pick<Highlights, 'addMarks' | 'layer'> = {},
 ): Figure {
@@ -61,7 +61,7 @@ export function buildClusterFigure(
   const { spec } = timeline;
   const addresses = world.hosts.map(({ address }) => address);
   const scene = layOutCluster(addresses, world.links, size);
-  const setting = { scene, spec, name, text, hidden, omits };
+  const setting = { scene, spec, name, texts, hidden, omits };
 
   const network = buildNetworkFigure(world.links, setting);
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
@@ -93,7 +93,7 @@ export function buildClusterFigure(
       .map((message) => groupAt(message.at, drawPlacedMessage(message), { opacity: message.opacity })),
   ];
   return {
-    title: formatFigureTitle(text.cluster.ring, { step, atUs, name, text }),
+    title: formatFigureTitle(texts.cluster.ring, { step, atUs, name, texts }),
     ...size,
     marks,
   };
@@ -267,9 +267,9 @@ function listServersWithBadge(
 function addPartitionLabels(
   notes: AnnotationLayout,
   { cuts }: NetworkFigure,
-  { scene, text }: ClusterDrawContext,
+  { scene, texts }: ClusterDrawContext,
 ): void {
-  const forms = buildTextAnnotationVariants(text.marks.partition).slice(0, 1);
+  const forms = buildTextAnnotationVariants(texts.marks.partition).slice(0, 1);
   const getClearance = (point: Point): number =>
     Math.min(...[...scene.places.values()].map((host) => distance(host, point)));
   for (const { points, isCircle } of cuts) {
@@ -315,13 +315,13 @@ function getProcessMeaning(host: ClusterHost, leads: boolean): Meaning {
 }
 
 /** Draws a lesson process. Its state summary goes inside the disc if it fits, and is otherwise returned in `beside`. */
-export function buildProcessFigure(host: ClusterHost, { scene, name, text }: ClusterDrawContext): HostFigure {
+export function buildProcessFigure(host: ClusterHost, { scene, name, texts }: ClusterDrawContext): HostFigure {
   const { address, up, paused, state } = host;
-  const { common, lessons } = text;
+  const { common, lessons } = texts;
   const { values, leads } = state.kind === 'process' ? state : { values: {}, leads: false };
   const { promised = 0, phase = 'idle' } = values as { readonly promised?: number; readonly phase?: string };
 
-  const summary = up ? getLessonFormatters().summarizeProcessState(values, leads, { name, texts: text }) : lessons.down;
+  const summary = up ? getLessonFormatters().summarizeProcessState(values, leads, { name, texts }) : lessons.down;
   const status = [summary, paused ? lessons.paused : ''].filter(Boolean).join(common.signs.part);
 
   // In Paxos, the promised proposal number takes the role of the term.
@@ -332,7 +332,7 @@ export function buildProcessFigure(host: ClusterHost, { scene, name, text }: Clu
   const hasAttempt = up && promised > 0;
   const isInside = !hasAttempt && summary !== '' && fitsBelowServerName(summary, scale);
   const below: string[] = [];
-  if (hasAttempt) below.push(text.notes.attempt(promised), String(promised));
+  if (hasAttempt) below.push(texts.notes.attempt(promised), String(promised));
   if (isInside) below.push(summary);
 
   return {

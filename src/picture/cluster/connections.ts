@@ -83,7 +83,7 @@ export const AWAITED_SERVER_STYLE = { ...THIN, thickness: 1.3, dash: [0.1, 5] } 
 
 export function buildNetworkFigure(
   links: World['links'],
-  { scene, name, text: { cluster } }: ClusterDrawContext,
+  { scene, name, texts: { cluster } }: ClusterDrawContext,
 ): NetworkFigure {
   const taken = getAreasOccupiedByHosts(scene);
   const isCut = (from: Address, to: Address): boolean => getLinkBetween({ links }, scene, from, to)?.cut === true;
@@ -191,7 +191,7 @@ export function drawLostMessage(
   timeline: Timeline,
   isLabelled = context.scene.ring.detail.hasCaptions,
 ): FigureMark[] {
-  const { scene, spec, text } = context;
+  const { scene, spec, texts } = context;
   if (fact.type !== 'MessageLost') return [];
   if (isScaffoldingMessage(spec, fact.envelope)) return [];
   const { from, to } = fact.envelope;
@@ -206,7 +206,7 @@ export function drawLostMessage(
   const meaning: Meaning = { kind: 'lost', from, to };
   // Label only the first cross as "lost". That is enough to explain the others.
   if (isLabelled && !notes.marks.some(({ className }) => className === 'lost'))
-    notes.add(position, 'lost-word', buildTextAnnotationVariants(text.cluster.lost), meaning);
+    notes.add(position, 'lost-word', buildTextAnnotationVariants(texts.cluster.lost), meaning);
   notes.marks.push(groupAt(position, [strokedPathMark('M-5 -5l10 10m0 -10l-10 10')], { className: 'lost', meaning }));
   return [strokedPathMark(formatTravelledPath(route, fraction), { ...THIN, meaning })];
 }

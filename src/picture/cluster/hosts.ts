@@ -11,7 +11,7 @@ import {
 } from '#engine/cluster/types.ts';
 import { isVoter } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { FigureInput } from '../figure-input.ts';
@@ -48,7 +48,7 @@ export interface ClusterDrawContext {
   readonly scene: ClusterLayout;
   readonly spec: Timeline['spec'];
   readonly name: HostNamer;
-  readonly text: Messages;
+  readonly texts: Texts;
   readonly hidden: HiddenValues;
   readonly omits?: FigureInput['omits'];
 }
@@ -108,16 +108,16 @@ export function getTimerArcStyle(scale: number): ShapeStyle {
 
 /** Draws a Raft server or a client. */
 export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext): HostFigure {
-  const { scene, spec, text } = context;
+  const { scene, spec, texts } = context;
   const { address, state, up } = host;
   const { scale } = scene.ring;
   const name = context.name(address);
   if (state.kind !== 'server') {
-    const waits = state.kind === 'client' ? describePendingOperations(state, text.cluster) : '';
+    const waits = state.kind === 'client' ? describePendingOperations(state, texts.cluster) : '';
     return {
-      label: text.cluster.client(name, waits),
+      label: texts.cluster.client(name, waits),
       disc: null,
-      marks: withMeaning({ kind: 'client', server: address }, drawClientBox(name, text, scene.ring)),
+      marks: withMeaning({ kind: 'client', server: address }, drawClientBox(name, texts, scene.ring)),
       beside: '',
     };
   }
@@ -126,8 +126,8 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
 
   const { currentTerm: term } = state.raft;
   const disc: ServerDiscStyle = up ? getDiscStyle(state.raft) : 'down';
-  const role = describeRole(state.raft, up, text);
-  const below = up && context.omits?.includes('terms') !== true ? [text.cluster.term(term), String(term)] : [];
+  const role = describeRole(state.raft, up, texts);
+  const below = up && context.omits?.includes('terms') !== true ? [texts.cluster.term(term), String(term)] : [];
   const appearance: ServerAppearance =
     scene.ring.detail.discLines === 1 ? { disc, term, name, below: [] } : { disc, term, name, role, below };
   // A plain ring means follower and votes mean candidate, so a small cluster is not crowded with those words.
@@ -153,18 +153,18 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
 
 /** Draws a server whose term, and perhaps role, is the open question. Its colour and its timer would give them away. */
 function buildMaskedServer({ address, up }: ClusterHost, raft: Server, context: ClusterDrawContext): HostFigure {
-  const { scene, text, hidden } = context;
+  const { scene, texts, hidden } = context;
   const name = context.name(address);
   const disc = up ? 'plain' : 'down';
-  const role = up && hidden.role.includes(address) ? '?' : describeRole(raft, up, text);
+  const role = up && hidden.role.includes(address) ? '?' : describeRole(raft, up, texts);
 
   const meaning = getServerMeaning(raft, up, hidden);
   const marks = withMeaning(meaning, drawServerDisc({ disc, term: 0, name, role, below: [] }, scene.ring.scale));
-  return { label: name + text.common.signs.part + role, disc, marks, beside: '' };
+  return { label: name + texts.common.signs.part + role, disc, marks, beside: '' };
 }
 
 /** Draws a client's box, centred on (0, 0). */
-function drawClientBox(name: string, text: Messages, ring: RingLayout): FigureMark[] {
+function drawClientBox(name: string, texts: Texts, ring: RingLayout): FigureMark[] {
   const { scale, detail } = ring;
   const box = clientBox(ORIGIN, ring);
   const size = Math.max(FontSize.label, FontSize.label * scale);
@@ -182,30 +182,32 @@ function drawClientBox(name: string, text: Messages, ring: RingLayout): FigureMa
   if (!detail.hasCaptions) return [frame, labelAt(ORIGIN, shown, size, { className: 'client-name' })];
   return [
     frame,
-    labelAt({ x: 0, y: -0.58 * size }, text.marks.client, FontSize.caption, { ink: 'text-2', isStrong: false }),
+    labelAt({ x: 0, y: -0.58 * size }, texts.marks.client, FontSize.caption, { ink: 'text-2', isStrong: false }),
     labelAt({ x: 0, y: 0.5 * size }, shown, size, { className: 'client-name' }),
   ];
 }
 
 /** Returns the word for a disc's role. Empty for a process, which has none. */
-function getRoleWord(disc: ServerDiscStyle, { common, marks }: Pick<Messages, 'common' | 'marks'>): string {
+function getRoleWord(disc: ServerDiscStyle, { common, marks }: Pick<Texts, 'common' | 'marks'>): string {
   if (disc === 'plain') return '';
   if (disc === 'down') return common.down;
   return disc === 'learner' || disc === 'outside' ? marks[disc] : common.roles[disc];
 }
 
 /** A server without any configuration cannot know whether it is a member: the leader may already count on it. */
-export function describeRole(raft: Server, isUp: boolean, text: Messages): string {
+export function describeRole(raft: Server, isUp: boolean, texts: Texts): string {
   const disc = isUp ? getDiscStyle(raft) : 'down';
-  return disc === 'outside' && raft.configuration.voters.length === 0 ? text.marks.newServer : getRoleWord(disc, text);
+  return disc === 'outside' && raft.configuration.voters.length === 0
+    ? texts.marks.newServer
+    : getRoleWord(disc, texts);
 }
 
 function serverLabel(
   { address, up, paused, frozen, writes }: ClusterHost,
   raft: Server,
-  { name, spec, text }: ClusterDrawContext,
+  { name, spec, texts }: ClusterDrawContext,
 ): string {
-  const { cluster, common } = text;
+  const { cluster, common } = texts;
   const sends = writes.reduce((sum, write) => sum + write.sends.length, 0);
   const details = [
     paused && cluster.paused,
@@ -389,7 +391,7 @@ function formatOperations(pending: readonly PendingOperation[]): string {
 }
 
 /** Describes what a client is waiting for and how often it has retried. */
-export function describePendingOperations({ pending, errand }: ClientMember, text: Messages['cluster']): string {
+export function describePendingOperations({ pending, errand }: ClientMember, text: Texts['cluster']): string {
   const [first] = pending;
   if (first === undefined) return errand?.kind === 'register' ? text.asksForSession : '';
   return first.retries === 0

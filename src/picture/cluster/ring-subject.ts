@@ -46,12 +46,12 @@ export function addSubjectMarks(notes: AnnotationLayout, view: MomentView, conte
 }
 
 /** After a restart or a skipped command, the point is what the state machine holds. */
-function withState(outcome: string, { timeline, subject }: MomentView, { text }: ClusterDrawContext): string {
+function withState(outcome: string, { timeline, subject }: MomentView, { texts }: ClusterDrawContext): string {
   if (subject?.namedFact?.type !== 'Restarted' && subject?.namedFact?.type !== 'CopyFiltered') return outcome;
 
   const member = timeline.worldAt(subject.step).hosts.find(({ address }) => address === subject.host)?.state;
   const state = member?.kind === 'server' ? formatStateMachine(member.machine) : '';
-  return state === '' || state.length > MAX_STATE_LENGTH ? outcome : outcome + text.common.signs.colon + state;
+  return state === '' || state.length > MAX_STATE_LENGTH ? outcome : outcome + texts.common.signs.colon + state;
 }
 
 /** Only where no arrow points at it, as after a crash or a timeout. A stop has its focus for that. */
@@ -86,7 +86,7 @@ function addArrows(
   label: string | undefined,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { text } = context;
+  const { texts } = context;
   const envelopes = view.messages.filter((envelope) => !hasOwnArrow(envelope, view));
   const [deciding] = envelopes;
   if (deciding === undefined) return [];
@@ -100,15 +100,15 @@ function addArrows(
   if (message.type === 'ClientRequest' && message.minIndex !== undefined && message.minIndex > applied) {
     const meaning: Meaning = { kind: 'lastApplied', server: to, value: applied };
     return [
-      ...addOutcomeLabel(notes, to, text.trail.hasApplied(applied), meaning, context.scene),
-      ...add(text.trail.hasSeen(context.name(from), message.minIndex)),
+      ...addOutcomeLabel(notes, to, texts.trail.hasApplied(applied), meaning, context.scene),
+      ...add(texts.trail.hasSeen(context.name(from), message.minIndex)),
     ];
   }
 
-  const kind = getMessageName(message, text);
-  const name = label ?? (events.some(isRefusal) ? text.trail.refused(kind, context.name(to)) : kind);
+  const kind = getMessageName(message, texts);
+  const name = label ?? (events.some(isRefusal) ? texts.trail.refused(kind, context.name(to)) : kind);
   const isPast = view.timeline.index.atUs(view.subject?.step ?? 0) < view.timeline.index.atUs(view.step);
-  return add(isPast ? text.trail.earlier(name) : name);
+  return add(isPast ? texts.trail.earlier(name) : name);
 }
 
 function isRefusal({ fact }: TraceEvent): boolean {

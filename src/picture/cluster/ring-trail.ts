@@ -27,7 +27,7 @@ export function createRingTrail({ deposal, snapshots, timerResets, wiped }: Trai
     if (isCrowded) return [];
 
     for (const id of wiped)
-      notes.add(id, 'trail-name', buildTextAnnotationVariants(setting.text.memory.newDisk, TRAIL_TEXT), {
+      notes.add(id, 'trail-name', buildTextAnnotationVariants(setting.texts.memory.newDisk, TRAIL_TEXT), {
         kind: 'remark',
       });
 
@@ -37,30 +37,30 @@ export function createRingTrail({ deposal, snapshots, timerResets, wiped }: Trai
     const [closest] = [...resets].sort((a, b) => a.beforeUs - b.beforeUs);
     return [
       ...addDeposal(notes, deposal, setting),
-      ...addMessageTrail(notes, { name: setting.text.trail.snapshot, envelopes, thickness: TRAIL_THICKNESS }, setting),
+      ...addMessageTrail(notes, { name: setting.texts.trail.snapshot, envelopes, thickness: TRAIL_THICKNESS }, setting),
       ...resets.map((reset) => addTimerReset(notes, reset, reset === closest, setting)),
     ];
   };
 }
 
 function addDeposal(notes: AnnotationLayout, deposal: Deposal | null, setting: ClusterDrawContext): FigureMark[] {
-  const { name, text, omits } = setting;
+  const { name, texts, omits } = setting;
   if (deposal === null || omits?.includes('terms')) return [];
   const { address, term, path, outsider } = deposal;
 
   const arrows = path.flatMap((hop) =>
-    addMessageTrail(notes, { name: text.cluster.term(term), envelopes: [hop], thickness: TRAIL_THICKNESS }, setting),
+    addMessageTrail(notes, { name: texts.cluster.term(term), envelopes: [hop], thickness: TRAIL_THICKNESS }, setting),
   );
-  notes.add(address, 'trail-name', buildTextAnnotationVariants(text.trail.steppedDown(name(address)), TRAIL_TEXT), {
+  notes.add(address, 'trail-name', buildTextAnnotationVariants(texts.trail.steppedDown(name(address)), TRAIL_TEXT), {
     kind: 'remark',
   });
   if (outsider !== null)
-    notes.add(outsider, 'trail-name', buildTextAnnotationVariants(text.trail.outsider(name(address)), TRAIL_TEXT), {
+    notes.add(outsider, 'trail-name', buildTextAnnotationVariants(texts.trail.outsider(name(address)), TRAIL_TEXT), {
       kind: 'remark',
     });
 
-  const senders = path.map(({ from }) => name(from)).join(text.common.signs.name);
-  return [describeMarks(arrows, 'trail-term', text.trail.deposed(name(address), term, senders))];
+  const senders = path.map(({ from }) => name(from)).join(texts.common.signs.name);
+  return [describeMarks(arrows, 'trail-term', texts.trail.deposed(name(address), term, senders))];
 }
 
 /** `share` is the part of a full circle, clockwise from the top. */
@@ -79,7 +79,7 @@ function addTimerReset(
   isClosest: boolean,
   setting: ClusterDrawContext,
 ): FigureMark {
-  const { scene, spec, name, text } = setting;
+  const { scene, spec, name, texts } = setting;
   const { address, isByVote, beforeUs, afterUs } = reset;
   const { lowUs, highUs } = spec.electionTimeout;
   const centre = getHostPosition(scene, address);
@@ -87,8 +87,8 @@ function addTimerReset(
   const from = beforeUs / highUs;
   const to = Math.min(1, afterUs / highUs);
 
-  const cause = isByVote ? text.trail.resetByVote : text.trail.reset;
-  const lines = [cause, text.trail.timeLeft(formatMs(Math.round(beforeUs / 100) * 100))];
+  const cause = isByVote ? texts.trail.resetByVote : texts.trail.reset;
+  const lines = [cause, texts.trail.timeLeft(formatMs(Math.round(beforeUs / 100) * 100))];
   const meaning: Meaning = { kind: 'timerReset', server: address };
   const marks = [drawTimerTick(centre, radius, from)];
   if (isClosest && beforeUs < CLOSE_CALL_SHARE * lowUs && to > from) {
@@ -107,6 +107,6 @@ function addTimerReset(
   return describeMarks(
     withMeaning(meaning, marks),
     'trail-timer',
-    [name(address), ...lines].join(text.common.signs.part),
+    [name(address), ...lines].join(texts.common.signs.part),
   );
 }

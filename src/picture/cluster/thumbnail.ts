@@ -5,7 +5,7 @@ import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario, type StopJson } from '#scenario/types.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { listScriptLines } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { createFigureInput, type FigureInput } from '../figure-input.ts';
@@ -32,11 +32,11 @@ interface Moment {
 }
 
 /** Lists the stops of a scene, or the ends of its script's lines. */
-function listMoments(scenario: Scenario, text: Messages): Moment[] {
+function listMoments(scenario: Scenario, texts: Texts): Moment[] {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const stops = getStops(scenario);
   const toMoment = (step: number, atUs: number, stop?: StopJson): Moment => ({
-    input: createFigureInput(scenario, timeline, { step, atUs }, 0, text),
+    input: createFigureInput(scenario, timeline, { step, atUs }, 0, texts),
     majorities: findMajorities(timeline, step, { sinceStep: Math.max(0, step - 1), requested: stop?.focus?.tally }),
     stop,
   });
@@ -68,8 +68,8 @@ function hasTwoLeadersApart({ input: { timeline, step } }: Moment): boolean {
   return leaders.length > 1 && world.links.some(({ cut }) => cut);
 }
 
-export function drawThumbnail(scenario: Scenario, text: Messages): FigureMark[] {
-  const moments = listMoments(scenario, text);
+export function drawThumbnail(scenario: Scenario, texts: Texts): FigureMark[] {
+  const moments = listMoments(scenario, texts);
   const opening = moments.find(({ stop }) => stop?.question !== undefined) ?? moments[0];
   if (opening === undefined) return [];
 

@@ -33,7 +33,7 @@ export function addTimeoutLabel(
   notes: AnnotationLayout,
   world: World,
   timeline: Timeline,
-  { scene, text }: ClusterDrawContext,
+  { scene, texts }: ClusterDrawContext,
 ): void {
   const servers = listRunningServers(world);
   const initialTerm = Math.max(0, ...getInitialServers(timeline).map(({ currentTerm }) => currentTerm));
@@ -47,7 +47,7 @@ export function addTimeoutLabel(
       leaders.every((leader) => getLinkBetween(world, scene, leader.id, id)?.cut === true),
   );
 
-  for (const form of buildTextAnnotationVariants(text.marks.electionTimeout).slice(0, 3)) {
+  for (const form of buildTextAnnotationVariants(texts.marks.electionTimeout).slice(0, 3)) {
     for (const { id } of waiting) {
       // An arc shrinks towards the top of its server, so that is where it stays longest.
       const top = polarToPoint(

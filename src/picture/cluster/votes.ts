@@ -28,8 +28,8 @@ export function addVoteAnnotations(
   const poll = getPoll(candidate);
   if (poll === null || context.hidden.term.includes(candidate.id)) return;
 
-  const { scene, name, text } = context;
-  const { cluster, common, marks } = text;
+  const { scene, name, texts } = context;
+  const { cluster, common, marks } = texts;
   for (const half of tallyVotes(new ClusterView(context.spec, world), candidate, poll).halves) {
     const { counted, voters, needed } = half;
     const prefix = marks.voters[half.side];

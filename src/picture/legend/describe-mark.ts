@@ -1,5 +1,5 @@
-import type { Messages } from '#texts/index.ts';
 import { fillTemplateUnchecked } from '#texts/template.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { MarkKind, Meaning } from '../marks/meaning.ts';
 
@@ -10,17 +10,17 @@ export interface MarkText {
 }
 
 /** Returns the sentence of a kind, about the named server or else about any. */
-export function describeKind(kind: MarkKind, text: Messages, server?: string): string {
-  const { sentence } = text.markKinds[kind];
+export function describeKind(kind: MarkKind, texts: Texts, server?: string): string {
+  const { sentence } = texts.markKinds[kind];
   if (server !== undefined) return fillTemplateUnchecked(sentence, { server });
 
-  const general = fillTemplateUnchecked(sentence, { server: text.markCard.anyServer });
+  const general = fillTemplateUnchecked(sentence, { server: texts.markCard.anyServer });
   return general.charAt(0).toUpperCase() + general.slice(1);
 }
 
-export function describeMark(meaning: Meaning, text: Messages, name: HostNamer): MarkText {
+export function describeMark(meaning: Meaning, texts: Texts, name: HostNamer): MarkText {
   const { kind, also, detail = '', isGeneral, ...values } = meaning;
-  const texts = text.markKinds[kind];
+  const kindTexts = texts.markKinds[kind];
 
   const names: Partial<Record<'server' | 'from' | 'to', string>> = {};
   for (const key of ['server', 'from', 'to'] as const) {
@@ -28,13 +28,13 @@ export function describeMark(meaning: Meaning, text: Messages, name: HostNamer):
     if (address !== undefined) names[key] = name(address);
   }
 
-  const sentences = [describeKind(kind, text, names.server)];
-  if (also !== undefined) sentences.push(describeKind(also, text, names.server));
+  const sentences = [describeKind(kind, texts, names.server)];
+  if (also !== undefined) sentences.push(describeKind(also, texts, names.server));
 
-  const template = 'title' in texts && isGeneral !== true ? texts.title : texts.name;
+  const template = 'title' in kindTexts && isGeneral !== true ? kindTexts.title : kindTexts.name;
   const title = fillTemplateUnchecked(template, { ...values, ...names });
   return {
-    title: detail === '' ? title : title + text.common.signs.colon + detail,
-    sentence: sentences.join(text.betweenSentences),
+    title: detail === '' ? title : title + texts.common.signs.colon + detail,
+    sentence: sentences.join(texts.betweenSentences),
   };
 }

@@ -3,7 +3,7 @@ import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { configurationOfVoters, membersOf, type ServerId } from '#raft/configuration.ts';
 import { type Entry, latestConfiguration } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 /** Whether a script's log gave this entry as a bare term. The engine stores it as a no-op, but its command is unknown. */
@@ -24,7 +24,7 @@ export function formatConfigurationChange(
   index: number,
   { command }: Entry,
   name: HostNamer,
-  { table: { changes } }: Messages,
+  { table: { changes } }: Texts,
 ): string | null {
   if (command.kind !== 'configuration') return null;
   const next = command.configuration;

@@ -23,7 +23,7 @@ const CAPTION_INSET = 5;
 
 /** With `isHurried`, the sessions are drawn from the state alone, since reading the trace would slow fast playback. */
 export function createHistoryLayer(
-  subject: Moment & Pick<FigureInput, 'name' | 'text'>,
+  subject: Moment & Pick<FigureInput, 'name' | 'texts'>,
   trail: Trail,
   isHurried = false,
 ): HistoryLayer {

@@ -1,7 +1,7 @@
 import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
 import type { Leader } from '#raft/server.ts';
 import { followersOf } from '#raft/server.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { describeRole, getServerMeaning } from '../cluster/hosts.ts';
 import { captionAt } from '../figure-input.ts';
@@ -28,7 +28,7 @@ import {
 /** What the columns beside the logs need to know, besides the rows. */
 export interface ColumnContext {
   readonly name: HostNamer;
-  readonly text: Messages;
+  readonly texts: Texts;
   readonly width: number;
   readonly hidden: HiddenValues;
   /** Whether the disk column shows the vote instead of the log's length. */
@@ -138,7 +138,7 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     priority: 5,
     isInCluster: true,
     isShownByDefault: true,
-    heading: { anchor: 'middle', getText: ({ text }) => text.table.columns.term },
+    heading: { anchor: 'middle', getText: ({ texts }) => texts.table.columns.term },
     measure: ({ headingWidth }) => headingWidth,
     draw: (cell, { hidden }) =>
       drawCentred(cell, hidden.term.includes(cell.row.address) ? '?' : cell.row.member.raft.currentTerm),
@@ -149,7 +149,7 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     priority: 3,
     isInCluster: false,
     isShownByDefault: true,
-    heading: { anchor: 'middle', getText: ({ text }) => text.table.columns.votedFor },
+    heading: { anchor: 'middle', getText: ({ texts }) => texts.table.columns.votedFor },
     measure: (context) => Math.max(context.headingWidth, measureNames(context, context.fontSize) + PADDING.votedFor),
     draw: (cell, context) => drawCentred(cell, formatVote(cell.row.address, cell.row.member.raft.votedFor, context)),
   },
@@ -173,8 +173,8 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     isShownByDefault: false,
     heading: {
       anchor: 'middle',
-      getText: ({ text, width }) =>
-        width < NARROW_TABLE_WIDTH ? text.table.appliedShort : text.table.columns.lastApplied,
+      getText: ({ texts, width }) =>
+        width < NARROW_TABLE_WIDTH ? texts.table.appliedShort : texts.table.columns.lastApplied,
     },
     measure: ({ headingWidth }) => headingWidth,
     draw: (cell, { hidden }) => drawCentred(cell, hidden.commitment ? '?' : cell.row.member.raft.lastApplied),
@@ -185,7 +185,7 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     priority: 4,
     isInCluster: false,
     isShownByDefault: true,
-    heading: { anchor: 'start', getText: ({ text }) => text.table.columns.state },
+    heading: { anchor: 'start', getText: ({ texts }) => texts.table.columns.state },
     measure: measureStates,
     growsWithValues: true,
     draw: drawState,
@@ -197,7 +197,7 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     priority: 4,
     isInCluster: false,
     isShownByDefault: true,
-    heading: { anchor: 'start', getText: ({ text }) => text.table.columns.sessions },
+    heading: { anchor: 'start', getText: ({ texts }) => texts.table.columns.sessions },
     measure: ({ sessionsWidth }) => sessionsWidth,
     draw: null,
   },
@@ -207,7 +207,7 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
     priority: 1,
     isInCluster: false,
     isShownByDefault: false,
-    heading: { anchor: 'start', getText: ({ text }) => text.table.columns.disk },
+    heading: { anchor: 'start', getText: ({ texts }) => texts.table.columns.disk },
     measure: measureDisks,
     draw: (cell, context) => drawSmall(cell, formatDisk(cell.row, context)),
   },
@@ -235,8 +235,8 @@ const COLUMNS: Readonly<Record<SideColumn, ColumnDefinition>> = {
 
 /** Defines the column of a value that a leader keeps for each follower. */
 function defineProgressColumn(field: 'nextIndex' | 'matchIndex'): ColumnDefinition {
-  const getText = ({ text, width }: ColumnContext): string =>
-    width < WIDE_PROGRESS_WIDTH ? text.table.progressShort[field] : field;
+  const getText = ({ texts, width }: ColumnContext): string =>
+    width < WIDE_PROGRESS_WIDTH ? texts.table.progressShort[field] : field;
   return {
     kind: field,
     side: 'right',
@@ -254,21 +254,21 @@ function defineProgressColumn(field: 'nextIndex' | 'matchIndex'): ColumnDefiniti
 }
 
 /** A crash erases commitIndex. A bare 0 would look as if the entries were no longer committed. */
-function drawCommitIndex(cell: SideCell, { hidden, text }: ColumnContext): TextMark {
+function drawCommitIndex(cell: SideCell, { hidden, texts }: ColumnContext): TextMark {
   const emphasis = getEmphasizedTextStyle(cell.style.size);
   if (hidden.commitment) return drawCentred(cell, '?', emphasis);
-  if (!cell.row.isUp) return drawCentred(cell, text.table.forgotten, { size: FontSize.caption });
+  if (!cell.row.isUp) return drawCentred(cell, texts.table.forgotten, { size: FontSize.caption });
   return drawCentred(cell, cell.row.member.raft.commitIndex, emphasis);
 }
 
-export function formatRole({ isUp, isPaused, member }: LogRowData, text: Messages): string {
-  if (isUp && isPaused) return text.common.paused;
-  return describeRole(member.raft, isUp, text);
+export function formatRole({ isUp, isPaused, member }: LogRowData, texts: Texts): string {
+  if (isUp && isPaused) return texts.common.paused;
+  return describeRole(member.raft, isUp, texts);
 }
 
-function getCommitHeading({ text, width, hasLongLogs, leader }: ColumnContext): string {
+function getCommitHeading({ texts, width, hasLongLogs, leader }: ColumnContext): string {
   const minWidth = hasLongLogs || leader !== null ? NARROW_TABLE_WIDTH : TINY_TABLE_WIDTH;
-  return width < minWidth ? text.table.commitShort : 'commitIndex';
+  return width < minWidth ? texts.table.commitShort : 'commitIndex';
 }
 
 /** Measures the columns that are chosen, or shown by default, from left to right. */
@@ -292,11 +292,11 @@ function measureNames({ rows, name }: MeasureContext, fontSize: number): number 
   return Math.max(...rows.map(({ address }) => estimateMaxTextWidth(name(address), fontSize)));
 }
 
-function measureRoles({ rows, text, fontSize, hasPreVote }: MeasureContext): number {
+function measureRoles({ rows, texts, fontSize, hasPreVote }: MeasureContext): number {
   const roles = [
-    text.common.roles[hasPreVote ? 'pre-candidate' : 'candidate'],
-    text.common.down,
-    ...rows.map((row) => formatRole(row, text)),
+    texts.common.roles[hasPreVote ? 'pre-candidate' : 'candidate'],
+    texts.common.down,
+    ...rows.map((row) => formatRole(row, texts)),
   ];
   return Math.max(...roles.map((role) => estimateTextWidth(role, fontSize))) + PADDING.role;
 }
@@ -321,7 +321,7 @@ function formatVote(voter: number, votedFor: number | null, { name, hidden }: Co
 
 function formatDisk({ address, disk, diskTerm, diskVote }: LogRowData, context: ColumnContext): string {
   if (context.hidden.term.includes(address) || context.hidden.log.includes(address)) return '?';
-  const { onDisk, voteOnDisk } = context.text.table;
+  const { onDisk, voteOnDisk } = context.texts.table;
   return context.showsDiskVote
     ? voteOnDisk(diskTerm, formatVote(address, diskVote, context))
     : onDisk(diskTerm, disk.lastIndex);
@@ -354,7 +354,7 @@ function getCellMeaning(
   kind: ValueKind | undefined,
   shown: string,
   row: LogRowData,
-  { hidden, leader, text }: ColumnContext,
+  { hidden, leader, texts }: ColumnContext,
 ): MarkRole {
   const server = row.address;
   if (shown === '') return 'decoration';
@@ -367,7 +367,7 @@ function getCellMeaning(
   if (kind === 'stateMachine') return { kind, server, detail: formatStateMachine(row.member.machine) };
   if (kind === 'nextIndex' || kind === 'matchIndex')
     return { kind, server: leader?.id ?? server, to: server, value: shown };
-  return { kind, server, value: shown === NO_VOTE ? text.common.none : shown };
+  return { kind, server, value: shown === NO_VOTE ? texts.common.none : shown };
 }
 
 function getEmphasizedTextStyle(fontSize: number): Partial<TextMark> {
@@ -386,9 +386,9 @@ function drawSmall({ x, y, style }: SideCell, value: string, extra: Partial<Text
   return captionAt(x + TEXT_INSET, y, value, { ...style, size: FontSize.caption, ink: 'text-2', ...extra });
 }
 
-function drawRole({ row, x, y, style }: SideCell, { text }: ColumnContext): TextMark {
+function drawRole({ row, x, y, style }: SideCell, { texts }: ColumnContext): TextMark {
   const isLeader = row.isUp && row.member.raft.role === 'leader';
-  return captionAt(x, y, formatRole(row, text), isLeader ? { ...style, isStrong: true } : { ...style, ink: 'text-2' });
+  return captionAt(x, y, formatRole(row, texts), isLeader ? { ...style, isStrong: true } : { ...style, ink: 'text-2' });
 }
 
 function drawState(cell: SideCell, { hidden }: ColumnContext): TextMark {
@@ -418,7 +418,7 @@ export function drawSideHeadings(grid: LogGrid, y: number, context: ColumnContex
 
   const matchColumn = grid.sideColumns.find(({ id }) => id === 'matchIndex');
   if (matchColumn !== undefined && context.leader !== null && y > OWNER_OFFSET) {
-    const owner = context.text.table.progressOf(
+    const owner = context.texts.table.progressOf(
       truncateWithEllipsis(context.name(context.leader.id), MAX_OWNER_LETTERS),
     );
     marks.push(

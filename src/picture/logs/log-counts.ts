@@ -2,7 +2,7 @@ import { findCommitTally, listDiskHolders } from '#analysis/tallies/commit-tally
 import { isMajority, type Tally, tallyCopies } from '#analysis/tallies/tally.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { formatTallyHalf } from '#texts/describe/tally.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { captionAt } from '../figure-input.ts';
@@ -79,9 +79,9 @@ export function drawLock(x: number, y: number, ink: ColourToken = 'text'): Figur
 }
 
 /** Returns the parts of a count's label: "3 of 5", both halves of a joint configuration, and "older term". */
-function listLabelParts({ tally, isOlderTerm }: StoredCount, text: Messages): string[] {
-  const parts = tally.halves.map((half) => formatTallyHalf(half, text));
-  return isOlderTerm ? [...parts, text.table.olderTerm] : parts;
+function listLabelParts({ tally, isOlderTerm }: StoredCount, texts: Texts): string[] {
+  const parts = tally.halves.map((half) => formatTallyHalf(half, texts));
+  return isOlderTerm ? [...parts, texts.table.olderTerm] : parts;
 }
 
 /** Returns whether the label can be omitted: the entry is committed and needs no joint or older-term note. */
@@ -107,9 +107,9 @@ interface Stretch extends StoredCount {
   lastIndex: number;
 }
 
-function mergeAlike(counts: readonly StoredCount[], talliedIndex: number | undefined, text: Messages): Stretch[] {
+function mergeAlike(counts: readonly StoredCount[], talliedIndex: number | undefined, texts: Texts): Stretch[] {
   const getLook = (count: StoredCount): string =>
-    [count.term, count.isLocked, count.index === talliedIndex, ...listLabelParts(count, text)].join();
+    [count.term, count.isLocked, count.index === talliedIndex, ...listLabelParts(count, texts)].join();
 
   const stretches: Stretch[] = [];
   for (const count of counts) {
@@ -138,7 +138,7 @@ export function drawStoredCounts(
   grid: LogGrid,
   counts: readonly StoredCount[],
   { focusIndex, occupied, talliedIndex, hasOneLine }: CountOptions,
-  text: Messages,
+  texts: Texts,
 ): FigureMark[] {
   const y = grid.bottom + COUNT_LINE_HEIGHT / 2 + 3;
   const hasSecondLine = !hasOneLine && countExtraCountLines(counts, grid) > 0;
@@ -154,18 +154,18 @@ export function drawStoredCounts(
 
   const getDistance = ({ index, lastIndex }: Stretch): number =>
     Math.max(0, index - focusIndex, focusIndex - lastIndex);
-  const byPriority = mergeAlike(counts, talliedIndex, text).sort((a, b) => getDistance(a) - getDistance(b));
+  const byPriority = mergeAlike(counts, talliedIndex, texts).sort((a, b) => getDistance(a) - getDistance(b));
   const marks = byPriority.map((count): FigureMark => {
     const { index, lastIndex, term, isLocked } = count;
     const space = (lastIndex - index + 1) * grid.columnWidth;
     const cell = getLogCellBox(grid, 0, index);
     const box = { ...cell, width: cell.width + space - grid.columnWidth };
     const middle = box.x + box.width / 2;
-    const parts = listLabelParts(count, text);
-    const whole = parts.join(text.common.signs.part);
+    const parts = listLabelParts(count, texts);
+    const whole = parts.join(texts.common.signs.part);
     const lines = hasSecondLine ? parts : [whole];
     const [first = '', ...rest] = shortenIfTooWide(count, lines, space);
-    const second = rest.join(text.common.signs.part);
+    const second = rest.join(texts.common.signs.part);
 
     const lockWidth = isLocked ? LOCK_WIDTH : 0;
     const firstWidth = lockWidth + estimateTextWidth(first, FontSize.caption);
@@ -202,11 +202,11 @@ export function drawStoredCounts(
     } else if (isLocked && reserve(middle - LOCK_HALF_WIDTH, 2 * LOCK_HALF_WIDTH)) addLock(middle);
 
     const labels = Array.from({ length: lastIndex - index + 1 }, (_, nth) =>
-      text.table.stored(index + nth, term, whole, isLocked),
+      texts.table.stored(index + nth, term, whole, isLocked),
     );
     const attributes = {
       role: 'img',
-      'aria-label': labels.join(text.common.signs.saying),
+      'aria-label': labels.join(texts.common.signs.saying),
       'data-index': index,
     };
     const also = count.isOlderTerm ? 'olderTerm' : undefined;
@@ -214,11 +214,11 @@ export function drawStoredCounts(
     return groupAt({ x: 0, y: 0 }, inside, { key: `count ${index}`, className: 'stored-count', attributes, meaning });
   });
 
-  const headWidth = estimateTextWidth(text.table.storedBy, FontSize.caption) + 8;
+  const headWidth = estimateTextWidth(texts.table.storedBy, FontSize.caption) + 8;
   const showsCount = marks.some((mark) => mark.kind === 'group' && mark.marks.some(({ kind }) => kind === 'text'));
   const hasHead = showsCount && grid.left >= headWidth && reserve(grid.left - headWidth, headWidth - 6);
   const head = hasHead
-    ? [captionAt(grid.left - 6, y, text.table.storedBy, { anchor: 'end', meaning: inGeneral('storedCount') })]
+    ? [captionAt(grid.left - 6, y, texts.table.storedBy, { anchor: 'end', meaning: inGeneral('storedCount') })]
     : [];
   return [alignWith('logStart', head), alignWith('entries', marks)];
 }

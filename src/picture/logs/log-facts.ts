@@ -8,7 +8,7 @@ import { type ComparisonName, explainComparisons } from '#raft/rules/explain.ts'
 import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import { followersOf, type Leader, type Server } from '#raft/server.ts';
 import type { Switches } from '#raft/switches.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 /** The data of one server that its row in the log view shows. */
@@ -115,7 +115,7 @@ function listRelations(noun: string, theirs: number, sign: string, own: number):
   return [`${noun} ${relation}`, relation];
 }
 
-type VerdictTexts = Messages['logs']['verdicts'];
+type VerdictTexts = Texts['logs']['verdicts'];
 
 /**
  * Returns the log comparison that decided this step, preferring a conflict, then a vote, then the consistency check.
@@ -177,12 +177,12 @@ function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts):
 }
 
 /** Compares two servers' last entries as the vote rule would. It does not say how the voter votes. */
-export function compareLastEntries(candidate: Server, voter: Server, name: HostNamer, text: Messages): LogComparison {
-  const labels = text.logs.verdicts;
+export function compareLastEntries(candidate: Server, voter: Server, name: HostNamer, texts: Texts): LogComparison {
+  const labels = texts.logs.verdicts;
   const byTerm = candidate.log.lastTerm !== voter.log.lastTerm;
   const theirs = byTerm ? candidate.log.lastTerm : candidate.log.lastIndex;
   const own = byTerm ? voter.log.lastTerm : voter.log.lastIndex;
-  const verdict = text.logs[isAtLeastAsUpToDate(candidate.log, voter.log) ? 'upToDate' : 'behind'](name(candidate.id));
+  const verdict = texts.logs[isAtLeastAsUpToDate(candidate.log, voter.log) ? 'upToDate' : 'behind'](name(candidate.id));
   return {
     theirs: { address: candidate.id, index: candidate.log.lastIndex },
     own: { address: voter.id, index: voter.log.lastIndex },

@@ -59,7 +59,7 @@ export function placeRelation(
   grid: LogGrid,
   rows: readonly Row[],
   focused: readonly { readonly index: number }[],
-  { name, text }: Pick<FigureInput, 'name' | 'text'>,
+  { name, texts }: Pick<FigureInput, 'name' | 'texts'>,
 ): PlacedRelation | null {
   const [longest] = relations;
   if (longest === undefined || (isRoutine && !focused.some(({ index }) => index === own.index))) return null;
@@ -94,7 +94,7 @@ export function placeRelation(
   if (own.index < grid.first || own.index > grid.last) return null;
   const column = getLogCellBox(grid, 0, own.index);
   // Beside a third server's row, it would be read as that server's. A routine one holds for both logs alike.
-  const words = isAtBoth || isRoutine ? longest : name(theirs.address) + text.common.signs.colon + longest;
+  const words = isAtBoth || isRoutine ? longest : name(theirs.address) + texts.common.signs.colon + longest;
   const half = measure(words) / 2;
   const x = clamp(column.x + column.width / 2, half, grid.right - half);
 

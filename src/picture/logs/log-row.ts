@@ -1,7 +1,7 @@
 import { machineFromSnapshotData } from '#engine/cluster/machine.ts';
 import type { Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box, Size } from '../layout/point.ts';
@@ -22,12 +22,7 @@ export function drawEmptyLogCell({ width, height }: Size): FigureMark[] {
 /**
  * Draws cards for entries without cells: the snapshot, and the collapsed entries before and after the visible range.
  */
-export function drawLogSummaryCards(
-  grid: LogGrid,
-  row: number,
-  { log, snapshot }: Server,
-  text: Messages,
-): FigureMark[] {
+export function drawLogSummaryCards(grid: LogGrid, row: number, { log, snapshot }: Server, texts: Texts): FigureMark[] {
   const { baseIndex, lastIndex } = log;
   const folded = Math.min(grid.first - 1, lastIndex);
   const start = getLogCellBox(grid, row, 1);
@@ -36,13 +31,13 @@ export function drawLogSummaryCards(
   if (folded > baseIndex) {
     // The snapshot's share of the collapsed entries is hatched.
     const share = baseIndex === 0 ? 0 : Math.max(MIN_HATCHED_SHARE, baseIndex / folded);
-    return [...marks, ...drawFoldedEntries(start, text.logs.folded(folded), share)];
+    return [...marks, ...drawFoldedEntries(start, texts.logs.folded(folded), share)];
   }
   if (baseIndex === 0) return marks;
 
   const end = getLogCellBox(grid, row, baseIndex);
   const contents = snapshot === null ? '' : formatStateMachine(machineFromSnapshotData(snapshot.data));
-  return [...marks, drawSnapshotCard({ ...start, width: end.x + end.width - start.x }, log, contents, text)];
+  return [...marks, drawSnapshotCard({ ...start, width: end.x + end.width - start.x }, log, contents, texts)];
 }
 
 export function drawFoldedEntries(box: Box, title: string, hatchedShare = 0): FigureMark[] {
@@ -54,7 +49,7 @@ export function drawSnapshotCard(
   box: Box,
   { baseIndex, baseTerm }: Pick<Log, 'baseIndex' | 'baseTerm'>,
   contents: string,
-  { logs, common, cluster }: Messages,
+  { logs, common, cluster }: Texts,
 ): FigureMark {
   const titles = [logs.snapshot(baseIndex, baseTerm), logs.snapshotMedium(baseIndex, baseTerm)];
   if (contents !== '') titles.unshift(...titles.map((title) => title + common.signs.colon + contents));

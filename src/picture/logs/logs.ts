@@ -101,7 +101,7 @@ export interface TableLayers {
 /** The moment that the server table shows, and what to show besides the entries. */
 export interface LogViewOptions
   extends TableLayers,
-    Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'recording' | 'hidden'> {
+    Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts' | 'recording' | 'hidden'> {
   readonly world: World;
   /** Other worlds that must be drawn at the same scale. */
   readonly twins?: readonly World[];
@@ -152,7 +152,7 @@ const NO_TALLIES: TallyNeeds = { shown: 0, reserved: 0, minimum: 1 };
 
 /** Draws the server table: a row for each server, with the logs aligned by index. Reads only the indexes that fit. */
 export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
-  const { timeline, world, text, hidden } = options;
+  const { timeline, world, texts, hidden } = options;
   const rows = listLogRows(world);
   const committed = hidden.commitment ? null : timeline.commitments.getActualCommitPoint(timeline.spec, world);
   const context = createColumnContext(options, rows, size.width);
@@ -173,7 +173,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   const cards = rows.flatMap(({ address, member }, row) =>
     hidden.log.includes(address)
       ? drawHiddenLog(grid, row)
-      : drawLogSummaryCards(options.history?.getCardGrid(grid, address) ?? grid, row, member.raft, text),
+      : drawLogSummaryCards(options.history?.getCardGrid(grid, address) ?? grid, row, member.raft, texts),
   );
   const layers = [
     groupAt(ORIGIN, drawHeadings(table, indexes, context), { key: 'headings', meaning: { kind: 'log' } }),
@@ -202,7 +202,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
 }
 
 function createColumnContext(options: LogViewOptions, rows: readonly LogRowData[], width: number): ColumnContext {
-  const { timeline, name, text, hidden, selected = null } = options;
+  const { timeline, name, texts, hidden, selected = null } = options;
   // Configurations need wide cells, and a scene's headings must not change as its logs grow.
   const hasLongLogs =
     options.fullestWorld !== undefined ||
@@ -211,7 +211,7 @@ function createColumnContext(options: LogViewOptions, rows: readonly LogRowData[
   const showsDiskVote = options.columns?.votedFor === true;
   const leader = options.columns?.progress === true ? pickDisplayedLeader(rows, selected) : null;
   const sessionsWidth = options.history?.measureSessions(width) ?? 0;
-  return { name, text, width, sessionsWidth, hidden, showsDiskVote, hasPreVote, hasLongLogs, leader };
+  return { name, texts, width, sessionsWidth, hidden, showsDiskVote, hasPreVote, hasLongLogs, leader };
 }
 
 /** Draws the counts below the logs, and the event's comparison or else the key. */
@@ -220,7 +220,7 @@ function drawFooter(
   drawn: LogsDrawing['rows'],
   history: HistoryDrawing,
 ): Record<'counts' | 'explanation', FigureMark[]> {
-  const { grid, counts, text, tallyDrawing: tallies } = table;
+  const { grid, counts, texts, tallyDrawing: tallies } = table;
   const isCountLineTaken = tallies?.pairLine === 'counts' || history.hasFoot;
   const comparison = history.hasFoot ? null : (table.comparison ?? null);
   const placed = comparison && placeRelation(comparison, grid, drawn, table.focus?.entries ?? [], table);
@@ -234,7 +234,7 @@ function drawFooter(
   };
 
   return {
-    counts: isCountLineTaken ? [] : drawStoredCounts(grid, counts, countOptions, text),
+    counts: isCountLineTaken ? [] : drawStoredCounts(grid, counts, countOptions, texts),
     explanation: drawComparison(table, comparison, relation, history) ?? drawKey(table, drawn, history),
   };
 }
@@ -258,7 +258,7 @@ function isRowDimmed({ focus }: LogViewOptions, { address }: LogRowData): boolea
 
 /** Beside tallies, a configuration says what it changes, because the seats show who the members are. */
 function labelEntry(
-  { timeline, tallies, history, columns, name, text }: LogViewOptions,
+  { timeline, tallies, history, columns, name, texts }: LogViewOptions,
   server: Server,
   index: number,
   entry: Entry,
@@ -266,7 +266,7 @@ function labelEntry(
   const { spec } = timeline;
   const change =
     tallies && spec.recorded === undefined
-      ? formatConfigurationChange(server, spec.configuration, index, entry, name, text)
+      ? formatConfigurationChange(server, spec.configuration, index, entry, name, texts)
       : null;
   const number = columns?.sessions === true ? history?.formatCommandNumber(entry) : null;
   return change ?? number ?? formatEntryLabel(spec, index, entry, name);
@@ -469,7 +469,7 @@ function pickCountFocus({ focus, counts }: Table): number {
 }
 
 function drawHeadings(
-  { grid, focus, text, fullestWorld }: Table,
+  { grid, focus, texts, fullestWorld }: Table,
   indexes: readonly number[],
   context: ColumnContext,
 ): FigureMark[] {
@@ -487,7 +487,7 @@ function drawHeadings(
     return captionAt(getColumnEndX(grid, index) - columnWidth / 2, y, String(index), { ...style, ...strong });
   });
   const title =
-    top > 30 && indexes.length > 0 && fullestWorld === undefined ? [captionAt(left + 3, 9, text.table.log)] : [];
+    top > 30 && indexes.length > 0 && fullestWorld === undefined ? [captionAt(left + 3, 9, texts.table.log)] : [];
   return [alignWith('logStart', title), alignWith('entries', numbers), ...drawSideHeadings(grid, y, context)];
 }
 
@@ -501,15 +501,15 @@ function drawSelectionBand({ grid, rows, selected }: Table): FigureMark[] {
 }
 
 /** Draws the leader's flow-control state for each follower. */
-function drawFlowStates({ grid, rows, leader, timeline, name, text, width }: Table): FigureMark[] {
+function drawFlowStates({ grid, rows, leader, timeline, name, texts, width }: Table): FigureMark[] {
   const column = grid.sideColumns.find(({ id }) => id === 'flow');
   if (column === undefined || leader === null) return [];
   return rows.flatMap(({ address }, row) => {
     const flow = getReplicationFlow(leader, address, timeline.spec.raft);
     if (flow === null) return [];
     const { state, underWay, window } = flow;
-    const long = text.common.flow(state, underWay, window);
-    const attributes = { role: 'img', 'aria-label': text.logs.sendsTo(name(leader.id), name(address), long) };
+    const long = texts.common.flow(state, underWay, window);
+    const attributes = { role: 'img', 'aria-label': texts.logs.sendsTo(name(leader.id), name(address), long) };
     const meaning: Meaning = { kind: 'flow', from: leader.id, to: address, value: long };
     const style = {
       meaning,
@@ -517,7 +517,7 @@ function drawFlowStates({ grid, rows, leader, timeline, name, text, width }: Tab
       isStrong: state === 'replicate' && underWay >= window,
       attributes,
     } as const;
-    const caption = width < NARROW_TABLE_WIDTH ? text.common.flowShort(state, underWay, window) : long;
+    const caption = width < NARROW_TABLE_WIDTH ? texts.common.flowShort(state, underWay, window) : long;
     return captionAt(column.x + column.width, getRowMiddleY(grid, row), caption, style);
   });
 }
@@ -560,7 +560,7 @@ function drawComparison(
   relation: PlacedRelation | null,
   { hasCaption }: HistoryDrawing,
 ): FigureMark[] | null {
-  const { grid, name, text } = table;
+  const { grid, name, texts } = table;
   if (comparison === null) return null;
   const { theirs, own, label } = comparison;
   const frames = [theirs, own].flatMap(({ address, index }) =>
@@ -569,8 +569,8 @@ function drawComparison(
   if (frames.length === 0) return null;
   const caption =
     comparison.isHypothetical === true
-      ? text.logs.versus(name(theirs.address), name(own.address), label)
-      : text.logs.compares(name(own.address), label);
+      ? texts.logs.versus(name(theirs.address), name(own.address), label)
+      : texts.logs.compares(name(own.address), label);
   const captions = listFreeCaptionLines(table)
     .filter((y) => relation?.isBelowLogs !== true || y > grid.bottom + COUNT_LINE_HEIGHT)
     .slice(0, hasCaption ? 0 : 1)
@@ -592,14 +592,14 @@ function drawSolidCellSymbol({ counts, rows }: Table): FigureMark {
 
 /** Draws the key below the table. It has only the marks that are in view, and all of those or none. */
 function drawKey(table: Table, drawn: LogsDrawing['rows'], { hasFoot, hasCaption }: HistoryDrawing): FigureMark[] {
-  const { counts, text, width } = table;
+  const { counts, texts, width } = table;
   // Whoever has got to a folded log or to a joint configuration has read the key long ago.
   const isAdvanced = table.grid.first > 1 || counts.some(({ tally }) => tally.halves.length > 1);
   if (counts.length === 0 || table.omitsKey || isAdvanced || hasFoot || hasCaption) return [];
 
   const shown: { symbol: FigureMark; label: string }[] = [];
   if (drawn.some(({ cells }) => cells.some(({ look }) => look === 'committed')))
-    shown.push({ symbol: drawSolidCellSymbol(table), label: text.table.key.solid });
+    shown.push({ symbol: drawSolidCellSymbol(table), label: texts.table.key.solid });
   if (counts.some(({ isLocked }) => isLocked)) shown.push({ symbol: drawLock(0, 0), label: describeLock(table) });
 
   const lines = listFreeCaptionLines(table);
@@ -624,7 +624,7 @@ function drawKey(table: Table, drawn: LogsDrawing['rows'], { hasFoot, hasCaption
 }
 
 /** A lock beyond a server's commitIndex looks like a contradiction, so the key then says why it is none. */
-function describeLock({ counts, rows, isCommitFinal, text: { table } }: Table): string {
+function describeLock({ counts, rows, isCommitFinal, texts: { table } }: Table): string {
   const lastLocked = counts.findLast(({ isLocked }) => isLocked)?.index ?? 0;
   if (rows.some(({ member }) => member.raft.commitIndex < lastLocked)) return table.key.lockNotKnown;
   return isCommitFinal ? table.key.lock : table.key.lockWithoutGuarantee;
@@ -647,7 +647,7 @@ const SIDE_COLUMNS_WIDTH = 310;
 
 /** Builds a standalone figure of the server table. Keeps role and term, since no cluster is shown beside it. */
 export function buildLogsFigure(subject: FigureInput & TableLayers): Figure {
-  const { timeline, step, text, room = 660, table = {}, tallies = NO_TALLIES } = subject;
+  const { timeline, step, texts, room = 660, table = {}, tallies = NO_TALLIES } = subject;
   const twins = Object.values(subject.recording ?? {}).map((moment) => timeline.worldAt(moment.step));
   const world = timeline.worldAt(step);
   const longest = Math.max(4, ...[world, ...twins].flatMap(listLogRows).map(({ member }) => member.raft.log.lastIndex));
@@ -665,7 +665,7 @@ export function buildLogsFigure(subject: FigureInput & TableLayers): Figure {
   const isCommitFinal = isCommitGuaranteed(subject.timeline, subject.notRaft);
   const picture = drawLogs({ ...subject, world, twins, isWhole: true, columns, isNeutral, isCommitFinal }, size);
   return {
-    title: formatFigureTitle(text.logs.grid, subject),
+    title: formatFigureTitle(texts.logs.grid, subject),
     width: size.width + 2 * MARGIN,
     height: picture.grid.height + MARGIN,
     marks: [{ kind: 'group', x: MARGIN, y: MARGIN / 2, marks: flattenLogsDrawing(picture) }],

@@ -16,7 +16,7 @@ import { describeMarks, isIndexShown, outlineCells, type TableNote } from './tab
 
 /** Draws what sessions add to the server table: their column, the numbers of commands, and the skipped entries. */
 
-export interface SessionView extends Pick<FigureInput, 'name' | 'text' | 'hidden'> {
+export interface SessionView extends Pick<FigureInput, 'name' | 'texts' | 'hidden'> {
   readonly spec: ClusterSpec;
   readonly history: SessionHistory;
 }
@@ -56,13 +56,13 @@ interface SessionItem {
   readonly isExpired: boolean;
 }
 
-function nameSession(id: number, { history, name, text }: SessionView): string {
+function nameSession(id: number, { history, name, texts }: SessionView): string {
   const client = history.clients.get(id);
-  return client === undefined ? text.memory.session(id) : name(client);
+  return client === undefined ? texts.memory.session(id) : name(client);
 }
 
 function listSessionForms(id: number, session: ClientSession | undefined, view: SessionView): string[] {
-  const { spec, text } = view;
+  const { spec, texts } = view;
   const owner = nameSession(id, view);
   if (session === undefined) return [owner];
 
@@ -70,11 +70,11 @@ function listSessionForms(id: number, session: ClientSession | undefined, view: 
   const last = sortResponsesByLogIndex(session.responses).at(-1);
   if (last !== undefined) {
     const command = `${owner} #${last.sequence}`;
-    const answer = truncateWithEllipsis(formatCommandResult(last.result, text), MAX_ANSWER_LETTERS);
-    forms.unshift(text.memory.gave(command, answer), `${command}: ${answer}`, command);
+    const answer = truncateWithEllipsis(formatCommandResult(last.result, texts), MAX_ANSWER_LETTERS);
+    forms.unshift(texts.memory.gave(command, answer), `${command}: ${answer}`, command);
   }
   if (spec.raft.sessionLimit === 0) return forms;
-  return [...forms.slice(0, 3).map((form) => text.memory.lastUsed(form, session.usedIndex)), ...forms];
+  return [...forms.slice(0, 3).map((form) => texts.memory.lastUsed(form, session.usedIndex)), ...forms];
 }
 
 /** Lists the session that expired last, and then the open ones, the least recently used first. */
@@ -128,7 +128,7 @@ function drawSessionItems(
 }
 
 export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
-  const { name, text, hidden } = view;
+  const { name, texts, hidden } = view;
   const column = grid.sideColumns.find(({ id }) => id === 'sessions');
   if (column === undefined) return { marks: [] };
   const x = column.x + INSET;
@@ -149,8 +149,8 @@ export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], vi
       radius: 4,
       fill: 'region',
     };
-    const spoken = items.map(({ forms: [form = ''], isExpired }) => (isExpired ? text.memory.expired(form) : form));
-    const label = text.memory.sessionsOf(name(rowData.address), spoken.join('; '));
+    const spoken = items.map(({ forms: [form = ''], isExpired }) => (isExpired ? texts.memory.expired(form) : form));
+    const label = texts.memory.sessionsOf(name(rowData.address), spoken.join('; '));
     const inside = [frame, ...drawSessionItems(items, x, y, column.width - INSET, height)];
     return withMeaning({ kind: 'sessions', server: rowData.address }, [
       describeMarks(inside, 'column-sessions', label),
@@ -161,7 +161,7 @@ export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], vi
 
 /** Points at the last use of the session that the newest entry has displaced. With a timeout, the reason may be another. */
 export function drawEviction(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
-  const { spec, history, text, hidden } = view;
+  const { spec, history, texts, hidden } = view;
   const expired = history.expired.at(-1);
   const row = rows.findIndex(({ address }) => address === expired?.address);
   const member = rows[row]?.member;
@@ -170,23 +170,23 @@ export function drawEviction(grid: LogGrid, rows: readonly LogRowData[], view: S
     return { marks: [] };
 
   const owner = nameSession(expired.id, view);
-  const caption = text.memory.evicted(spec.raft.sessionLimit, owner);
+  const caption = texts.memory.evicted(spec.raft.sessionLimit, owner);
   const index = expired.session?.usedIndex ?? 0;
   if (!isIndexShown(grid, index) || index <= member.raft.log.baseIndex) return { marks: [], caption };
 
   const { x, width } = getLogCellBox(grid, row, index);
   const style = { anchor: 'middle', ink: 'accent-text', isStrong: true } as const;
-  const drawFoot = (y: number): FigureMark[] => [captionAt(x + width / 2, y, text.memory.lastUse(owner), style)];
+  const drawFoot = (y: number): FigureMark[] => [captionAt(x + width / 2, y, texts.memory.lastUse(owner), style)];
   return { marks: [outlineCells(grid, row, index)], caption, drawFoot };
 }
 
 /** Signs each entry that its server has skipped. Until a later entry is applied, it is tied to its original. */
 export function drawSkippedEntries(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
-  const { history, name, text } = view;
+  const { history, name, texts } = view;
   const describe = ({ address, index, originalIndex }: SkippedEntry): string =>
     originalIndex === null
-      ? text.memory.refused(name(address), index)
-      : text.memory.repeats(name(address), index, originalIndex);
+      ? texts.memory.refused(name(address), index)
+      : texts.memory.repeats(name(address), index, originalIndex);
 
   const marks: FigureMark[] = [];
   const lastApplied = Math.max(...rows.map(({ member }) => member.raft.lastApplied));
@@ -219,7 +219,7 @@ function drawTie(
   indexes: readonly [number, number],
   y: number,
   server: string,
-  { text }: SessionView,
+  { texts }: SessionView,
 ): FigureMark[] {
   const [from = 0, to = 0] = indexes.map((index) => getLogCellBox(grid, 0, index)).map(({ x, width }) => x + width / 2);
   const top = y - LINE_HEIGHT + 2;
@@ -239,7 +239,7 @@ function drawTie(
     className: 'repeat-tie',
   };
 
-  const sameCommand = text.memory.sameCommand(server);
-  const label = measure(sameCommand) + 2 * INSET < from ? sameCommand : text.memory.ranOnce(server);
+  const sameCommand = texts.memory.sameCommand(server);
+  const label = measure(sameCommand) + 2 * INSET < from ? sameCommand : texts.memory.ranOnce(server);
   return [tie, captionAt(from - INSET, y - 2, label, { ...style, anchor: 'end' })];
 }

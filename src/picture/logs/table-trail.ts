@@ -14,7 +14,7 @@ import { describeMarks, isIndexShown, outlineCells, type TableNote } from './tab
 
 /** Draws the trail in the server table: a leader's search for the match, and why a follower got a snapshot. */
 
-type Words = Pick<FigureInput, 'name' | 'text'>;
+type Words = Pick<FigureInput, 'name' | 'texts'>;
 
 /** The distance between a sign's middle and the arrows to its neighbours. */
 const ARROW_CLEARANCE = 9;
@@ -27,7 +27,7 @@ export function drawSearch(
   search: MatchSearch,
   grid: LogGrid,
   rows: readonly LogRowData[],
-  { name, text }: Words,
+  { name, texts }: Words,
 ): TableNote {
   const { rejected, matched } = search;
   const row = rows.findIndex(({ address }) => address === search.follower);
@@ -35,8 +35,8 @@ export function drawSearch(
   const indexes = [...rejected, matched ?? 0].filter((index) => isIndexShown(grid, index));
   if (indexes.length === 0 || rejected.length === 0) return { marks: [] };
 
-  const rejections = text.trail.rejected(follower, rejected.join(text.common.signs.name));
-  const label = matched === null || matched === 0 ? rejections : text.trail.matched(rejections, matched);
+  const rejections = texts.trail.rejected(follower, rejected.join(texts.common.signs.name));
+  const label = matched === null || matched === 0 ? rejections : texts.trail.matched(rejections, matched);
 
   const scale = Math.min(1, grid.columnWidth / MIN_SIGNED_CELL_WIDTH);
   const points = indexes.map((index) => getSignPosition(getLogCellBox(grid, row, index)));
@@ -76,11 +76,11 @@ export function drawCatchUp(
   catchUp: SnapshotCatchUp,
   grid: LogGrid,
   rows: readonly LogRowData[],
-  { name, text }: Words,
+  { name, texts }: Words,
 ): TableNote {
   const { envelope, oldLog } = catchUp;
   const needed = oldLog.lastIndex + 1;
-  const label = text.trail.catchUp(name(envelope.to), needed, name(envelope.from));
+  const label = texts.trail.catchUp(name(envelope.to), needed, name(envelope.from));
   if (!hasStrips(catchUp, grid)) return { marks: [], caption: label };
 
   const getStripBox = (server: number, index: number): Box => {
@@ -105,7 +105,7 @@ export function drawCatchUp(
     ];
   };
 
-  const marks = [...drawTag(envelope.from, text.trail.deleted), ...drawTag(envelope.to, text.trail.needed)];
+  const marks = [...drawTag(envelope.from, texts.trail.deleted), ...drawTag(envelope.to, texts.trail.needed)];
   for (let index = Math.max(grid.first, oldLog.baseIndex + 1); index < needed; index++) {
     const box = getStripBox(envelope.to, index);
     marks.push(groupAt(box, drawEntryCell({ ...box, term: oldLog.termAt(index) ?? 0, command: '', look: 'removed' })));

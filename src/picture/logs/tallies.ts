@@ -30,7 +30,7 @@ const RING_GAP = 3;
 const TRACK_PADDING = 5;
 const MAX_NAME_LETTERS = 8;
 
-interface TallyOptions extends Pick<FigureInput, 'name' | 'text' | 'hidden'> {
+interface TallyOptions extends Pick<FigureInput, 'name' | 'texts' | 'hidden'> {
   /** The number of columns for which the table keeps space. */
   readonly reserved: number;
   /** Whether the tallies must make do with that space. */
@@ -98,9 +98,9 @@ function drawTallies(majorities: Majorities, grid: LogGrid, options: TallyOption
     ...byTally.map((own, nth) => drawTally(own, nth, context)),
   ];
   const index = tallies[0]?.subject?.index;
-  const words = { name: options.name, texts: options.text };
+  const words = { name: options.name, texts: options.texts };
   const clauses = [pair && describePair(pair, tallies, words), describeAssumedRestarts(tallies, words)];
-  const sentence = clauses.filter((clause) => clause !== null).join(options.text.common.signs.saying);
+  const sentence = clauses.filter((clause) => clause !== null).join(options.texts.common.signs.saying);
   if (sentence === '') return { marks, index, pairLine: null };
 
   const attributes = { role: 'img', 'aria-label': sentence };
@@ -174,8 +174,8 @@ function getTallyMeaning({ of, status, server, term, subject }: ShownTally): Mea
 /** `position` is the tally's place in its pair. */
 function drawSeats(column: Column, position: number, context: Context): FigureMark[] {
   const { tally, counted, x } = column;
-  const { grid, radius, pair, name, text } = context;
-  const heading = describeTallyHeading(tally, { name, texts: text }).line;
+  const { grid, radius, pair, name, texts } = context;
+  const heading = describeTallyHeading(tally, { name, texts }).line;
   // A server that has lost an entry votes lawfully. What went wrong is its copy.
   const blamedPosition = pair?.kind === 'lostEntry' ? 0 : 1;
   const carriesBlame = blamesTiedServers(pair) && (position === blamedPosition || pair?.kind === 'votedTwice');
@@ -204,8 +204,8 @@ function drawSeats(column: Column, position: number, context: Context): FigureMa
 const STRONG = { anchor: 'middle', ink: 'text', isStrong: true } as const;
 const RED = { ...STRONG, ink: 'violation' } as const;
 
-function drawHeading(tally: ShownTally, x: number, { grid, columnWidth, name, text }: Context): TextMark[] {
-  const heading = describeTallyHeading(tally, { name, texts: text });
+function drawHeading(tally: ShownTally, x: number, { grid, columnWidth, name, texts }: Context): TextMark[] {
+  const heading = describeTallyHeading(tally, { name, texts });
   const shorten = (label: string): string =>
     estimateTextWidth(label, FontSize.caption) <= tally.halves.length * columnWidth - HEADING_GAP
       ? label
@@ -225,28 +225,28 @@ function getFooterY({ bottom, notes }: LogGrid, line: number): number {
 }
 
 function drawTally(columns: readonly Column[], position: number, context: Context): FigureMark {
-  const { grid, pair, hidden, name, text } = context;
+  const { grid, pair, hidden, name, texts } = context;
   const { tally } = at(columns, 0);
   const middle = columns.reduce((sum, { x }) => sum + x, 0) / columns.length;
 
   const countStyle = pair?.kind === 'noMajority' && pair.tally === tally ? RED : STRONG;
   const counts = columns.map(({ side, counted, voters, x }) => {
-    const count = text.table.counts[side](hidden.outcomes ? '?' : counted.length, voters.length);
+    const count = texts.table.counts[side](hidden.outcomes ? '?' : counted.length, voters.length);
     return captionAt(x, getFooterY(grid, 0), count, countStyle);
   });
 
   const resultStyle = pair?.kind === 'olderTerm' && position === 0 ? RED : ({ anchor: 'middle' } as const);
-  const words = hidden.outcomes ? [] : describeTallyResult(tally, text);
+  const words = hidden.outcomes ? [] : describeTallyResult(tally, texts);
   const results = words.map((word, nth) =>
     captionAt(words.length > 1 ? at(columns, nth).x : middle, getFooterY(grid, 1), word, resultStyle),
   );
 
-  const { part, colon, saying } = text.common.signs;
-  const { subject, kind } = describeTallyHeading(tally, { name, texts: text });
+  const { part, colon, saying } = texts.common.signs;
+  const { subject, kind } = describeTallyHeading(tally, { name, texts });
   const spokenHalves = columns.flatMap((column, nth) => [
     [at(counts, nth).text, ...words.slice(Math.min(nth, words.length - 1), nth + 1)].join(part),
     ...listSeated(column, context).map(
-      (id) => name(id) + colon + text.markKinds[`${getSeatState(column, id, context)}Seat`].name.toLowerCase(),
+      (id) => name(id) + colon + texts.markKinds[`${getSeatState(column, id, context)}Seat`].name.toLowerCase(),
     ),
   ]);
   const attributes = { role: 'img', 'aria-label': subject + part + kind + colon + spokenHalves.join(saying) };

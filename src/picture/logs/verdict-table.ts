@@ -4,8 +4,8 @@ import { listCounted } from '#analysis/tallies/tally.ts';
 import { clamp } from '#base/clamp.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { describeOutlook, getOutlookHeading } from '#texts/describe/script/log-table.ts';
-import type { Messages } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import type { Texts } from '#texts/texts.ts';
 import { captionAt, type FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { expandBox, type Size } from '../layout/point.ts';
@@ -19,7 +19,7 @@ import { drawSnapshotCard } from './log-row.ts';
 
 /** Draws whole logs with who can win and the verdict on each entry. No verdict relies on colour. */
 
-export interface VerdictTableOptions extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text'> {
+export interface VerdictTableOptions extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts'> {
   /** The figure is larger than this only if its cells would become too small. */
   readonly room: Size;
   /** Shows only the logs, in the places that they have with the answer. */
@@ -68,7 +68,7 @@ interface Grid {
 }
 
 /** Labels the entries as the server table does. */
-function labelRows({ rows }: LogTable, { timeline, step, name, text }: VerdictTableOptions): Row[] {
+function labelRows({ rows }: LogTable, { timeline, step, name, texts }: VerdictTableOptions): Row[] {
   const world = timeline.worldAt(step);
   const servers = listRaftStates(world);
   return rows.map((row) => {
@@ -79,13 +79,13 @@ function labelRows({ rows }: LogTable, { timeline, step, name, text }: VerdictTa
     });
 
     const isUp = world.hosts.some(({ address, up }) => address === row.server && up);
-    const fault = isUp ? text.common.paused : text.scriptTexts.logs.crashed;
+    const fault = isUp ? texts.common.paused : texts.scriptTexts.logs.crashed;
     return { ...row, baseTerm: log?.baseTerm ?? 0, condition: row.isRunning ? '' : fault, cells };
   });
 }
 
-function layOut(table: LogTable, rows: readonly Row[], { name, text, room }: VerdictTableOptions): Grid {
-  const { logs } = text.scriptTexts;
+function layOut(table: LogTable, rows: readonly Row[], { name, texts, room }: VerdictTableOptions): Grid {
+  const { logs } = texts.scriptTexts;
   const measure = (texts: readonly string[]): number =>
     Math.max(...texts.map((each) => estimateMaxTextWidth(each, FontSize.body)));
   const firstIndex = Math.max(1, Math.min(...rows.map(({ baseIndex }) => baseIndex)));
@@ -96,12 +96,12 @@ function layOut(table: LogTable, rows: readonly Row[], { name, text, room }: Ver
     : 0;
   const left = measure(rows.map(({ server }) => name(server))) + conditionWidth + 8;
   const outlookWidth = Math.max(
-    estimateMaxTextWidth(getOutlookHeading(table, { texts: text }), FontSize.caption),
-    measure([logs.canWin, ...rows.map((row) => describeOutlook(row, { texts: text }))]),
+    estimateMaxTextWidth(getOutlookHeading(table, { texts }), FontSize.caption),
+    measure([logs.canWin, ...rows.map((row) => describeOutlook(row, { texts }))]),
   );
   const votersWidth = measure([
     logs.votesFrom,
-    ...rows.map(({ tally }) => listCounted(tally).map(name).join(text.betweenNames)),
+    ...rows.map(({ tally }) => listCounted(tally).map(name).join(texts.betweenNames)),
   ]);
 
   const free = room.width - left - COLUMN_GAP / 2 - outlookWidth;
@@ -137,8 +137,8 @@ function getCellX({ left, firstIndex, cellWidth }: Grid, index: number): number 
 }
 
 export function buildVerdictTable(table: LogTable, options: VerdictTableOptions): Figure {
-  const { text, room, isHidden = false, maxScale = 1 } = options;
-  const { logs } = text.scriptTexts;
+  const { texts, room, isHidden = false, maxScale = 1 } = options;
+  const { logs } = texts.scriptTexts;
   const rows = labelRows(table, options);
   const grid = layOut(table, rows, options);
 
@@ -155,8 +155,8 @@ export function buildVerdictTable(table: LogTable, options: VerdictTableOptions)
 
   if (!isHidden) {
     marks.push(
-      captionAt(grid.outlookX, HEADER_HEIGHT / 2, getOutlookHeading(table, { texts: text })),
-      ...drawBrackets(table, grid, text),
+      captionAt(grid.outlookX, HEADER_HEIGHT / 2, getOutlookHeading(table, { texts })),
+      ...drawBrackets(table, grid, texts),
     );
     if (grid.votersX !== null) marks.push(captionAt(grid.votersX, HEADER_HEIGHT / 2, logs.votesFrom));
   }
@@ -180,8 +180,8 @@ const VERDICT_MARKS = {
 
 /** `shown` collects the open entries, so that only the first copy of each is a button. */
 function drawRow(row: Row, grid: Grid, options: VerdictTableOptions, shown: Set<string>): FigureMark[] {
-  const { name, text, isHidden = false } = options;
-  const { logs } = text.scriptTexts;
+  const { name, texts, isHidden = false } = options;
+  const { logs } = texts.scriptTexts;
   const size = { width: grid.cellWidth - CELL_GAP, height: grid.rowHeight - CELL_GAP };
   const middle = size.height / 2;
   const strong = { size: FontSize.body, ink: 'text', isStrong: true } as const;
@@ -191,7 +191,7 @@ function drawRow(row: Row, grid: Grid, options: VerdictTableOptions, shown: Set<
     marks.push(captionAt(grid.left - 8, middle, row.condition, { anchor: 'end', meaning: 'decoration' }));
   if (row.baseIndex >= grid.firstIndex) {
     const width = getCellX(grid, row.baseIndex + 1) - grid.left - CELL_GAP;
-    marks.push(drawSnapshotCard({ x: grid.left, y: 0, width, height: size.height }, row, '', text));
+    marks.push(drawSnapshotCard({ x: grid.left, y: 0, width, height: size.height }, row, '', texts));
   }
 
   for (const cell of row.cells) {
@@ -216,16 +216,11 @@ function drawRow(row: Row, grid: Grid, options: VerdictTableOptions, shown: Set<
   if (isHidden) return marks;
 
   marks.push(
-    captionAt(
-      grid.outlookX,
-      middle,
-      describeOutlook(row, { texts: text }),
-      row.canWin ? strong : { size: FontSize.body },
-    ),
+    captionAt(grid.outlookX, middle, describeOutlook(row, { texts }), row.canWin ? strong : { size: FontSize.body }),
   );
   if (grid.votersX !== null)
     marks.push(
-      captionAt(grid.votersX, middle, listCounted(row.tally).map(name).join(text.betweenNames), {
+      captionAt(grid.votersX, middle, listCounted(row.tally).map(name).join(texts.betweenNames), {
         size: FontSize.body,
         ink: row.canWin ? 'text' : 'text-2',
       }),
@@ -265,12 +260,12 @@ function drawUnknownMark({ width }: Size): FigureMark {
   ]);
 }
 
-function drawBrackets({ rows, safeIndex }: LogTable, grid: Grid, text: Messages): FigureMark[] {
+function drawBrackets({ rows, safeIndex }: LogTable, grid: Grid, texts: Texts): FigureMark[] {
   const openIndexes = rows.flatMap(({ cells }) =>
     cells.filter(({ verdict }) => verdict === 'open').map(({ index }) => index),
   );
   const y = HEADER_HEIGHT + rows.length * grid.rowHeight + 2;
-  const { brackets } = text.scriptTexts.logs;
+  const { brackets } = texts.scriptTexts.logs;
   const marks: FigureMark[] = [];
   let labelEnd = 0;
 

@@ -235,9 +235,9 @@ interface ClientStatus {
 }
 
 /** Describes what a client is waiting for, or else its most recent result. */
-function describeClientStatus(client: ClientMember, { text, hidden }: ClusterDrawContext): ClientStatus {
-  const waits = describePendingOperations(client, text.cluster);
-  if (waits !== '') return { whole: waits, short: text.marks.waiting };
+function describeClientStatus(client: ClientMember, { texts, hidden }: ClusterDrawContext): ClientStatus {
+  const waits = describePendingOperations(client, texts.cluster);
+  if (waits !== '') return { whole: waits, short: texts.marks.waiting };
 
   const last = client.finished.get(client.finished.length - 1);
   if (last === undefined || hidden.commitment) return { whole: '', short: '' };
@@ -249,10 +249,10 @@ function describeClientStatus(client: ClientMember, { text, hidden }: ClusterDra
   const hasResult = outcome === 'ok' && result !== null && !(isSet && result.ok);
   const isEmpty = operation.kind === 'get' && result?.ok === true && result.value === null;
   const answer =
-    hasResult && !isEmpty ? formatCommandResult(result, text) : text.notes.outcomes[isEmpty ? 'empty' : outcome];
+    hasResult && !isEmpty ? formatCommandResult(result, texts) : texts.notes.outcomes[isEmpty ? 'empty' : outcome];
   return {
-    whole: command + text.common.signs.colon + answer,
-    short: outcome === 'unknown' ? text.marks.unknown : answer,
+    whole: command + texts.common.signs.colon + answer,
+    short: outcome === 'unknown' ? texts.marks.unknown : answer,
     isEssential: outcome !== 'ok',
   };
 }
@@ -271,10 +271,10 @@ export const VIOLATION_OCTAGON: Annotation = {
 export function addFrozenAnnotation(
   notes: AnnotationLayout,
   { address, up, paused, frozen, state }: ClusterHost,
-  { text }: ClusterDrawContext,
+  { texts }: ClusterDrawContext,
 ): void {
   if (!up || !(paused || (state.kind === 'server' && frozen[ELECTION_TIMER]))) return;
-  const words = buildTextAnnotationVariants(paused ? text.common.paused : text.marks.timerFrozen, STRONG_TEXT);
+  const words = buildTextAnnotationVariants(paused ? texts.common.paused : texts.marks.timerFrozen, STRONG_TEXT);
   const symbol = { width: 10, height: 12, marks: [strokedPathMark('M-2.5 -4v8m5 -8v8')] };
   notes.add(address, 'frozen-word', [...words, symbol], { kind: paused ? 'frozen' : 'frozenTimer', server: address });
 }

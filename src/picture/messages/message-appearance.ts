@@ -6,8 +6,8 @@ import type { ClientResponse, ClusterEnvelope, ClusterSpec, WireMessage } from '
 import type { DirectRead } from '#raft/command.ts';
 import { entriesOf } from '#raft/log.ts';
 import type { AppendEntriesRequest } from '#raft/messages.ts';
-import type { Messages } from '#texts/index.ts';
 import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { truncateWithEllipsis } from '../layout/text-metrics.ts';
 import { isTermOnlyEntry } from '../logs/entry-label.ts';
@@ -60,7 +60,7 @@ export function toPlainMark(appearance: MessageAppearance): MessageAppearance {
 
 interface PayloadContext {
   readonly spec: ClusterSpec;
-  readonly text: Messages;
+  readonly texts: Texts;
   readonly name: HostNamer;
   readonly hidden: HiddenValues;
 }
@@ -68,16 +68,16 @@ interface PayloadContext {
 /** Returns the appearance in the cluster, where several entries are counted and a reply to a client may be hidden. */
 export function getPayloadAppearance(
   message: WireMessage,
-  { spec, text, name, hidden }: PayloadContext,
+  { spec, texts, name, hidden }: PayloadContext,
 ): MessageAppearance {
   const appearance = getMessageAppearance(message);
   if (message.type === 'Telling' && !message.isQuiet) {
     const isCell = /^(?:PART \d|FILE)$/.test(message.name);
-    return { ...appearance, label: getLessonFormatters().describePayload(message, { name, texts: text }), isCell };
+    return { ...appearance, label: getLessonFormatters().describePayload(message, { name, texts }), isCell };
   }
   if (message.type === 'ClientResponse' && hidden.commitment) return { ...appearance, answer: null, label: '' };
   const count = message.type === 'AppendEntriesRequest' ? message.entries.count : 0;
-  if (count > 1) return { ...appearance, label: text.marks.entries(count) };
+  if (count > 1) return { ...appearance, label: texts.marks.entries(count) };
 
   if (message.type !== 'AppendEntriesRequest') return appearance;
   const [entry] = entriesOf(message.entries);
@@ -90,7 +90,7 @@ export function getPayloadAppearance(
 }
 
 /** Returns the name that labels a message in the cluster. Messages with the same name count as one kind. */
-export function getMessageName(message: WireMessage, { marks: { names } }: Messages, hidden = NOTHING_HIDDEN): string {
+export function getMessageName(message: WireMessage, { marks: { names } }: Texts, hidden = NOTHING_HIDDEN): string {
   switch (message.type) {
     case 'RequestVoteResponse':
       return message.voteGranted ? names.voteGranted : names.voteRefused;

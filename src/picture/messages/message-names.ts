@@ -43,7 +43,7 @@ function getNamedLane(envelope: ClusterEnvelope, context: ClusterDrawContext): N
   const { label, reply } = getMessageAppearance(message);
   // A command that is too long for its glyph says more than the word "request".
   const isLongCommand = message.type === 'ClientRequest' && getAppearanceOnLane(envelope, context).label === '';
-  const name = isLongCommand ? label : getMessageName(message, context.text, context.hidden);
+  const name = isLongCommand ? label : getMessageName(message, context.texts, context.hidden);
   return { name, from, to, hub: reply ? to : from };
 }
 
@@ -83,7 +83,7 @@ function isBearer(envelope: ClusterEnvelope, timeline: Timeline, context: Cluste
 function listUnnamed(messages: readonly PlacedMessage[], context: ClusterDrawContext): ClusterEnvelope[] {
   const labels = messages.map(({ look }) => look.label).filter(Boolean);
   const isNamed = ({ message }: ClusterEnvelope): boolean =>
-    message.type === 'Telling' && labels.some((label) => label.startsWith(getMessageName(message, context.text)));
+    message.type === 'Telling' && labels.some((label) => label.startsWith(getMessageName(message, context.texts)));
   return messages.map(({ envelopes }) => envelopes[0]).filter((envelope) => !isNamed(envelope));
 }
 

@@ -13,8 +13,8 @@ export function addBullyMarks(
   moment: LessonMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { name, text, hidden } = context;
-  const { reasons } = text.lessonTexts;
+  const { name, texts, hidden } = context;
+  const { reasons } = texts.lessonTexts;
   if (moment.layer === undefined || hidden.outcomes) return [];
 
   const addArrows = (): FigureMark[] => addSubjectArrows(notes, moment, context);
@@ -42,7 +42,7 @@ export function addBullyMarks(
   const startStep = turns.findLast((turn) => turn.deed === 'holdsElection' && turn.process === process)?.step ?? 0;
   const losses = listLosses(events, 'ELECTION', process).filter(({ step }) => step >= startStep);
   const lost = addLostRequests(notes, losses, moment, context);
-  const silent = higher.map((other) => name(other)).join(text.betweenNames);
+  const silent = higher.map((other) => name(other)).join(texts.betweenNames);
   addReason(notes, [process, ...higher], fillTemplate(reasons.noReply, { silent }), context);
   return moment.layer.isAnswer ? lost : [...lost, ...addArrows()];
 }

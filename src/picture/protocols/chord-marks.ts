@@ -47,7 +47,7 @@ export function addChordMarks(
   moment: LessonMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { lessonTexts } = context.text;
+  const { lessonTexts } = context.texts;
   const events = sinceLatestOrder(listRecentEvents(moment));
   addKeys(notes, moment, events, context);
 
@@ -85,9 +85,9 @@ function addKeys(
   notes: AnnotationLayout,
   moment: LessonMoment,
   events: readonly TraceEvent[],
-  { scene, name, text, hidden }: ClusterDrawContext,
+  { scene, name, texts, hidden }: ClusterDrawContext,
 ): void {
-  const { storedAt, reasons } = text.lessonTexts;
+  const { storedAt, reasons } = texts.lessonTexts;
   // Nodes store only keys, so a name is known only while it is being looked up.
   const hashed = listProcessEvents(events, 'hashes')[0]?.values;
 
@@ -97,7 +97,7 @@ function addKeys(
     const { keys = [] }: Partial<ChordNode> = up ? state.values : getValuesBeforeCrash(moment, address);
     for (const [key, value] of keys) {
       const cells = [
-        { label: fillTemplate(text.lessonTexts.storedKey, { key, value }), look: up ? 'solid' : 'lost' },
+        { label: fillTemplate(texts.lessonTexts.storedKey, { key, value }), look: up ? 'solid' : 'lost' },
       ] as const;
       const caption = fillTemplate(up ? storedAt : reasons.lostWith, { node: name(address) });
       const named = hashed?.['key'] === key ? [`${String(hashed['name'])} ${caption}`] : [];
@@ -133,7 +133,7 @@ function addHops(notes: AnnotationLayout, way: readonly Address[], scene: Cluste
 
 /** Shades the positions that belong to the same running node as a key, if there are several. */
 function addRange(notes: AnnotationLayout, { hosts }: World, key: number, context: ClusterDrawContext): void {
-  const { scene, name, text, hidden } = context;
+  const { scene, name, texts, hidden } = context;
   const nodes = hosts
     .filter(({ up, state }) => up && state.kind === 'process' && !isEmptyChordPosition(state.values))
     .map(({ address }) => address);
@@ -147,7 +147,7 @@ function addRange(notes: AnnotationLayout, { hosts }: World, key: number, contex
 
   const range = { node: name(owner), first: first - 1, last: owner - 1 };
   const beforeOwner = owner === 1 ? hosts.length : owner - 1;
-  addReason(notes, [owner, beforeOwner, first], fillTemplate(text.lessonTexts.reasons.owns, range), context);
+  addReason(notes, [owner, beforeOwner, first], fillTemplate(texts.lessonTexts.reasons.owns, range), context);
   notes.backdrop.push(drawArc(scene, first, owner));
 }
 

@@ -20,7 +20,7 @@ const TAG_Y = 36;
 
 /** The chart of the clock lessons: how far each process's clock is ahead of the true time, over time. */
 
-type ChartInput = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'fromUs' | 'name' | 'text' | 'hidden'>;
+type ChartInput = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'fromUs' | 'name' | 'texts' | 'hidden'>;
 
 /** How far a clock is ahead at a moment. */
 interface Sample {
@@ -115,8 +115,8 @@ function spreadLabels(heights: readonly number[], bottom: number): number[] {
 
 /** Draws the chart. Its time axis reaches from `fromUs` to `untilUs`, and the lines end at the moment. */
 export function buildClockChart(input: ChartInput, size: Size, untilUs = input.atUs): Figure {
-  const { timeline, step, fromUs, name, text } = input;
-  const { chart } = text.lessonTexts;
+  const { timeline, step, fromUs, name, texts } = input;
+  const { chart } = texts.lessonTexts;
   const world = timeline.worldAt(step);
   const clocks = sampleClocks(input);
   const latest = clocks.map((samples) => samples.at(-1)?.aheadUs ?? 0);
@@ -155,8 +155,8 @@ export function buildClockChart(input: ChartInput, size: Size, untilUs = input.a
     captionAt(box.left, 12, chart.title, small),
     verticalLine(box.left, box.top - 10, box.bottom + 4, { stroke: 'line-strong' }),
     horizontalLine(box.left, box.right, zero, { stroke: 'line', thickness: 5, meaning: { kind: 'trueTime' } }),
-    captionAt(box.left, box.bottom + AXIS_LABEL_OFFSET, text.lessons.time(formatMs(fromUs)), small),
-    captionAt(box.right, box.bottom + AXIS_LABEL_OFFSET, text.lessons.time(formatMs(untilUs)), {
+    captionAt(box.left, box.bottom + AXIS_LABEL_OFFSET, texts.lessons.time(formatMs(fromUs)), small),
+    captionAt(box.right, box.bottom + AXIS_LABEL_OFFSET, texts.lessons.time(formatMs(untilUs)), {
       ...small,
       anchor: 'end',
     }),
@@ -176,14 +176,14 @@ export function buildClockChart(input: ChartInput, size: Size, untilUs = input.a
     ...withMeaning({ kind: 'processReason' }, drawNamedEvents(input, toPoint, zero, box.bottom)),
     captionAt(box.left, size.height - 11, apart, { size: FONT_SIZE, ink: 'text' }),
   ];
-  const readings = labels.map(({ words }) => words).join(text.betweenNames);
-  const description = [readings, apart].join(text.fullStop + text.betweenSentences);
+  const readings = labels.map(({ words }) => words).join(texts.betweenNames);
+  const description = [readings, apart].join(texts.fullStop + texts.betweenSentences);
   return { title: chart.title, description, ...size, marks: withMeaning('decoration', marks) };
 }
 
 /** While corrections are on their way, draws the average to which they bring the clocks. */
 function drawAverage(
-  { timeline, step, fromUs, atUs, name, text, hidden }: ChartInput,
+  { timeline, step, fromUs, atUs, name, texts, hidden }: ChartInput,
   averaged: readonly Address[],
   latest: readonly number[],
   toPoint: (sample: Sample) => Point,
@@ -200,8 +200,8 @@ function drawAverage(
   const start = toPoint({ atUs: fromUs, aheadUs: averageUs });
   const end = toPoint({ atUs, aheadUs: averageUs });
   const arrows = moves.map(({ aheadUs }) => drawArrowToDot(toPoint({ atUs, aheadUs }), end));
-  const names = averaged.map((address) => name(address)).join(text.betweenNames);
-  const tag = buildReasonTag(fillTemplate(text.lessonTexts.chart.average, { names, amount: formatAhead(averageUs) }));
+  const names = averaged.map((address) => name(address)).join(texts.betweenNames);
+  const tag = buildReasonTag(fillTemplate(texts.lessonTexts.chart.average, { names, amount: formatAhead(averageUs) }));
   // Early in a run, the line is too short for the tag, which would cover the clocks' names.
   const y = end.x - start.x > tag.width + TAG_INSET ? start.y - LABEL_OFFSET : TAG_Y;
   return [
@@ -225,12 +225,12 @@ function drawArrowToDot(from: Point, to: Point): FigureMark {
 
 /** Marks each named event on its clock's line, with the time that this clock gave it, and joins it to its cause. */
 function drawNamedEvents(
-  { timeline, step, fromUs, text, hidden }: ChartInput,
+  { timeline, step, fromUs, texts, hidden }: ChartInput,
   toPoint: (sample: Sample) => Point,
   zero: number,
   bottom: number,
 ): FigureMark[] {
-  const { chart } = text.lessonTexts;
+  const { chart } = texts.lessonTexts;
   const arrows: FigureMark[] = [];
   const named: { readonly atUs: number; readonly point: Point; readonly label: string; otherY: number }[] = [];
   let reason: FigureMark[] = [];
@@ -249,7 +249,7 @@ function drawNamedEvents(
     const point = toPoint({ atUs, aheadUs: us - atUs });
     const envelope = events.map(({ fact }) => fact).find((fact) => fact.type === 'MessageReceived')?.envelope;
     const cause = named.findLast((event) => event.atUs === envelope?.sentAtUs);
-    const time = text.lessons.time(String(Math.round(us / 100) / 10));
+    const time = texts.lessons.time(String(Math.round(us / 100) / 10));
     let template: string = chart.event;
     if (!hidden.outcomes && events.some(({ fact }) => fact.type === 'MessageSent')) template = chart.sent;
     if (!hidden.outcomes && envelope !== undefined) template = chart.received;
@@ -265,7 +265,7 @@ function drawNamedEvents(
 
     const sender = timeline.worldAt(current).hosts.find(({ address }) => address === envelope.from);
     if (sender !== undefined && !hidden.outcomes)
-      reason = drawInversion(reading.event, (readProcessClock(sender, atUs) ?? us) - us, atUs - cause.atUs, text);
+      reason = drawInversion(reading.event, (readProcessClock(sender, atUs) ?? us) - us, atUs - cause.atUs, texts);
   });
 
   // A label faces away from the other end of the event's message, or else from the true time.
@@ -277,11 +277,11 @@ function drawNamedEvents(
 }
 
 /** A message seems to arrive before it was sent if the clocks differ by more than its delay. */
-function drawInversion(event: string, skewUs: number, delayUs: number, text: ChartInput['text']): FigureMark[] {
+function drawInversion(event: string, skewUs: number, delayUs: number, texts: ChartInput['texts']): FigureMark[] {
   const skew = Math.round(skewUs / US_PER_MS);
   const delay = Math.round(delayUs / US_PER_MS);
   if (skew <= delay) return [];
 
-  const tag = buildReasonTag(fillTemplate(text.lessonTexts.chart.inversion, { event, skew, delay }));
+  const tag = buildReasonTag(fillTemplate(texts.lessonTexts.chart.inversion, { event, skew, delay }));
   return [groupAt({ x: TAG_INSET + tag.width / 2, y: TAG_Y }, tag.marks, { className: 'reason' })];
 }

@@ -59,7 +59,7 @@ function addPaxosMarks(notes: AnnotationLayout, moment: LessonMoment, context: C
   const witness = shared.find(({ address }) => address !== attempt?.proposer && attempt?.counted.promises.has(address));
   if (attempt === undefined || witness === undefined) return addSubjectArrows(notes, moment, context);
 
-  const { common, lessonTexts } = context.text;
+  const { common, lessonTexts } = context.texts;
   const name = `PROMISE ${attempt.number}${common.signs.colon}${witness.reported ?? lessonTexts.majorities.nothing}`;
   return addAccentArrows(notes, name, [{ from: witness.address, to: attempt.proposer }], context);
 }
@@ -84,7 +84,7 @@ function addReplicaValues(notes: AnnotationLayout, moment: LessonMoment, context
 
 /** Shows the coordinator's queue and its latest messages, or the requests that it has lost in a crash. */
 function addLockMarks(notes: AnnotationLayout, moment: LessonMoment, context: ClusterDrawContext): FigureMark[] {
-  const { name, text, hidden } = context;
+  const { name, texts, hidden } = context;
   const processes = listRunningProcesses(moment.world);
   const coordinator = processes.find(({ leads }) => leads);
   if (coordinator === undefined) return addSubjectArrows(notes, moment, context);
@@ -105,7 +105,7 @@ function addLockMarks(notes: AnnotationLayout, moment: LessonMoment, context: Cl
   );
   addQueue(notes, coordinator, forgotten, context);
   for (const address of forgotten)
-    addReason(notes, [address], fillTemplate(text.lessonTexts.reasons.noReply, { silent: name(to) }), context);
+    addReason(notes, [address], fillTemplate(texts.lessonTexts.reasons.noReply, { silent: name(to) }), context);
 
   const events = listRecentEvents(moment);
   const latest = LOCK_MESSAGES.flatMap((kind) =>
@@ -131,10 +131,10 @@ function addQueue(
   notes: AnnotationLayout,
   { address: at, values }: Process,
   forgotten: readonly Address[],
-  { scene, name, text }: ClusterDrawContext,
+  { scene, name, texts }: ClusterDrawContext,
 ): void {
   const { holder, queue } = values as LockQueue;
-  const { fields, reasons } = text.lessonTexts;
+  const { fields, reasons } = texts.lessonTexts;
   const free = { label: '', look: 'empty' } as const;
   const waiting = queue.map((address): Cell => ({ label: name(address), look: 'outlined' }));
   const lost = forgotten.map((address): Cell => ({ label: name(address), look: 'lost' }));
@@ -155,7 +155,7 @@ type PendingList = readonly [kind: string, list: readonly Address[], to: Address
 
 /** Shows each list that is going round in the middle of the ring. Its last sender holds it until it is acknowledged. */
 function addElectionLists(notes: AnnotationLayout, processes: readonly Process[], context: ClusterDrawContext): void {
-  const { scene, name, text } = context;
+  const { scene, name, texts } = context;
   const pending = processes.flatMap(({ values }) => values['pending'] as readonly PendingList[]);
   const latest = new Map(pending.sort((a, b) => a[3] - b[3]).map((sent) => [sent[1][0] ?? 0, sent]));
   const rows = [...latest]
@@ -166,7 +166,7 @@ function addElectionLists(notes: AnnotationLayout, processes: readonly Process[]
       const cells = list.map(
         (address): Cell => ({ label: name(address), look: address === winner ? 'accented' : 'outlined' }),
       );
-      return buildCellRow(cells, fillTemplate(text.lessonTexts.unacknowledged, { message: kind, to: name(to) }));
+      return buildCellRow(cells, fillTemplate(texts.lessonTexts.unacknowledged, { message: kind, to: name(to) }));
     });
   if (rows.length === 0) return;
   const { center } = scene.ring;

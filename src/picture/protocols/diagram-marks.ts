@@ -15,7 +15,7 @@ import { listPastEvents, listProcessEvents, type ProcessEvent } from './recent-e
 /** What the lessons on time and snapshots stress in the space-time diagram. */
 
 export interface DiagramMoment
-  extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'stamps' | 'hidden'>,
+  extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts' | 'stamps' | 'hidden'>,
     Pick<SpaceTimeDrawing, 'slants' | 'stations'> {
   readonly frame: SpaceTimeFrame;
 }
@@ -61,7 +61,7 @@ function getScale({ left, right }: SpaceTimeFrame): number {
 
 /** Once every process has recorded its balance, adds up the records and stresses the payments that cross them. */
 function drawSnapshot(events: readonly TraceEvent[], moment: DiagramMoment): DiagramAccents | undefined {
-  const { timeline, step, frame, slants, text } = moment;
+  const { timeline, step, frame, slants, texts } = moment;
   const accounts = timeline
     .worldAt(step)
     .hosts.flatMap(({ state }) => (state.kind === 'process' ? [state.values] : []));
@@ -83,7 +83,7 @@ function drawSnapshot(events: readonly TraceEvent[], moment: DiagramMoment): Dia
     .worldAt(0)
     .hosts.reduce((sum, { state }) => sum + (state.kind === 'process' ? Number(state.values['balance']) : 0), 0);
 
-  const { reasons } = text.lessonTexts;
+  const { reasons } = texts.lessonTexts;
   const terms = inTransit > 0 ? [...balances, fillTemplate(reasons.inTransit, { amount: inTransit })] : balances;
   const equation = `${terms.join(' + ')} = ${total}`;
   const tag = buildReasonTag(
@@ -114,7 +114,7 @@ function drawAmount({ passage, start, end }: MessageLine, scale: number): Figure
 
 /** Compares the current event with the latest one of another process. */
 function drawComparison(events: readonly TraceEvent[], moment: DiagramMoment): DiagramAccents | undefined {
-  const { timeline, step, stamps, frame, text } = moment;
+  const { timeline, step, stamps, frame, texts } = moment;
   const named = listProcessEvents(events, 'event');
   const current = placeEvent(
     named.find((event) => event.step === step),
@@ -126,7 +126,7 @@ function drawComparison(events: readonly TraceEvent[], moment: DiagramMoment): D
   );
   if (current === undefined || other === undefined || stamps === 'none') return undefined;
 
-  const { reasons } = text.lessonTexts;
+  const { reasons } = texts.lessonTexts;
   const isConcurrent = getLogicalClocks(timeline).compare(other.step, step) === 'concurrent';
   const verdict: string[] = isConcurrent
     ? [reasons.concurrent]

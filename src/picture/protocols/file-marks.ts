@@ -53,7 +53,7 @@ export function addFileSearchMarks(
   moment: LessonMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { file, emptyList } = context.text.lessonTexts;
+  const { file, emptyList } = context.texts.lessonTexts;
   const machines = listRunningMachines(moment.world);
   for (const { address, hasFile, index = [] } of machines) {
     if (hasFile === true)
@@ -89,7 +89,7 @@ function addRoute(
   { process: asker, values }: ProcessEvent,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { lessonTexts } = context.text;
+  const { lessonTexts } = context.texts;
   const owner = values['from'] as Address;
   const hits = listProcessEvents(events, 'hasFile', 'findsInIndex').filter((hit) =>
     (hit.values['owners'] as readonly Address[]).includes(owner),
@@ -133,8 +133,8 @@ function addSilentHub(
   { process: asker, values }: ProcessEvent,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { scene, name, text } = context;
-  const { reasons } = text.lessonTexts;
+  const { scene, name, texts } = context;
+  const { reasons } = texts.lessonTexts;
   const hub = values['gone'] as Address;
   const losses = listLosses(listRecentEvents(moment), 'QUERY', asker).slice(-1);
   const lines = addLostRequests(notes, losses, moment, context);
@@ -161,7 +161,7 @@ export function addFilePartMarks(
   moment: LessonMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { scene, name, text } = context;
+  const { scene, name, texts } = context;
   const transfers = listProcessEvents(listPastEvents(moment), 'getsPart', 'hasAllParts').map(({ process, values }) => ({
     from: values['from'] as Address,
     to: process,
@@ -181,7 +181,7 @@ export function addFilePartMarks(
     const known = peers.map(([peer]) => peer).sort((a, b) => a - b);
     if (address === tracker?.address) {
       const cells = known.map((peer): Cell => ({ label: name(peer), look: 'outlined' }));
-      notes.add(address, 'tracker-list', listSizes(buildCellRow(cells, text.lessonTexts.tracker), scene.ring), {
+      notes.add(address, 'tracker-list', listSizes(buildCellRow(cells, texts.lessonTexts.tracker), scene.ring), {
         kind: 'processState',
         server: address,
       });
@@ -194,7 +194,7 @@ export function addFilePartMarks(
       const withoutOrigins = buildCellRow(cells.map(({ label, look }) => ({ label, look })));
       const forms = [...listSizes(buildCellRow(cells), scene.ring), withoutOrigins];
       if (parts.length === FILE_PARTS.length)
-        forms.push(buildCellRow([{ label: text.lessonTexts.file, look: 'solid' }]));
+        forms.push(buildCellRow([{ label: texts.lessonTexts.file, look: 'solid' }]));
       coverArrowsIfNeeded(
         notes,
         () => notes.add(address, 'file-parts', forms, { kind: 'fileParts', server: address }) !== null,

@@ -10,8 +10,8 @@ export function describeMessagesInFlight({
   timeline,
   step,
   name,
-  text,
-}: Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text'>): string {
+  texts,
+}: Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts'>): string {
   const messages = messagesInFlight(timeline.worldAt(step)).flatMap(({ from, to, message }) =>
     message.type === 'Telling' && !message.isQuiet ? { from, to, message: message.name } : [],
   );
@@ -20,14 +20,14 @@ export function describeMessagesInFlight({
   const listHosts = (hosts: readonly Address[]): string =>
     formatHostList(
       [...new Set(hosts)].sort((a, b) => a - b),
-      { name, texts: text },
+      { name, texts },
     );
   const broadcasts = groupBy(messages, ({ message, from }) => `${message} ${from}`).map((sent) => ({
     ...sent[0],
     to: listHosts(sent.map(({ to }) => to)),
   }));
 
-  const { sentence, item, separator } = text.lessonTexts.inFlight;
+  const { sentence, item, separator } = texts.lessonTexts.inFlight;
   const items = groupBy(broadcasts, ({ message, to }) => `${message} ${to}`).map((alike) =>
     fillTemplate(item, { ...alike[0], from: listHosts(alike.map(({ from }) => from)) }),
   );

@@ -17,7 +17,7 @@ import { findPaxosMajorities, type PaxosMajorities, type PaxosTally, type Shared
 
 /** The main picture of Paxos: a row for each server, and a column of seats for each count, as beside Raft's logs. */
 
-type TalliesInput = Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'hidden'>;
+type TalliesInput = Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts' | 'hidden'>;
 
 const NAME_WIDTH = 80;
 const MAX_NAME_LETTERS = 9;
@@ -58,7 +58,7 @@ interface Context extends TalliesInput, PaxosMajorities {
 
 /** The figure grows beyond `size.height` if its rows do not fit. */
 export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
-  const { timeline, step, text, hidden } = input;
+  const { timeline, step, texts, hidden } = input;
   const { width } = size;
   const servers = timeline.worldAt(step).hosts.map(({ address }) => address);
   const majorities = findPaxosMajorities(input);
@@ -93,7 +93,7 @@ export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
   const isDisplaced = isCompact && reason !== '';
   if (!isDisplaced && footerTop + footer.height <= height) marks.push(...footer.marks);
   return {
-    title: text.lessons.drawings.majorities,
+    title: texts.lessons.drawings.majorities,
     width,
     height,
     marks: withMeaning('decoration', marks),
@@ -113,17 +113,17 @@ function shortenValue(value: string): string {
 }
 
 /** What Paxos has chosen is a fact that no single server may know yet. */
-function drawChosenValues({ timeline, step, text }: TalliesInput, width: number): readonly FigureMark[] {
+function drawChosenValues({ timeline, step, texts }: TalliesInput, width: number): readonly FigureMark[] {
   const servers = timeline.worldAt(step).hosts.flatMap(({ state }) => (state.kind === 'process' ? [state.values] : []));
   const chosen = listPaxosChosenValues(servers);
-  const sentence = getLessonFormatters().describePaxosChosenValues(chosen, text);
+  const sentence = getLessonFormatters().describePaxosChosenValues(chosen, texts);
   const ink = chosen.length > 1 ? 'violation' : 'text';
   return drawParagraph(sentence, 0, 0, width, { size: FontSize.label, isStrong: true, ink }).marks;
 }
 
 /** A phone has no cluster beside the tallies, so a row says whether its server has crashed or is cut off. */
 function drawRows(context: Context, size: Size): FigureMark[] {
-  const { timeline, step, servers, majority, name, text } = context;
+  const { timeline, step, servers, majority, name, texts } = context;
   const { hosts, links } = timeline.worldAt(step);
   const cutOff = layOutCluster(servers, links, size)
     .groups.filter(({ length }) => length < majority)
@@ -132,9 +132,9 @@ function drawRows(context: Context, size: Size): FigureMark[] {
   return hosts.flatMap(({ address, up, state }) => {
     if (state.kind !== 'process') return [];
 
-    let status = getLessonFormatters().summarizeProcessState(state.values, state.leads, { name, texts: text });
-    if (cutOff.includes(address)) status = text.lessonTexts.majorities.cutOff;
-    if (!up) status = text.lessons.down;
+    let status = getLessonFormatters().summarizeProcessState(state.values, state.leads, { name, texts });
+    if (cutOff.includes(address)) status = texts.lessonTexts.majorities.cutOff;
+    if (!up) status = texts.lessons.down;
 
     const y = getSeatY(address, context);
     const label = truncateWithEllipsis(name(address), MAX_NAME_LETTERS);
@@ -163,7 +163,7 @@ function isOutbid(tally: PaxosTally, { servers, majority }: Context): boolean {
 }
 
 function describeResult(tally: PaxosTally, context: Context): string {
-  const { results, outbid } = context.text.lessonTexts.majorities;
+  const { results, outbid } = context.texts.lessonTexts.majorities;
   if (context.hidden.outcomes) return '';
   if (tally.attempt.counted[tally.phase].size >= context.majority) return results[tally.phase];
   return isOutbid(tally, context) ? outbid : '';
@@ -171,8 +171,8 @@ function describeResult(tally: PaxosTally, context: Context): string {
 
 function drawTally(tally: PaxosTally, column: number, context: Context): FigureMark {
   const { attempt, phase } = tally;
-  const { servers, radius, top, bottom, name, text } = context;
-  const words = text.lessonTexts.majorities;
+  const { servers, radius, top, bottom, name, texts } = context;
+  const words = texts.lessonTexts.majorities;
   const x = getColumnX(column, context);
 
   const seats = servers.map((address) => {
@@ -184,14 +184,14 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
     }
     return groupAt({ x, y: getSeatY(address, context) }, marks, {
       className: `seat seat-${state}`,
-      meaning: { kind: SEAT_KINDS[state], server: address, value: text.notes.attempt(attempt.number) },
+      meaning: { kind: SEAT_KINDS[state], server: address, value: texts.notes.attempt(attempt.number) },
     });
   });
 
   const kind = fillTemplate(words.kinds[phase], { value: shortenValue(attempt.value ?? '') });
-  const count = text.table.counts.all(attempt.counted[phase].size, servers.length);
+  const count = texts.table.counts.all(attempt.counted[phase].size, servers.length);
   const captions = [
-    captionAt(x, top - 1.6 * LINE_HEIGHT, text.notes.attempt(attempt.number), {
+    captionAt(x, top - 1.6 * LINE_HEIGHT, texts.notes.attempt(attempt.number), {
       ...STRONG,
       size: FontSize.caption,
     }),
@@ -200,9 +200,9 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
     captionAt(x, bottom + 1.9 * LINE_HEIGHT, describeResult(tally, context), CENTRED),
   ].filter((caption) => caption.text !== '');
 
-  const { colon, saying } = text.common.signs;
+  const { colon, saying } = texts.common.signs;
   const spokenSeats = servers.map(
-    (address) => name(address) + colon + text.markKinds[SEAT_KINDS[getSeatState(tally, address)]].name,
+    (address) => name(address) + colon + texts.markKinds[SEAT_KINDS[getSeatState(tally, address)]].name,
   );
   const label = [...captions.map((caption) => caption.text), ...spokenSeats].join(saying);
   const track = drawSeatTrack(x, getSeatY(1, context), getSeatY(servers.length, context), radius + TRACK_PADDING);
@@ -215,7 +215,7 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
 
 /** Raft's shared server refuses. That of Paxos promises, and reports what it has accepted. */
 function drawTie({ address, reported, hasForgotten }: SharedServer, context: Context): FigureMark {
-  const { reports, nothing } = context.text.lessonTexts.majorities;
+  const { reports, nothing } = context.texts.lessonTexts.majorities;
   const from = getColumnX(0, context) + context.radius;
   const to = getColumnX(1, context) - context.radius;
   const y = getSeatY(address, context);
@@ -231,8 +231,8 @@ function drawTie({ address, reported, hasForgotten }: SharedServer, context: Con
 
 /** Says what the proposer has made of the reports, or that attempts keep failing. */
 function describeReason(context: Context): string {
-  const { tallies, shared, name, text } = context;
-  const words = text.lessonTexts.majorities;
+  const { tallies, shared, name, texts } = context;
+  const words = texts.lessonTexts.majorities;
   const latest = tallies.at(-1)?.attempt;
   const failed = tallies.filter((tally) => tally.phase === 'acceptances' && isOutbid(tally, context));
   if (latest?.value === undefined) return failed.length > 1 ? words.outbidAgain : '';

@@ -1,8 +1,8 @@
 import { formatFixedMs } from '#base/time.ts';
 import type { ClusterHost, World } from '#engine/cluster/types.ts';
 import { takesPart } from '#engine/protocols/process-state.ts';
-import type { Messages } from '#texts/index.ts';
 import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -25,7 +25,7 @@ interface Column {
 
 /** Draws the state of each process of a lesson protocol as a table. */
 export function buildProcessTableFigure(subject: FigureInput): Figure {
-  const { text } = subject;
+  const { texts } = subject;
   const { columns } = buildProcessTable(subject);
   const rows = columns[0]?.cells.length ?? 0;
   const height = HEADER_HEIGHT + rows * ROW_HEIGHT + 10;
@@ -53,7 +53,7 @@ export function buildProcessTableFigure(subject: FigureInput): Figure {
     return { kind: 'line', points, stroke: row === 0 ? 'line-strong' : 'line', thickness: 1 };
   });
 
-  const title = formatFigureTitle(text.lessons.processes, subject);
+  const title = formatFigureTitle(texts.lessons.processes, subject);
   return { title, width, height, marks: [...lines, ...marks] };
 }
 
@@ -63,10 +63,10 @@ export function buildProcessTable({
   step,
   atUs,
   name,
-  text,
-}: Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'text'>) {
-  const { lessons, common } = text;
-  const processes = listProcessRows(timeline.worldAt(step), text, name);
+  texts,
+}: Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'texts'>) {
+  const { lessons, common } = texts;
+  const processes = listProcessRows(timeline.worldAt(step), texts, name);
   const clocks = processes.flatMap(({ host }) => readProcessClock(host, atUs) ?? []);
 
   const names = processes.map(({ host: { address, up }, leads }) => {
@@ -95,7 +95,7 @@ interface ProcessRow {
 }
 
 /** Lists the processes, except for the unoccupied positions of an identifier ring. */
-function listProcessRows({ hosts }: World, texts: Messages, name: HostNamer): ProcessRow[] {
+function listProcessRows({ hosts }: World, texts: Texts, name: HostNamer): ProcessRow[] {
   return hosts.flatMap((host) => {
     if (host.state.kind !== 'process') return [];
     const { values, leads } = host.state;

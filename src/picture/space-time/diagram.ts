@@ -73,7 +73,7 @@ export function drawSpaceTimeDiagram(
   stretch: VisibleStepRange,
   labelsRequests = false,
 ): SpaceTimeDrawing {
-  const { timeline, step, atUs, name, stamps, text } = source;
+  const { timeline, step, atUs, name, stamps, texts } = source;
   const until = Math.min(frame.right, timeToX(frame, atUs));
   const stations = name.isLesson === true || stamps !== 'none' ? layOutEventDots(frame, source, stretch) : [];
 
@@ -81,7 +81,7 @@ export function drawSpaceTimeDiagram(
   const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
   const bars = drawTimeBars(source, frame, stretch);
   const history = { laneChanges, cutChanges, endUs: atUs, barHeight: bars?.height };
-  const [lanes, signs] = drawLanes(frame, history, text.spacetime);
+  const [lanes, signs] = drawLanes(frame, history, texts.spacetime);
   const slants = (stretch.passages ?? [])
     .map(getMessageLineCache(frame))
     .flatMap((slant) => clipMessageLine(truncateLineAtCut(slant, frame, history), frame.left, until) ?? []);
@@ -89,7 +89,7 @@ export function drawSpaceTimeDiagram(
   const layer = (className: string, inside: readonly FigureMark[]): FigureMark =>
     groupAt(ORIGIN, inside, { className });
   const marks = [
-    layer('st-axis', withMeaning('decoration', axisMarks(frame, text))),
+    layer('st-axis', withMeaning('decoration', axisMarks(frame, texts))),
     ...(bars?.backdrop ?? []),
     layer('st-lanes', lanes),
     layer('st-slants', stretch.passages === null ? drawDensityBars(frame, source) : drawMessageLines(slants, source)),
@@ -98,13 +98,13 @@ export function drawSpaceTimeDiagram(
   if (bars !== null) marks.push(layer('st-bars', bars.bars));
 
   const getLabel = (message: WireMessage): string | null => getLineLabel(message, source, labelsRequests);
-  const texts = [
+  const words = [
     ...signs,
     ...(bars?.labels ?? commandMarks(frame, slants)),
     ...drawMessageLabels(frame, slants, stations, bars?.labelBoxes ?? [], getLabel),
   ];
   const labels = [
-    layer('st-words', withMeaning({ kind: 'messageLine' }, texts)),
+    layer('st-words', withMeaning({ kind: 'messageLine' }, words)),
     layer('st-stamps', stations.map(drawEventDot)),
   ];
   return { marks, labels, slants, stations };
@@ -152,7 +152,7 @@ export function buildSpaceTimeFigure(
   subject: FigureInput,
   drawAccents?: (frame: SpaceTimeFrame, picture: SpaceTimeDrawing) => DiagramAccents,
 ): Figure {
-  const { timeline, step, atUs, fromUs, name, text, room = DEFAULT_WIDTH } = subject;
+  const { timeline, step, atUs, fromUs, name, texts, room = DEFAULT_WIDTH } = subject;
   const addresses = listLaneAddresses(subject);
   const left = computeLaneStartX(addresses.map((address) => name(address))) + 8;
   const scale = chooseTimeScale(timeline, name);
@@ -168,8 +168,8 @@ export function buildSpaceTimeFigure(
   const fromStep = timeline.index.stepAt(fromUs);
   const passages = step - fromStep > MAX_DRAWN_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
   const notes = [
-    name.isLesson === true ? text.spacetime.lessonLegend : text.spacetime.legend,
-    ...(passages === null ? [text.figureLabels.bars(step - fromStep)] : []),
+    name.isLesson === true ? texts.spacetime.lessonLegend : texts.spacetime.legend,
+    ...(passages === null ? [texts.figureLabels.bars(step - fromStep)] : []),
   ].flatMap((note) => (estimateMaxTextWidth(note, FontSize.caption) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
 
   const picture = drawSpaceTimeDiagram(subject, frame, { fromStep, toStep: step, passages });
@@ -184,8 +184,8 @@ export function buildSpaceTimeFigure(
       captionAt(left, frame.bottom + NOTES_OFFSET + nth * NOTE_LINE_HEIGHT, note, { meaning: 'decoration' }),
     ),
   ];
-  const times = text.spacetime.now(`${formatFixedMs(fromUs)}–${formatFixedMs(atUs)}`);
-  const title = text.shell.spaceTime + (name.script === undefined ? text.common.signs.part + times : '');
+  const times = texts.spacetime.now(`${formatFixedMs(fromUs)}–${formatFixedMs(atUs)}`);
+  const title = texts.shell.spaceTime + (name.script === undefined ? texts.common.signs.part + times : '');
   return { title, width: frame.right + 8, height: frame.bottom + 30 + notes.length * 18, marks };
 }
 
@@ -217,12 +217,12 @@ interface Tick {
 /** Lines that begin closer together than this many px share a tick. */
 const MIN_LINE_TICK_GAP = 36;
 
-function listTicks(frame: SpaceTimeFrame, text: FigureInput['text']): Tick[] {
+function listTicks(frame: SpaceTimeFrame, texts: FigureInput['texts']): Tick[] {
   const { lineStarts } = frame.scale;
   if (lineStarts === undefined)
     return getTimeAxisTicks(frame).map((us, nth) => ({
       x: timeToX(frame, us),
-      label: text.spacetime.tick(formatMs(us), nth === 0),
+      label: texts.spacetime.tick(formatMs(us), nth === 0),
     }));
 
   const groups: { x: number; first: number; last: number }[] = [];
@@ -236,12 +236,12 @@ function listTicks(frame: SpaceTimeFrame, text: FigureInput['text']): Tick[] {
   }
   return groups.map(({ x, first, last }, nth) => {
     const lines = first === last ? String(first) : `${first}–${last}`;
-    return { x, label: nth === 0 ? text.transport.line(lines) : lines };
+    return { x, label: nth === 0 ? texts.transport.line(lines) : lines };
   });
 }
 
-function axisMarks(frame: SpaceTimeFrame, text: FigureInput['text']): FigureMark[] {
-  return listTicks(frame, text).flatMap(({ x, label }) => {
+function axisMarks(frame: SpaceTimeFrame, texts: FigureInput['texts']): FigureMark[] {
+  return listTicks(frame, texts).flatMap(({ x, label }) => {
     const middle = Math.min(x, frame.right - estimateMaxTextWidth(label, FontSize.caption) / 2);
     const tickLabel = captionAt(middle, frame.bottom + TICK_LABEL_OFFSET, label, {
       anchor: 'middle',
@@ -372,7 +372,7 @@ function getLineLabel(message: WireMessage, source: DiagramSource, labelsRequest
   const { kind, reply, label } = getPayloadAppearance(message, { ...source, spec: source.timeline.spec });
   if (message.type === 'Telling') return message.isQuiet ? null : label.startsWith(message.name) ? label : message.name;
   if (!labelsRequests || reply || kind === 'client' || kind === 'heartbeat') return null;
-  return label === '' ? getMessageName(message, source.text) : label;
+  return label === '' ? getMessageName(message, source.texts) : label;
 }
 
 /** Labels messages without overlapping other labels. A broadcast is labelled only once. */

@@ -1,6 +1,6 @@
 import { clamp } from '#base/clamp.ts';
 import { isClient } from '#engine/simulation/types.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { type CutChange, getServerPairKey, type LaneChange } from '#timeline/changes.ts';
 import { captionAt, horizontalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -46,7 +46,7 @@ interface LaneHistory {
   readonly barHeight?: number | undefined;
 }
 
-type LaneTexts = Pick<Messages['spacetime'], 'cut' | 'down' | 'paused'>;
+type LaneTexts = Pick<Texts['spacetime'], 'cut' | 'down' | 'paused'>;
 
 /** Draws the lanes and the cuts between them. Their symbols are returned separately, to be drawn above the messages. */
 export function drawLanes(

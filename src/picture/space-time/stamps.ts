@@ -17,7 +17,7 @@ const ABOVE = -12;
 /** Vertical offset from a lane to the baseline of a label below it. */
 const BELOW = 23;
 
-type StampSource = Pick<FigureInput, 'timeline' | 'stamps' | 'text'>;
+type StampSource = Pick<FigureInput, 'timeline' | 'stamps' | 'texts'>;
 
 export interface DiagramEventDot {
   readonly step: number;
@@ -104,7 +104,7 @@ interface StampedEvent {
 
 /** Returns the events that happen on a host in steps `from` to `to`. */
 function eventsWithStamps(
-  { timeline, stamps, text }: StampSource,
+  { timeline, stamps, texts }: StampSource,
   from: number,
   to: number,
   servers: readonly Address[],
@@ -113,7 +113,7 @@ function eventsWithStamps(
   if (timeline.spec.lesson !== undefined)
     timeline.visitEvents(from, to, (step, events) => {
       for (const { fact } of events)
-        if (fact.type === 'Did') names.set(step, getLessonFormatters().labelLessonEvent(fact, text));
+        if (fact.type === 'Did') names.set(step, getLessonFormatters().labelLessonEvent(fact, texts));
     });
 
   const found: StampedEvent[] = [];

@@ -38,7 +38,7 @@ const LABEL_PADDING = 4;
 const TICK_LENGTH = 6;
 const MIN_TICK_GAP = 3;
 
-export type TimeBarsInput = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'text' | 'hidden'>;
+export type TimeBarsInput = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'texts' | 'hidden'>;
 
 export interface TimeBars {
   /** Drawn below the lanes. */
@@ -123,8 +123,8 @@ class BarPainter implements TimeBars {
   }
 
   private addBar(box: Box, style: ShapeStyle, meaning: BarMeaning, layer = this.bars): void {
-    const { name, text } = this.source;
-    const attributes = { role: 'img', 'aria-label': name(meaning.server) + text.common.signs.colon + meaning.value };
+    const { name, texts } = this.source;
+    const attributes = { role: 'img', 'aria-label': name(meaning.server) + texts.common.signs.colon + meaning.value };
     layer.push({ kind: 'rect', ...box, radius: 3, ...style, attributes, meaning });
   }
 
@@ -175,22 +175,22 @@ class BarPainter implements TimeBars {
 
   private drawPeriod(period: Period, labelFromUs = period.fromUs): void {
     const { kind, address, term, fromUs, untilUs, countedFromUs = fromUs } = period;
-    const { text, hidden, atUs } = this.source;
+    const { texts, hidden, atUs } = this.source;
     const isBelow = this.hasTwoTracks && !isAboutVotes(period);
     const box = this.getBox(address, fromUs, untilUs, isBelow);
     if (box === null) return;
 
-    const title = text.bars.kinds[kind];
+    const title = texts.bars.kinds[kind];
     const windowEndUs = getTimeAtFraction(this.frame, 1);
     // In a window of the past, the steps that may have renewed or ended the bar have not been read.
     const knownUntilUs = hidden.outcomes || windowEndUs < atUs ? Math.min(atUs, windowEndUs) : Number.MAX_SAFE_INTEGER;
     const isEndKnown = untilUs <= knownUntilUs;
     const hasTimeAxis = this.frame.scale.lineStarts === undefined;
-    const labels = [title, text.bars.shortKinds[kind]];
+    const labels = [title, texts.bars.shortKinds[kind]];
     if (isEndKnown && hasTimeAxis && isAboutVotes(period))
-      labels.unshift(text.bars.until(title, formatRoundedMs(untilUs)));
+      labels.unshift(texts.bars.until(title, formatRoundedMs(untilUs)));
     else if (isEndKnown)
-      labels.unshift(...labels.map((label) => text.bars.lasts(label, formatRoundedMs(untilUs - countedFromUs))));
+      labels.unshift(...labels.map((label) => texts.bars.lasts(label, formatRoundedMs(untilUs - countedFromUs))));
     const meaning: BarMeaning = { kind: `${kind}Bar`, server: address, value: labels[0] ?? title };
     this.addBar(box, getBarStyle(kind, term), meaning);
     if (!hidden.outcomes && untilUs > windowEndUs) this.bars.push({ ...drawOpenEnd(box), meaning });
@@ -203,7 +203,7 @@ class BarPainter implements TimeBars {
 
   /** Says beside the bar of an election timeout why it ran out, since missing messages leave no mark. */
   private addSilenceLabel({ address, fromUs, untilUs }: Period, box: Box, meaning: BarMeaning): void {
-    const { timeline, text } = this.source;
+    const { timeline, texts } = this.source;
     let heartbeats = 0;
     timeline.visitEvents(timeline.index.stepAt(fromUs) + 1, timeline.index.stepAt(untilUs), (_, events) => {
       heartbeats += events.filter(
@@ -215,7 +215,7 @@ class BarPainter implements TimeBars {
     });
     if (heartbeats > 0) return;
 
-    const label = text.bars.noHeartbeat(formatRoundedMs(untilUs - fromUs));
+    const label = texts.bars.noHeartbeat(formatRoundedMs(untilUs - fromUs));
     const style = { ink: 'accent-text', isStrong: true, hasHalo: true, meaning } as const;
     this.addLabel(box.x + box.width + LABEL_PADDING, box.y + box.height / 2, label, style);
   }
@@ -265,7 +265,7 @@ class BarPainter implements TimeBars {
 
   drawOverlaps(): void {
     const { frame, height } = this;
-    const { timeline, step, atUs, name, text } = this.source;
+    const { timeline, step, atUs, name, texts } = this.source;
     const isWrong = timeline.spec.broken.length > 0 || timeline.violations.some((violation) => violation.step <= step);
 
     for (const { address, leader, fromUs, untilUs } of listLeaseOverlaps(timeline, this.periods, step, atUs)) {
@@ -275,7 +275,7 @@ class BarPainter implements TimeBars {
       const lanes = [address, leader].map((host) => getLaneY(frame, host));
       const y = Math.min(...lanes) - LANE_CLEARANCE - height - 2;
       const box = { ...bar, y, height: Math.max(...lanes) + LANE_CLEARANCE - y };
-      const label = text.bars.overlap(name(leader));
+      const label = texts.bars.overlap(name(leader));
       const meaning: BarMeaning = { kind: 'overlapBar', server: address, value: label };
       this.addBar(
         box,
@@ -294,7 +294,7 @@ class BarPainter implements TimeBars {
   /** The lanes with a true clock get ticks too, to compare with. */
   drawClocks(clocks: readonly ClockSetting[]): void {
     const { frame } = this;
-    const { name, text } = this.source;
+    const { name, texts } = this.source;
 
     for (const [nth, setting] of clocks.entries()) {
       const { address, clock } = setting;
@@ -304,8 +304,8 @@ class BarPainter implements TimeBars {
       if (untilUs <= fromUs || !frame.addresses.includes(address)) continue;
 
       const y = getLaneY(frame, address);
-      const label = text.bars.clock(String(getClockRate(clock) / NOMINAL_CLOCK_RATE_PPM));
-      const attributes = { role: 'img', 'aria-label': name(address) + text.common.signs.colon + label };
+      const label = texts.bars.clock(String(getClockRate(clock) / NOMINAL_CLOCK_RATE_PPM));
+      const attributes = { role: 'img', 'aria-label': name(address) + texts.common.signs.colon + label };
       const labelX = timeToX(frame, untilUs) - measureLabel(label);
       const meaning: BarMeaning = { kind: 'clockBar', server: address, value: label };
       const style = { isStrong: true, hasHalo: true, meaning };
@@ -347,8 +347,11 @@ function formatRoundedMs(us: number): string {
   return formatMs(us < 10_000 ? us : Math.round(us / 1000) * 1000);
 }
 
-function describeOperation({ operation, finished, anomaly }: OperationPeriod, { text, hidden }: TimeBarsInput): string {
-  const { bars, common, notes } = text;
+function describeOperation(
+  { operation, finished, anomaly }: OperationPeriod,
+  { texts, hidden }: TimeBarsInput,
+): string {
+  const { bars, common, notes } = texts;
   const command = formatCommandLabel({ kind: 'client', operation });
   if (finished === null) return bars.waits(command);
   if (hidden.commitment) return command;
@@ -356,7 +359,7 @@ function describeOperation({ operation, finished, anomaly }: OperationPeriod, { 
   const { outcome, result, read } = finished;
   if (outcome !== 'ok' || result === null) return command + common.signs.colon + notes.outcomes[outcome];
 
-  let answer = command + common.signs.colon + formatCommandResult(result, text);
+  let answer = command + common.signs.colon + formatCommandResult(result, texts);
   if (result.ok && operation.kind === 'set') answer = `${command} ✓`;
   if (result.ok && operation.kind === 'get')
     answer = result.value === null ? bars.readsNothing(operation.key) : bars.reads(`${operation.key}=${result.value}`);

@@ -29,10 +29,10 @@ function tellTimeRange(input: FigureInput): Story {
 }
 
 function draw(input: FigureInput, story: Story): Figure {
-  const { name, text, atUs, room } = input;
-  const title = fillTemplate(text.story.title, { time: formatRoughDuration(atUs) });
+  const { name, texts, atUs, room } = input;
+  const title = fillTemplate(texts.story.title, { time: formatRoughDuration(atUs) });
   const hasKey = input.timeline.worldAt(input.step).hosts.some((host) => (getRaftState(host)?.log.lastIndex ?? 0) > 0);
-  return drawStory(story, { name, texts: text, title, hasKey, width: room, headings: listStoryHeadings(input, story) });
+  return drawStory(story, { name, texts, title, hasKey, width: room, headings: listStoryHeadings(input, story) });
 }
 
 /** Draws the story of the input's time range. */
@@ -52,8 +52,8 @@ export function buildStoryPages(input: FigureInput): Figure[] {
 }
 
 /** Returns the lines above a story: the rules in which it is not Raft, and where it begins if that is not the start. */
-export function listStoryHeadings({ notRaftInFull, text, timeline }: FigureInput, story: Story): StoryHeading[] {
-  const warning = formatNotRaftWarning({ notRaft: notRaftInFull, text });
+export function listStoryHeadings({ notRaftInFull, texts, timeline }: FigureInput, story: Story): StoryHeading[] {
+  const warning = formatNotRaftWarning({ notRaft: notRaftInFull, texts });
   const [firstRow] = story.items.flatMap(listRowsOf);
   const beginUs = timeline.index.atUs(
     Math.min(story.firstStep, firstRow ? getFirstStep(firstRow).step : timeline.steps),
@@ -62,7 +62,7 @@ export function listStoryHeadings({ notRaftInFull, text, timeline }: FigureInput
   const headings: StoryHeading[] = [];
   if (warning !== '') headings.push({ text: warning, isWarning: true });
   if (story.firstStep > 1)
-    headings.push({ text: fillTemplate(text.story.since, { time: formatRoughDuration(beginUs) }) });
-  if (story.items.length === 0) headings.push({ text: text.story.nothing });
+    headings.push({ text: fillTemplate(texts.story.since, { time: formatRoughDuration(beginUs) }) });
+  if (story.items.length === 0) headings.push({ text: texts.story.nothing });
   return headings;
 }

@@ -1,12 +1,12 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { usToMs } from '#base/time.ts';
 import { type ActionChanges, getRepeatIntervalUs, type TimedAction } from '#timeline/editing/action-changes.ts';
-import type { TextTemplates } from '../texts.ts';
+import type { Texts } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { describeUserAction } from './actions.ts';
 
 interface Context {
-  readonly texts: TextTemplates;
+  readonly texts: Texts;
   readonly name: HostNamer;
   /** What the what-if has left. */
   readonly base: 'free' | 'scene' | 'script';

@@ -5,7 +5,7 @@ import { type Address, LEADER_PLACEHOLDER, type MessageRef } from '#engine/simul
 import type { Order } from '#raft/command.ts';
 import type { LapsedAction } from '#timeline/editing/lapsed-actions.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
-import type { TextTemplates } from '../texts.ts';
+import type { Texts } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { describeManualEdit } from './edits.ts';
 import { formatPartitionGroups } from './events/event-context.ts';
@@ -23,12 +23,7 @@ import { formatDurationMs, formatDurationRange, toTemplateValues } from './templ
  * Describes an action in the imperative, such as `crash S1`. Names a message by its number unless `wire` gives its
  * type.
  */
-export function describeUserAction(
-  action: ClusterAction,
-  nameOf: HostNamer,
-  texts: TextTemplates,
-  wire?: WireMessage,
-): string {
+export function describeUserAction(action: ClusterAction, nameOf: HostNamer, texts: Texts, wire?: WireMessage): string {
   const name = (address: Address): string =>
     address === LEADER_PLACEHOLDER ? texts.actionTargets.leader : nameOf(address);
 
@@ -51,7 +46,7 @@ export function describeUserAction(
 }
 
 /** The leader joins the side that has the placeholder, even if another side lists it by name. */
-function describeSides(groups: readonly (readonly Address[])[], name: HostNamer, texts: TextTemplates): string {
+function describeSides(groups: readonly (readonly Address[])[], name: HostNamer, texts: Texts): string {
   const hasPlaceholder = (group: readonly Address[]): boolean => group.includes(LEADER_PLACEHOLDER);
   const movesLeader = groups.some(hasPlaceholder);
 
@@ -65,7 +60,7 @@ function describeSides(groups: readonly (readonly Address[])[], name: HostNamer,
 }
 
 /** Returns a label of a word or two, such as `crash S1` or `x=7`. */
-export function getShortActionLabel(action: ClusterAction, name: HostNamer, { actions, pins }: TextTemplates): string {
+export function getShortActionLabel(action: ClusterAction, name: HostNamer, { actions, pins }: Texts): string {
   if (action.do === 'tell' && isClientOrder(action.order))
     return formatCommandLabel({ kind: 'client', operation: action.order.operation });
   if (action.do === 'tell' && isAdminOrder(action.order)) return getOrderLabel(action.order, name, pins);
@@ -83,7 +78,7 @@ function isAdminOrder(order: Extract<ClusterAction, { do: 'tell' }>['order']): o
   return 'type' in order && ['TakeSnapshot', 'TransferLeadership', 'ChangeConfiguration'].includes(order.type);
 }
 
-function getOrderLabel(order: Order, name: HostNamer, { orders }: TextTemplates['pins']): string {
+function getOrderLabel(order: Order, name: HostNamer, { orders }: Texts['pins']): string {
   if (order.type !== 'ChangeConfiguration') return orders[order.type];
   const { change } = order;
   return change.kind === 'addServer' || change.kind === 'removeServer'
@@ -95,7 +90,7 @@ function getOrderLabel(order: Order, name: HostNamer, { orders }: TextTemplates[
 export function describeLapsedAction(
   { action, message, instead }: LapsedAction,
   name: HostNamer,
-  texts: TextTemplates,
+  texts: Texts,
 ): string {
   const original = describeUserAction(action, name, texts, message ?? undefined);
   if ('lacks' in instead) return texts.branches.variant.lacks[instead.lacks](original);
@@ -105,7 +100,7 @@ export function describeLapsedAction(
 }
 
 /** Describes an action that changes a server's disk speed, switches or clock time. Null for all other actions. */
-function describeServerChange(action: ClusterAction, name: HostNamer, texts: TextTemplates): string | null {
+function describeServerChange(action: ClusterAction, name: HostNamer, texts: Texts): string | null {
   const { actions } = texts;
   if (action.do === 'setDisk') {
     const server = name(action.server);
@@ -125,7 +120,7 @@ function describeServerChange(action: ClusterAction, name: HostNamer, texts: Tex
 function describeMessageRef(
   { from, to, ordinal, copy }: MessageRef,
   name: HostNamer,
-  texts: TextTemplates,
+  texts: Texts,
   wire?: WireMessage,
 ): string {
   const { actionTargets, menus } = texts;
@@ -137,7 +132,7 @@ function describeMessageRef(
 function describeOrder(
   { address, order }: Extract<ClusterAction, { do: 'tell' }>,
   name: HostNamer,
-  texts: TextTemplates,
+  texts: Texts,
 ): string {
   const { actions } = texts;
   const server = name(address);

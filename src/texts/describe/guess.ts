@@ -1,16 +1,16 @@
 import type { CorrectAnswer, QuestionGuess } from '#analysis/questions/answer.ts';
 import { getChoiceText, type StopJson, type TranslatedTextJson } from '#scenario/types.ts';
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 
 interface GuessContext {
-  readonly text: Messages;
+  readonly texts: Texts;
   readonly localize: (text: TranslatedTextJson) => string;
   readonly name: HostNamer;
 }
 
 export function formatGuess(
-  { text: { quiz, common }, localize, name }: GuessContext,
+  { texts: { quiz, common }, localize, name }: GuessContext,
   json: StopJson,
   guessed: QuestionGuess,
 ): string {

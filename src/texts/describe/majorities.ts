@@ -3,7 +3,7 @@ import { meetsThreshold, type TallyHalf } from '#analysis/tallies/tally.ts';
 import { at } from '#base/assert.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
-import type { TextTemplates } from '../texts.ts';
+import type { Texts } from '../texts.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';
 import { formatTally } from './tally.ts';
 
@@ -45,7 +45,7 @@ export function describeTallyHeading(tally: ShownTally, context: Context): Tally
 }
 
 /** Returns the result of the whole tally, or what each of its halves still needs. */
-export function describeTallyResult({ of, status, halves, isEnough }: ShownTally, texts: TextTemplates): string[] {
+export function describeTallyResult({ of, status, halves, isEnough }: ShownTally, texts: Texts): string[] {
   const { succeeded, results } = texts.tallies;
   const describeHalf = (half: TallyHalf): string => {
     if (half.needed === null) return results.tooFew;
@@ -68,11 +68,7 @@ export function describeTallyResult({ of, status, halves, isEnough }: ShownTally
   }
 }
 
-function choosePairTemplate(
-  pair: Pair,
-  election: ShownTally,
-  { tallies: { pairs, miscounts } }: TextTemplates,
-): string {
+function choosePairTemplate(pair: Pair, election: ShownTally, { tallies: { pairs, miscounts } }: Texts): string {
   if (pair.kind === 'noMajority') {
     if (pair.miscount !== 'unfounded') return miscounts[pair.miscount];
     return pair.tally.of === 'copies' ? miscounts.unfoundedCopy : miscounts.unfoundedVote;

@@ -7,11 +7,11 @@ import { type HostSwitches, isClient } from '#engine/simulation/types.ts';
 import type { Command, Order } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
 import { fillTemplate } from '../template.ts';
-import type { TextTemplates } from '../texts.ts';
+import type { Texts } from '../texts.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';
 
 /** Returns a noun for a message, without an article: `heartbeat`, `RequestVote` or `vote`. */
-export function getMessageNoun(message: WireMessage, { nouns }: TextTemplates): string {
+export function getMessageNoun(message: WireMessage, { nouns }: Texts): string {
   switch (message.type) {
     case 'RequestVoteResponse':
       return message.voteGranted ? nouns.vote : nouns.refusedVote;
@@ -86,24 +86,24 @@ export function getTimerLabel(timer: number, { self, name, texts: { timers } }: 
 const PPM_PER_PERCENT = 10_000;
 
 /** Describes a clock's rate: `runs true`, `runs 10% fast` or `runs 2.5% slow`. */
-export function describeClockRate(ratePpm: number, { clocks }: TextTemplates): string {
+export function describeClockRate(ratePpm: number, { clocks }: Texts): string {
   const percent = (ratePpm - NOMINAL_CLOCK_RATE_PPM) / PPM_PER_PERCENT;
   if (percent === 0) return clocks.true;
   return fillTemplate(percent > 0 ? clocks.fast : clocks.slow, { percent: Math.abs(percent) });
 }
 
 /** Formats switches by their scenario names, such as `checkQuorum on, preVote off`. */
-export function formatSwitches(switches: HostSwitches, { betweenNames, onOrOff }: TextTemplates): string {
+export function formatSwitches(switches: HostSwitches, { betweenNames, onOrOff }: Texts): string {
   return Object.entries(switches)
     .map(([name, isOn]) => `${name} ${isOn ? onOrOff.on : onOrOff.off}`)
     .join(betweenNames);
 }
 
 /** Returns the localized label of an action, given its name in a scenario. Falls back to that name. */
-export function getActionLabelByName(action: string, { actions }: TextTemplates): string {
+export function getActionLabelByName(action: string, { actions }: Texts): string {
   return Object.hasOwn(actions, action) ? actions[action as keyof typeof actions].name : action;
 }
 
-export function translateIgnoredReason(reason: string, { vainReasons }: TextTemplates): string {
+export function translateIgnoredReason(reason: string, { vainReasons }: Texts): string {
   return vainReasons[reason] ?? reason;
 }

@@ -4,11 +4,11 @@ import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
 import type { ClaimVerdict } from '#timeline/query-scan.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
-import type { TextTemplates } from '../texts.ts';
+import type { Texts } from '../texts.ts';
 import { getActionLabelByName, translateIgnoredReason } from './phrases.ts';
 
 /** Describes a scene's validation problem in one sentence, including where it is. */
-export function describeSceneProblem(problem: SceneProblem, texts: TextTemplates): string {
+export function describeSceneProblem(problem: SceneProblem, texts: Texts): string {
   const { sceneProblems } = texts;
   const stop = 'stopIndex' in problem ? problem.stopIndex + 1 : 0;
   if (problem.kind === 'ignoredAction') {
@@ -24,20 +24,20 @@ export function describeSceneProblem(problem: SceneProblem, texts: TextTemplates
 }
 
 /** Describes the verdict on a property, given the run so far. */
-export function describeClaimVerdict(verdict: ClaimVerdict, { verdicts }: TextTemplates): string {
+export function describeClaimVerdict(verdict: ClaimVerdict, { verdicts }: Texts): string {
   if (verdict.type === 'holds' || verdict.type === 'notSeen') return verdicts[verdict.type];
   if (verdict.type === 'awaited' && verdict.step === 0) return verdicts.notSeen;
   return fillTemplate(verdicts[verdict.type], verdict);
 }
 
 /** Describes a query's parse error in one sentence. The position is highlighted in the query itself. */
-export function describeQueryError(found: QueryProblem, { queryTexts }: TextTemplates): string {
+export function describeQueryError(found: QueryProblem, { queryTexts }: Texts): string {
   const problem = problemText(found, queryTexts);
   const near = 'near' in found ? found.near : null;
   return near === null ? problem : fillTemplate(queryTexts.similar, { problem, near });
 }
 
-function problemText(found: QueryProblem, texts: TextTemplates['queryTexts']): string {
+function problemText(found: QueryProblem, texts: Texts['queryTexts']): string {
   const { kinds } = texts;
   switch (found.type) {
     case 'expected':
@@ -55,7 +55,7 @@ function problemText(found: QueryProblem, texts: TextTemplates['queryTexts']): s
 
 function expectedText(
   { what, found }: Extract<QueryProblem, { type: 'expected' }>,
-  texts: TextTemplates['queryTexts'],
+  texts: Texts['queryTexts'],
 ): string {
   if (what === 'value') return texts.valueMissing;
   if (what === 'operator') return fillTemplate(texts.operatorMissing, { found });
@@ -68,10 +68,7 @@ const MAX_REPORTED_MISTAKES = 3;
 const MAX_QUOTED_LENGTH = 60;
 
 /** Describes the parts of a handwritten link that were not understood. Empty if there are none. */
-export function describeLinkMistakes(
-  slips: readonly LinkParamWarning[],
-  { links, betweenSentences }: TextTemplates,
-): string {
+export function describeLinkMistakes(slips: readonly LinkParamWarning[], { links, betweenSentences }: Texts): string {
   const sentences = slips.slice(0, MAX_REPORTED_MISTAKES).flatMap((slip) => {
     const { kind, written, meant = null } = slip;
     const values = { known: 'known' in slip ? slip.known.join(', ') : '', reason: 'reason' in slip ? slip.reason : '' };
@@ -86,7 +83,7 @@ export function describeLinkMistakes(
 }
 
 /** Says that a part of a file or link has no effect, and what to write instead. */
-export function describeUnusedInput(unused: UnusedInput, { links, betweenSentences }: TextTemplates): string {
+export function describeUnusedInput(unused: UnusedInput, { links, betweenSentences }: Texts): string {
   if (unused.kind === 'brokenRule') return fillTemplateUnchecked(links.idleBrokenRule, unused);
   const { name, known, meant } = unused;
   const advice =
@@ -97,7 +94,7 @@ export function describeUnusedInput(unused: UnusedInput, { links, betweenSentenc
 }
 
 /** Describes unused input briefly enough for a notice. Empty if there is none. */
-export function summarizeUnusedInput(unused: readonly UnusedInput[], texts: TextTemplates): string {
+export function summarizeUnusedInput(unused: readonly UnusedInput[], texts: Texts): string {
   const count = unused.length - MAX_REPORTED_MISTAKES;
   return [
     ...unused.slice(0, MAX_REPORTED_MISTAKES).map((input) => describeUnusedInput(input, texts)),

@@ -1,15 +1,15 @@
 import type { Tally, TallyHalf } from '#analysis/tallies/tally.ts';
 import { at } from '#base/assert.ts';
 import type { TemplateValues } from '../template.ts';
-import type { TextTemplates } from '../texts.ts';
+import type { Texts } from '../texts.ts';
 
 /** Formats a half as "2 of 5" or "1 of 3 new". The second number is always that of the voters. */
-export function formatTallyHalf({ side, counted, voters }: TallyHalf, { table }: TextTemplates): string {
+export function formatTallyHalf({ side, counted, voters }: TallyHalf, { table }: Texts): string {
   return table.counts[side](counted.length, voters.length);
 }
 
 /** Formats a tally as "2 of 5" or "2 of 3 old, 1 of 3 new". */
-export function formatTally({ halves }: Tally, texts: TextTemplates): string {
+export function formatTally({ halves }: Tally, texts: Texts): string {
   return halves.map((half) => formatTallyHalf(half, texts)).join(texts.common.signs.part);
 }
 

@@ -4,8 +4,8 @@ import { listCounted } from '#analysis/tallies/tally.ts';
 import type { FactType, TraceEvent } from '#engine/cluster/types.ts';
 import type { EntryMilestone, HistoryField } from '#timeline/history/value-history.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import type { Messages } from '../index.ts';
 import { pickPrincipalEvent } from '../principal.ts';
+import type { Texts } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { formatHostList } from './events/event-context.ts';
 import { describeEvent } from './events/events.ts';
@@ -15,7 +15,7 @@ import { describeEvent } from './events/events.ts';
 interface Context {
   readonly timeline: Timeline;
   readonly name: HostNamer;
-  readonly text: Messages;
+  readonly texts: Texts;
 }
 
 /** The events that tell of each change, best first. A step without any of them, such as a crash, has its principal event. */
@@ -55,19 +55,19 @@ function findTellingEvents(timeline: Timeline, step: number, what: keyof typeof 
   return trigger === undefined ? [telling] : [trigger, telling];
 }
 
-function toSentences(events: readonly TraceEvent[], { timeline, name, text }: Context): string[] {
+function toSentences(events: readonly TraceEvent[], { timeline, name, texts }: Context): string[] {
   return events.map(
-    (event) => describeEvent(event, name, text, getGuaranteeCaveatsAt(timeline, event)).title + text.fullStop,
+    (event) => describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event)).title + texts.fullStop,
   );
 }
 
 export function describeValueChange(step: number, field: HistoryField, context: Context): string {
-  return toSentences(findTellingEvents(context.timeline, step, field), context).join(context.text.betweenSentences);
+  return toSentences(findTellingEvents(context.timeline, step, field), context).join(context.texts.betweenSentences);
 }
 
 export function describeMilestone({ kind, step }: EntryMilestone, context: Context): string {
-  const { timeline, name, text } = context;
-  const { markCard } = text;
+  const { timeline, name, texts } = context;
+  const { markCard } = texts;
   if (step === 0) return markCard.initialEntry;
 
   const events = findTellingEvents(timeline, step, kind);
@@ -82,6 +82,6 @@ export function describeMilestone({ kind, step }: EntryMilestone, context: Conte
   // A recorded run does not say whom its leader has counted.
   const point = kind === 'known' && timeline.spec.recorded === undefined ? timeline.commitments.at(step) : null;
   const tally = point === null ? undefined : tallyCommit(timeline, point)?.tally;
-  if (tally !== undefined) sentences.push(markCard.counted(formatHostList(listCounted(tally), { name, texts: text })));
-  return sentences.join(text.betweenSentences);
+  if (tally !== undefined) sentences.push(markCard.counted(formatHostList(listCounted(tally), { name, texts })));
+  return sentences.join(texts.betweenSentences);
 }

@@ -1,13 +1,13 @@
 import { BROKEN_RULES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../template.ts';
-import type { TextTemplates } from '../texts.ts';
+import type { Texts } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { type EventTextContext, formatListWithAnd } from './events/event-context.ts';
 import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from './template-values.ts';
 
 /** Describes an invariant violation, with the order of its events where their times are equal. */
-export function describeViolationDetails(violation: Violation, name: HostNamer, texts: TextTemplates): string {
+export function describeViolationDetails(violation: Violation, name: HostNamer, texts: Texts): string {
   const found = describeViolationFinding(violation, name, texts);
   if (!('askedStep' in violation.values) || name.script !== undefined) return found;
   return (
@@ -16,11 +16,11 @@ export function describeViolationDetails(violation: Violation, name: HostNamer, 
 }
 
 /** Describes what violates the invariant. */
-function describeViolationFinding(violation: Violation, name: HostNamer, texts: TextTemplates): string {
+function describeViolationFinding(violation: Violation, name: HostNamer, texts: Texts): string {
   return fillTemplateUnchecked(texts.findings[getFindingKey(violation)], getValues(violation, name, texts));
 }
 
-function getValues(violation: Violation, name: HostNamer, texts: TextTemplates): TemplateValues {
+function getValues(violation: Violation, name: HostNamer, texts: Texts): TemplateValues {
   const { servers, index = 0, term = 0, values, step, otherStep = step } = violation;
   const [first = 0, second = first] = servers;
   const line = formatLineOf(step, name);
@@ -37,7 +37,7 @@ function getValues(violation: Violation, name: HostNamer, texts: TextTemplates):
 /** Formats the responses that clients received. A key that does not exist has no value. */
 function formatClientAnswers(
   { failure, answer, otherAnswer }: Violation['values'],
-  { results }: TextTemplates,
+  { results }: Texts,
 ): TemplateValues {
   const { nothing } = results;
   const isFailure = typeof failure === 'string' && failure in results;
@@ -53,7 +53,7 @@ function getFindingKey({
   clause,
   servers: [first, second = first],
   values,
-}: Violation): keyof TextTemplates['findings'] {
+}: Violation): keyof Texts['findings'] {
   if (clause !== undefined) return clause;
 
   switch (invariant) {
@@ -93,7 +93,7 @@ type SafeBrokenRule = {
 /** Describes the cost of breaking a rule: the invariants that no longer hold, or else what goes wrong. */
 export function describeBrokenRuleCost(
   broken: BrokenRuleName,
-  { invariants, brokenFalls, brokenCosts, ...texts }: TextTemplates,
+  { invariants, brokenFalls, brokenCosts, ...texts }: Texts,
 ): string {
   const rule = BROKEN_RULES[broken];
   const costs: Readonly<Record<SafeBrokenRule, string>> = brokenCosts;

@@ -1,13 +1,13 @@
 import type { ConditionClaim, WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
-import type { TextTemplates } from '../texts.ts';
+import type { Texts } from '../texts.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';
 import { getTallyValues } from './tally.ts';
 import { toTemplateValues } from './template-values.ts';
 
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
-type Sentence = keyof TextTemplates['whyNotTexts']['conditions'];
+type Sentence = keyof Texts['whyNotTexts']['conditions'];
 
 /** States that the subject of a question has, or has not, happened. */
 export function describeWhyNotSubject(question: WhyNotQuestion, hasHappened: boolean, context: FormatContext): string {

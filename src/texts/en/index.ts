@@ -1,4 +1,4 @@
-import { texts } from './texts.ts';
+import * as tables from './tables.ts';
 
-/** The English message table. Every other language must implement its type. */
-export const en = texts;
+/** The English texts. `src/texts/describe` selects among those that depend on an event. */
+export const en = { ...tables, ...tables.words, ...tables.eventWords };

@@ -8,7 +8,7 @@ import {
 } from '../describe/events/event-context.ts';
 import { formatDurationMs } from '../describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
-import type { TextTemplates } from '../texts.ts';
+import type { Texts } from '../texts.ts';
 
 type Value = Remembered[string];
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
@@ -118,7 +118,7 @@ export function describeLessonEvent(
 }
 
 /** Describes the furthest stage that a Paxos server has reached: chosen, accepted or promised. */
-function describePaxosState({ promised, accepted, chosen }: Remembered, { lessonTexts }: TextTemplates): string {
+function describePaxosState({ promised, accepted, chosen }: Remembered, { lessonTexts }: Texts): string {
   if (typeof chosen === 'string') return fillTemplate(lessonTexts.isChosen, { value: chosen });
   if (Array.isArray(accepted)) return fillTemplate(lessonTexts.hasAccepted, { value: String(accepted[1]) });
   return promised === 0 ? '' : fillTemplate(lessonTexts.hasPromised, { number: Number(promised) });
@@ -134,7 +134,7 @@ export function describePayload({ name, values }: ProcessMessage, context: Forma
 }
 
 /** Returns the label of an event's dot in a diagram, which is empty for most events that have no name. */
-export function labelLessonEvent({ deed, event, values }: ProcessNote, { lessonTexts }: TextTemplates): string {
+export function labelLessonEvent({ deed, event, values }: ProcessNote, { lessonTexts }: Texts): string {
   const labels: Readonly<Partial<Record<ProcessEventKind, string>>> = lessonTexts.eventLabels;
   const { amount, balance } = values;
   return event || fillTemplateUnchecked(labels[deed] ?? '', { amount: Number(amount), balance: Number(balance) });
@@ -173,7 +173,7 @@ export function formatProcessFields(
 }
 
 /** Returns the menu label of an action that the user can make a process perform. */
-export function getLessonActionLabel(what: string, to: string | null, { lessonTexts }: TextTemplates): string {
+export function getLessonActionLabel(what: string, to: string | null, { lessonTexts }: Texts): string {
   const acts: Readonly<Record<string, string>> = lessonTexts.acts;
   if (to !== null)
     return fillTemplate(what === 'pay' || what === 'join' ? lessonTexts[what] : lessonTexts.eventTo, { to });
@@ -183,7 +183,7 @@ export function getLessonActionLabel(what: string, to: string | null, { lessonTe
 }
 
 /** Describes the values that Paxos has chosen: at most one, unless the protocol is broken. */
-export function describePaxosChosenValues(values: readonly string[], texts: TextTemplates): string {
+export function describePaxosChosenValues(values: readonly string[], texts: Texts): string {
   const { noneChosen, oneChosen, twoChosen } = texts.lessonTexts;
   if (values.length < 2) return fillTemplate(values.length === 0 ? noneChosen : oneChosen, { value: values[0] ?? '' });
   return fillTemplate(twoChosen, { values: formatListWithAnd(values, texts) });
@@ -194,7 +194,7 @@ export function describeMoneyTotals(
   balances: number,
   onTheWay: number,
   writtenDown: number | null,
-  { lessonTexts }: TextTemplates,
+  { lessonTexts }: Texts,
 ): string {
   const values = { balances, onTheWay, sum: balances + onTheWay };
   return writtenDown === null

@@ -1,7 +1,7 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 /** Texts for the action bar and its menus. */
-export const actionBar: Messages['actionBar'] = {
+export const actionBar: Texts['actionBar'] = {
   region: '操作',
   field: '命令',
   send: '发送命令',

@@ -1,8 +1,8 @@
-import type { Messages } from '../table.ts';
 import { normalizeCjkSpacing } from '../template.ts';
+import type { Texts } from '../texts.ts';
 
 /** The tree of what-ifs, what was done in each, and two of them side by side. */
-export const branches: Messages['branches'] = {
+export const branches: Texts['branches'] = {
   title: '假设',
   about: '在过去做的操作会开出一个假设，原来的未来仍然保留。',
   name: (name) => normalizeCjkSpacing(`假设${name}的名字`),

@@ -1,8 +1,8 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 import { raftVoteCode, slideVoteCode } from '../vote-code.ts';
 
 /** Lamport's clock and Raft's term, event by event. */
-export const twoClocks: Messages['twoClocks'] = {
+export const twoClocks: Texts['twoClocks'] = {
   event: '事件',
   lamport: 'Lamport 时钟',
   lamportRule: '取较大者，每个事件加 1',
@@ -19,7 +19,7 @@ export const twoClocks: Messages['twoClocks'] = {
 };
 
 /** RequestVote line by line. */
-export const voteCode: Messages['voteCode'] = {
+export const voteCode: Texts['voteCode'] = {
   slide: '简短规则',
   raft: 'Raft',
   slideCode: slideVoteCode,
@@ -42,7 +42,7 @@ export const voteCode: Messages['voteCode'] = {
 };
 
 /** The space-time diagram. */
-export const spacetime: Messages['spacetime'] = {
+export const spacetime: Texts['spacetime'] = {
   range: (from, to) => `${from} 至 ${to} ms，`,
   about: (messages) => `${messages} 条消息。左右键在一条泳道的事件间移动，上下键换泳道，加减号缩放。`,
   lane: (server, role, term) => `${server} 的泳道：${role}，任期 ${term}`,
@@ -67,7 +67,7 @@ export const spacetime: Messages['spacetime'] = {
   wholeRun: '整个运行',
 };
 
-export const bars: Messages['bars'] = {
+export const bars: Texts['bars'] = {
   kinds: { lease: '租约', promise: '不会投票', write: '写入磁盘', timeout: '选举超时' },
   noHeartbeat: (ms) => `${ms} ms 没有心跳`,
   shortKinds: { lease: '租约', promise: '不投票', write: '写盘', timeout: '超时' },
@@ -83,7 +83,7 @@ export const bars: Messages['bars'] = {
 };
 
 /** The roles and the ways between them, as a drawing. */
-export const roles: Messages['roles'] = {
+export const roles: Texts['roles'] = {
   rest: '此事件中没有角色变化',
   edges: {
     timesOut: (name) => `${name} 超时`,
@@ -98,7 +98,7 @@ export const roles: Messages['roles'] = {
   },
 };
 
-export const figureLabels: Messages['figureLabels'] = {
+export const figureLabels: Texts['figureLabels'] = {
   bars: (events) => `${events} 个事件太多，无法逐个画出：竖条表示每台服务器各有多少。`,
   /** The heads of a table of what happened. */
   who: '谁',

@@ -1,9 +1,9 @@
-import type { Messages } from '../table.ts';
 import { normalizeCjkSpacing } from '../template.ts';
+import type { Texts } from '../texts.ts';
 import { eventWords } from './event-words.ts';
 
 /** The windows over the page. */
-export const dialogs: Messages['dialogs'] = {
+export const dialogs: Texts['dialogs'] = {
   close: '关闭',
   cancel: '取消',
   showMore: (count, left) => (count < left ? `再显示 ${count} 个（还剩 ${left} 个）` : `再显示 ${count} 个`),
@@ -216,7 +216,7 @@ export const dialogs: Messages['dialogs'] = {
 };
 
 /** The page in a frame of another one, and what the share window offers for it. */
-export const embed: Messages['embed'] = {
+export const embed: Texts['embed'] = {
   openWhole: '在 Raftlight 中打开',
   clickForKeys: '点击后可用按键',
   fullScreen: '全屏',

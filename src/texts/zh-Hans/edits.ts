@@ -1,4 +1,4 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 /** 手动设置了什么，以及为什么不能这样设置。 */
 export const editTexts = {
@@ -21,7 +21,7 @@ export const editTexts = {
 } as const;
 
 /** The fields by which a value is set, in the inspector and in a window. */
-export const edits: Messages['edits'] = {
+export const edits: Texts['edits'] = {
   title: (who) => `手动设置 ${who} 的值`,
   about: '没有服务器会自己这样做：此后不是 Raft。各项保证仍会检查。',
   field: '值',

@@ -1,6 +1,6 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
-export const premises: Messages['premises'] = {
+export const premises: Texts['premises'] = {
   question: (number) => `第 ${number} 题`,
   basicRaft: '服务器运行论文图 2 中的基本 Raft。',
   settings: '服务器运行论文图 2 中的基本 Raft，只有以下改动：',

@@ -1,10 +1,10 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 import { words } from './words.ts';
 
 export { marks } from './marks.ts';
 
 /** Words that are used everywhere. */
-export const common: Messages['common'] = {
+export const common: Texts['common'] = {
   none: '无',
   yes: '是',
   no: '否',
@@ -21,7 +21,7 @@ export const common: Messages['common'] = {
 };
 
 /** The ring: servers, links, messages on their way, votes. */
-export const cluster: Messages['cluster'] = {
+export const cluster: Texts['cluster'] = {
   ring: '集群',
   term: (term) => `任期 ${term}`,
   server: (name, role, term, more) => `${name}，${role}，任期 ${term}${more}`,
@@ -47,7 +47,7 @@ export const cluster: Messages['cluster'] = {
 };
 
 /** The names of the panels, and what a first visit says. */
-export const shell: Messages['shell'] = {
+export const shell: Texts['shell'] = {
   rules: '一页看懂 Raft',
   rulesTab: '规则',
   cluster: '集群',
@@ -75,7 +75,7 @@ export const shell: Messages['shell'] = {
 };
 
 /** The bar at the head of the page. */
-export const topbar: Messages['topbar'] = {
+export const topbar: Texts['topbar'] = {
   region: '其他操作',
   untitled: '一个集群',
   notRaft: '不是 Raft',
@@ -97,7 +97,7 @@ export const topbar: Messages['topbar'] = {
 };
 
 /** The bar at the foot: moving in time. */
-export const transport: Messages['transport'] = {
+export const transport: Texts['transport'] = {
   region: '时间',
   stepBack: '后退一步',
   stepForward: '前进一步',
@@ -126,7 +126,7 @@ export const transport: Messages['transport'] = {
 };
 
 /** What is said where a part of the page does not come, or cannot be drawn. */
-export const missing: Messages['missing'] = {
+export const missing: Texts['missing'] = {
   things: {
     part: '这一部分未能加载。',
     window: '这个窗口未能加载。',
@@ -152,7 +152,7 @@ export const missing: Messages['missing'] = {
 export { titles as sayings } from './titles.ts';
 
 /** The first visit: the bet, and what to try next. */
-export const firstSteps: Messages['firstSteps'] = {
+export const firstSteps: Texts['firstSteps'] = {
   region: '第一步',
   bet: {
     question: '如果 {leader} 崩溃，谁会接替？猜一猜：',

@@ -1,6 +1,6 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
-export const trail: Messages['trail'] = {
+export const trail: Texts['trail'] = {
   rejected: (follower, indexes) => `${follower} 在索引 ${indexes} 处拒绝`,
   matched: (rejections, index) => `${rejections}，在 ${index} 处接受`,
   catchUp: (follower, index, leader) => `${follower} 需要的条目 ${index} 已在 ${leader} 的快照中`,
@@ -19,7 +19,7 @@ export const trail: Messages['trail'] = {
   outsider: (leader) => `不在 ${leader} 的配置中`,
 };
 
-export const memory: Messages['memory'] = {
+export const memory: Texts['memory'] = {
   session: (id) => `会话 ${id}`,
   gave: (command, answer) => `${command} 返回“${answer}”`,
   lastUsed: (session, index) => `${session}，用于条目 ${index}`,
@@ -34,7 +34,7 @@ export const memory: Messages['memory'] = {
   refused: (server, index) => `${server} 跳过了条目 ${index}：无法判断它是否执行过`,
 };
 
-export const decisionLabels: Messages['decisionLabels'] = {
+export const decisionLabels: Texts['decisionLabels'] = {
   entries: (first, last) => (first === last ? `条目 ${first}` : `条目 ${first}–${last}`),
   heartbeatAfter: (index) => `条目 ${index} 之后的心跳`,
   withCommit: (request, index) => `${request}，leaderCommit ${index}`,

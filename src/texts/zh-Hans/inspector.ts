@@ -1,9 +1,9 @@
-import type { Messages } from '../table.ts';
 import { normalizeCjkSpacing } from '../template.ts';
+import type { Texts } from '../texts.ts';
 import { eventWords } from './event-words.ts';
 
 /** Everything about the thing that is selected, or about the current event. */
-export const inspector: Messages['inspector'] = {
+export const inspector: Texts['inspector'] = {
   region: '详情',
   message: '消息',
   eventNumber: (step, when) => `事件 ${step}，${when}`,
@@ -144,7 +144,7 @@ export const inspector: Messages['inspector'] = {
 };
 
 /** The list of all events. */
-export const events: Messages['events'] = {
+export const events: Texts['events'] = {
   search: '搜索事件',
   find: '查找…',
   searchExample: '词语（如“投票 S3”）或条件（如 event.term > 2）',
@@ -154,7 +154,7 @@ export const events: Messages['events'] = {
 };
 
 /** Properties: claims about the whole run. */
-export const claims: Messages['claims'] = {
+export const claims: Texts['claims'] = {
   title: '性质',
   about: '关于整个运行的断言：always、sometimes 或 eventually，再加一个条件。它们只留在您这里，链接不携带。',
   condition: '断言',
@@ -167,7 +167,7 @@ export const claims: Messages['claims'] = {
 };
 
 /** Values that are watched. */
-export const watches: Messages['watches'] = {
+export const watches: Texts['watches'] = {
   title: '监视',
   about: '它们在此刻的值，以及在运行中的变化。监视只留在您这里，链接不携带。',
   condition: '监视',

@@ -1,7 +1,7 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 /** Texts for the card of a message in flight. */
-export const messageCard: Messages['messageCard'] = {
+export const messageCard: Texts['messageCard'] = {
   title: (message, from, to) => `${message}，${from} 到 ${to}`,
   arrivesIn: (ms) => `${ms} ms 后到达`,
   position: (nth, count) => `第 ${nth} 条，共 ${count} 条`,
@@ -10,7 +10,7 @@ export const messageCard: Messages['messageCard'] = {
   fewer: '收起',
 };
 
-export const markCard: Messages['markCard'] = {
+export const markCard: Texts['markCard'] = {
   anyServer: '这台服务器',
   timeLeft: (timer, ms) => `${timer}：还剩 ${ms} ms`,
   start: '开始',
@@ -27,7 +27,7 @@ export const markCard: Messages['markCard'] = {
   watch: '监视',
 };
 
-export const legend: Messages['legend'] = {
+export const legend: Texts['legend'] = {
   hint: '选择一个标记，即可查看它的含义。',
   close: '关闭图例',
 };

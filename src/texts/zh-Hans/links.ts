@@ -1,7 +1,7 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 /** What there is to say about a link or a file that was opened. */
-export const links: Messages['links'] = {
+export const links: Texts['links'] = {
   runCorrected: '如果此链接来自 0.8.0 或更早的版本，运行结果可能不同：在那些版本中，读请求或成员变更可能会一直等待。',
   differs: (step) =>
     `这个链接由另一版本的引擎生成，那个引擎在事件 ${step} 处算出了不同的状态。您看到的是当前引擎的结果。`,

@@ -1,7 +1,7 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 /** The words in the drawing of the cluster. */
-export const marks: Messages['marks'] = {
+export const marks: Texts['marks'] = {
   legend: '图例',
   client: '客户端',
   newServer: '新服务器',

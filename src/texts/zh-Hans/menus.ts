@@ -1,8 +1,8 @@
-import type { Messages } from '../table.ts';
 import { normalizeCjkSpacing } from '../template.ts';
+import type { Texts } from '../texts.ts';
 
 /** What can be done to a thing, and why it cannot be done now. */
-export const menus: Messages['menus'] = {
+export const menus: Texts['menus'] = {
   title: (thing) => normalizeCjkSpacing(`对${thing}的操作`),
   cluster: '集群',
   link: (a, b) => `链路 ${a}–${b}`,

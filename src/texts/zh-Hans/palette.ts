@@ -1,7 +1,7 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 /** The window that finds everything. */
-export const palette: Messages['palette'] = {
+export const palette: Texts['palette'] = {
   title: '查找场景、事件或操作',
   placeholder: '输入要找的内容',
   searching: '正在搜索…',
@@ -75,7 +75,7 @@ export const choiceTexts = {
 } as const;
 
 /** The panel in which a person chooses what happens next. */
-export const choices: Messages['choices'] = {
+export const choices: Texts['choices'] = {
   region: '选择下一个事件',
   title: '接下来发生什么？',
   about: (ms) => `时间停在 ${ms} ms。被跳过的会晚来，绝不会早来。`,

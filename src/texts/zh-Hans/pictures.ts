@@ -1,6 +1,6 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
-export const pictures: Messages['pictures'] = {
+export const pictures: Texts['pictures'] = {
   names: {
     elections: '多久才有领导者',
     vote: '逐行看 RequestVote',
@@ -41,7 +41,7 @@ export const pictures: Messages['pictures'] = {
 };
 
 /** The logs, side by side by index. */
-export const logs: Messages['logs'] = {
+export const logs: Texts['logs'] = {
   grid: '日志',
   row: (name, role, term, entries) => `${name}，${role}，任期 ${term}：${entries} 条`,
   entry: (index, term, command, state) => `索引 ${index}，任期 ${term}，${command}，${state}`,
@@ -78,7 +78,7 @@ export const logs: Messages['logs'] = {
   },
 };
 
-export const notes: Messages['notes'] = {
+export const notes: Texts['notes'] = {
   attempt: (number) => `第 ${number} 轮`,
   outcomes: { ok: '完成', empty: '没有值', failed: '失败', unknown: '结果未知' },
 };

@@ -1,7 +1,7 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 /** 时间轴上标记操作的图钉。 */
-export const pins: Messages['pins'] = {
+export const pins: Texts['pins'] = {
   region: '时间轴上的操作',
   orders: { TakeSnapshot: '快照', TransferLeadership: '移交', addServer: '添加', removeServer: '移除', change: '变更' },
   at: (action, ms) => `${action}，在 ${ms} ms 时`,

@@ -1,7 +1,7 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 /** Scenes in a row, for a lecture. */
-export const playlists: Messages['playlists'] = {
+export const playlists: Texts['playlists'] = {
   region: '播放列表',
   copied: '链接已复制。',
   notCopied: (link) => `浏览器不允许复制链接。链接如下：${link}`,

@@ -1,6 +1,6 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
-export const present: Messages['present'] = {
+export const present: Texts['present'] = {
   presentation: '在这块屏幕上',
   presentationAbout: '画面占满屏幕，全场看到的与您相同。',
   speaker: '使用讲者窗口',

@@ -1,5 +1,5 @@
-import type { Messages } from '../table.ts';
 import { normalizeCjkSpacing } from '../template.ts';
+import type { Texts } from '../texts.ts';
 import { leadership } from './leadership.ts';
 
 const kinds = {
@@ -212,7 +212,7 @@ export const whyNotTexts = {
 } as const;
 
 /** Why something has not happened: the questions, and the panel with the answer. */
-export const whyNot: Messages['whyNot'] = {
+export const whyNot: Texts['whyNot'] = {
   title: '为什么没有？',
   region: '为什么没有发生',
   close: '关闭答案',

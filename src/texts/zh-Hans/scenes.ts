@@ -1,7 +1,7 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 /** The strip above the transport bar. */
-export const narration: Messages['narration'] = {
+export const narration: Texts['narration'] = {
   region: '正在发生',
   start: '集群启动：每台服务器都是跟随者 (follower)，等待领导者 (leader) 的消息。',
   startExplicit: '运行从这里开始。',
@@ -43,7 +43,7 @@ export const narration: Messages['narration'] = {
 };
 
 /** Questions of scenes: asked before it is shown. */
-export const quiz: Messages['quiz'] = {
+export const quiz: Texts['quiz'] = {
   commit: '这是我的答案',
   show: '揭晓',
   watch: '看看会发生什么',
@@ -74,7 +74,7 @@ export const quiz: Messages['quiz'] = {
 };
 
 /** The ways between the stops of a scene. */
-export const scenePlayback: Messages['scenePlayback'] = {
+export const scenePlayback: Texts['scenePlayback'] = {
   start: '开始',
   nextScene: (title) => `下一个场景：${title}`,
   whatIf: '假如',
@@ -95,7 +95,7 @@ export const scenePlayback: Messages['scenePlayback'] = {
 };
 
 /** For a room: the presentation, and what only the speaker sees. */
-export const presentation: Messages['presentation'] = {
+export const presentation: Texts['presentation'] = {
   answers: '答案',
   letter: (place) => String.fromCharCode(65 + place),
   fullScreen: 'F：全屏，?：全部按键',

@@ -1,6 +1,6 @@
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
-export const table: Messages['table'] = {
+export const table: Texts['table'] = {
   log: '日志',
   columns: {
     role: '角色',

@@ -1,5 +1,5 @@
 import type { ClauseBoxId, ClauseId } from '#engine/cluster/clauses.ts';
-import type { Messages } from '../table.ts';
+import type { Texts } from '../texts.ts';
 
 const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: string] } = {
   state: ['状态', '任期、选票、日志：在磁盘上'],
@@ -103,7 +103,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 };
 
 /** Raft on one page. */
-export const summary: Messages['summary'] = {
+export const summary: Texts['summary'] = {
   about: '此事件用到的规则会突出显示。每条规则旁边是它在本次运行中用到的次数。',
   counting: (percent) => `统计中，已到运行的 ${percent}%`,
   boxes,

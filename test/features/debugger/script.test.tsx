@@ -40,7 +40,7 @@ it('does not say that servers wait for their timers', () => {
   seekStep(1);
   const { sentence } = describeSituation(
     { timeline: timeline(), step: 1 },
-    { text: en, name: getCurrentNamer(app()), localize: String },
+    { texts: en, name: getCurrentNamer(app()), localize: String },
   );
   expect(sentence).toBe(en.leadership.none);
 });

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { CodeEditor, EDITING_KEYS } from '#features/editor/code-editor.tsx';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
-import { loadMessages } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 
 it('leaves Control-K to the palette on macOS', () => {
   const macKeys = EDITING_KEYS.map(({ key, mac = key }) => mac);
@@ -15,7 +15,7 @@ it('leaves Control-K to the palette on macOS', () => {
 it.each([en.scriptEditor.completions, en.scriptEditor.selectionDeleted, en.scriptEditor.controlCharacter])(
   'translates CodeMirror’s “%s”',
   async (phrase) => {
-    await loadMessages('zh-Hans');
+    await loadTexts('zh-Hans');
     act(() => appStore.setState({ language: 'zh-Hans' }));
     onTestFinished(() => appStore.setState({ language: 'en' }));
     const { container } = render(

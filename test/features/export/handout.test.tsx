@@ -9,7 +9,7 @@ import { anyOf } from '../../text-patterns.ts';
 async function stripOf(id: string) {
   await openSceneAt(id);
   await loadLessonTexts('en');
-  const words = { text: en, localize: (text: unknown) => String(text), name: getHostNamer(app().scenario) };
+  const words = { texts: en, localize: (text: unknown) => String(text), name: getHostNamer(app().scenario) };
   const stops = await buildPrintedStops(app(), words, null, true);
   return stops.flatMap(({ pictures }) => pictures.slice(-1));
 }
@@ -32,7 +32,7 @@ it('does not repeat a long narration at each stop', async () => {
 
 async function handoutOf(id: string): Promise<readonly PrintedStop[]> {
   await openSceneAt(id);
-  const words = { text: en, localize: (text: unknown) => JSON.stringify(text), name: getHostNamer(app().scenario) };
+  const words = { texts: en, localize: (text: unknown) => JSON.stringify(text), name: getHostNamer(app().scenario) };
   return buildPrintedStops(app(), words, 'logs', false);
 }
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { listArticleEntries } from '#features/article/search-entries.ts';
 import { learnTool } from '#features/learn/feature.tsx';
 import { loadLibrarySearch } from '#page/search/library-search.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 
 const tools = [learnTool, { loadSearchEntries: () => Promise.resolve(listArticleEntries('/')) }];
 const english = await loadLibrarySearch('en', tools);
@@ -128,7 +128,7 @@ it.each(parseRows(TOPICS))('begins with a fitting result for “%s”', (topic =
 });
 
 it('finds every scene first by its title, in both languages', () => {
-  const { sayings } = getMessages('zh-Hans');
+  const { sayings } = getTexts('zh-Hans');
   for (const { id, title } of LIBRARY) {
     for (const query of [title, sayings[title] ?? title]) expect(findIds(query)[0], query).toBe(id);
   }

@@ -12,12 +12,12 @@ import LivePicture from '#page/shell/live-picture.tsx';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { app, applyActions, goToNextStop, openSceneAt, timeline } from '../../page/page.tsx';
 
 function items() {
   const words = {
-    text: getMessages('en'),
+    texts: getTexts('en'),
     localize: (text: string | { en: string }) => (typeof text === 'string' ? text : text.en),
   };
   return buildQuizItems(app(), { ...words, name: getHostNamer(app().scenario) });

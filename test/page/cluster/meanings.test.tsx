@@ -16,7 +16,7 @@ import { describeMark } from '#picture/legend/describe-mark.ts';
 import { listMarks } from '#picture/marks/drawn-marks.ts';
 import type { MarkKind } from '#picture/marks/meaning.ts';
 import { en } from '#texts/en/index.ts';
-import { messages as zh } from '#texts/zh-Hans/index.ts';
+import { texts as zh } from '#texts/zh-Hans/index.ts';
 import { sampleCases } from '../../level.ts';
 import { app, mountLazyComponents, openSceneAt, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

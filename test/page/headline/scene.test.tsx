@@ -13,7 +13,7 @@ import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore } from '#page/store/store.ts';
 import type { TextContext } from '#page/store/texts.ts';
 import { en } from '#texts/en/index.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { sampleCases } from '../../level.ts';
 import { ANY, anyOf, consecutive, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
@@ -212,7 +212,7 @@ it('persists answers across a reload', async () => {
 it.each(sampleCases(SCENES, 8, 'release'))('shows every text of $id to a reader who only advances', async ({ id }) => {
   const { beats: stops = [] } = await openSceneAt(id);
   const words: TextContext = {
-    text: getMessages('en'),
+    texts: getTexts('en'),
     name: formatAddress,
     localize: (text) => (typeof text === 'string' ? text : text.en),
   };

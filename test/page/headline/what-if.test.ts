@@ -12,7 +12,7 @@ import { findAllSceneStops } from '#page/scene/quiz.ts';
 import { seekToCursor } from '#page/store/store.ts';
 import type { TextContext } from '#page/store/texts.ts';
 import { en } from '#texts/en/index.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { firstSeed, sampleCases } from '../../level.ts';
 import { placeholder } from '../../text-patterns.ts';
 import { splitStatements } from '../../texts/describe/truth/facts.ts';
@@ -151,13 +151,13 @@ function findFalseSentences(text: string): string[] {
 /** Returns the false sentences in the current headline. Scene narration is not allowed to appear in it. */
 function findFalseSentencesAtCursor(): string[] {
   const words: TextContext = {
-    text: getMessages('en'),
+    texts: getTexts('en'),
     name: formatAddress,
     localize: () => expect.unreachable('a planned text is said'),
   };
   const here = { timeline: timeline(), step: app().cursor.step };
   const { main } = buildHeadline(app(), words, here);
-  if (app().scenario.lesson !== undefined) return main === describeStep(here, words.text, formatAddress) ? [] : [main];
+  if (app().scenario.lesson !== undefined) return main === describeStep(here, words.texts, formatAddress) ? [] : [main];
   // The story's tests check its rows.
   return findFalseSentences(describeSituation(here, words).sentence);
 }

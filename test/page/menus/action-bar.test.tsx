@@ -12,7 +12,7 @@ import { appStore } from '#page/store/store.ts';
 import { getScenarioTitle, useScenarioTitle } from '#page/store/texts.ts';
 import { showInLanguage } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
-import { getMessages, loadMessages } from '#texts/index.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
 import { anyOf, exactly } from '../../text-patterns.ts';
 import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs, select, timeline, world } from '../page.tsx';
 
@@ -66,13 +66,13 @@ it('names the signs that a key and a value may contain', async () => {
 
 it('names the limit of a long value beside the field, in the language of the page', async () => {
   openDefaultRun({}, 200);
-  await loadMessages('zh-Hans');
+  await loadTexts('zh-Hans');
   showInLanguage('zh-Hans');
   renderBar();
   await replaceFieldText(screen.getByRole('textbox'), `k=${'v'.repeat(40)}{Enter}`);
 
   const alert = screen.getByRole('alert');
-  expect(alert).toHaveTextContent(getMessages('zh-Hans').actionBar.wordTooLong(40, 32));
+  expect(alert).toHaveTextContent(getTexts('zh-Hans').actionBar.wordTooLong(40, 32));
   expect(screen.getByRole('textbox').closest('form')).toContainElement(alert);
 });
 

@@ -22,7 +22,7 @@ import { writeTermPlans } from '#script/writing/from-plan.ts';
 import { writeStartingLogs } from '#script/writing/from-run.ts';
 import { listPossibleLines, listServerLines } from '#script/writing/next-lines.ts';
 import { formatScriptAsMarkdown } from '#texts/describe/script/script-draft.ts';
-import { texts } from '#texts/en/texts.ts';
+import { en as texts } from '#texts/en/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 const { getState } = appStore;

@@ -23,7 +23,7 @@ beforeAll(async () => {
 
 function exportOpenRun() {
   const localize = createSceneTextLocalizer('en', undefined);
-  return buildQuizItems(app(), { text: en, localize, name: getHostNamer(app().scenario) });
+  return buildQuizItems(app(), { texts: en, localize, name: getHostNamer(app().scenario) });
 }
 
 /** " / " separates the lines. */

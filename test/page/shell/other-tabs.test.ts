@@ -2,7 +2,7 @@ import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { syncStoredViewAcrossTabs } from '#page/shell/deferred.ts';
 import { appStore } from '#page/store/store.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { loadMessages } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { resetAppStore } from '../reset-store.ts';
 
 beforeEach(() => {
@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 
 it('adopts the preferences chosen in another tab, including the language', async () => {
-  await loadMessages('zh-Hans');
+  await loadTexts('zh-Hans');
   resetAppStore(defaultScenario);
   onTestFinished(syncStoredViewAcrossTabs());
   localStorage.setItem('raftlight.preferences', '{"theme":"dark","language":"zh-Hans"}');

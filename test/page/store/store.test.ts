@@ -12,7 +12,7 @@ import type { Breakpoint } from '#page/store/types.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { loadMessages } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
@@ -154,7 +154,7 @@ function at(source: string, fromHit = 1): Breakpoint {
 }
 
 describe('breakpoints', () => {
-  beforeAll(() => loadMessages('en'));
+  beforeAll(() => loadTexts('en'));
 
   /** How far the fake clock advances each time it is read. */
   let tickMs = 0;

@@ -32,7 +32,7 @@ function readAt(scenario: Scenario, atMs: number, className: string, size: Size 
 }
 
 function layOutAt(scenario: Scenario, atMs: number, hidesCommitment = false) {
-  const { timeline, step, atUs, name, text } = createFigureInputAt(scenario, atMs);
+  const { timeline, step, atUs, name, texts } = createFigureInputAt(scenario, atMs);
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
   const scene = layOutCluster(addresses, world.links, LAPTOP);
@@ -40,7 +40,7 @@ function layOutAt(scenario: Scenario, atMs: number, hidesCommitment = false) {
     scene,
     spec: timeline.spec,
     name,
-    text,
+    texts,
     hidden: { ...NOTHING_HIDDEN, commitment: hidesCommitment },
   };
   return { scene, messages: layOutMessages({ timeline, world, step, atUs }, context) };

@@ -26,7 +26,7 @@ const SIZES = [
 const MOMENTS = sampleSize(19, 150);
 const STRIDE_US = Math.floor(450_000 / MOMENTS);
 
-function findProblems({ timeline, name, text }: FigureInput, atUs: number, size: Size): string[] {
+function findProblems({ timeline, name, texts }: FigureInput, atUs: number, size: Size): string[] {
   const step = timeline.index.stepAt(atUs);
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
@@ -34,7 +34,7 @@ function findProblems({ timeline, name, text }: FigureInput, atUs: number, size:
     scene: layOutCluster(addresses, world.links, size),
     spec: timeline.spec,
     name,
-    text,
+    texts,
     hidden: NOTHING_HIDDEN,
   };
   const network = buildNetworkFigure(world.links, context);

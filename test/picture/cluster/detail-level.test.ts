@@ -26,14 +26,14 @@ function listTexts(marks: readonly FigureMark[]): string[] {
 }
 
 function draw(scenario: Scenario, atMs: number, size: Size, isSubject: MessageMoment['isSubject'] = () => false) {
-  const { timeline, step, atUs, name, text } = createFigureInputAt(scenario, atMs);
+  const { timeline, step, atUs, name, texts } = createFigureInputAt(scenario, atMs);
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
   const context = {
     scene: layOutCluster(addresses, world.links, size, true),
     spec: timeline.spec,
     name,
-    text,
+    texts,
     hidden: NOTHING_HIDDEN,
   };
   const network = buildNetworkFigure(world.links, context);

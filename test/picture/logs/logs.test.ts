@@ -102,7 +102,7 @@ function listGrids(commands: readonly string[], box: Size, tallyColumns = 0) {
   const scenario = { raftlight: 1, servers: 3, timers: { scriptMs: { S1: [20] } }, actions };
   const timeline = runTimeline(scenario, { atUs: (200 + 50 * commands.length) * 1000 });
   const tallies = { shown: tallyColumns, reserved: 0, minimum: 1, draw: () => null };
-  const options = { timeline, tallies, name: (address: number) => `S${address}`, text: en };
+  const options = { timeline, tallies, name: (address: number) => `S${address}`, texts: en };
   return Array.from(
     { length: timeline.steps },
     (_, step) => drawLogs({ hidden: NOTHING_HIDDEN, ...options, step, world: timeline.worldAt(step) }, box).grid,

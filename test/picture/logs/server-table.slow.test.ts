@@ -26,7 +26,7 @@ const WIDE = { width: 1600, height: 700 };
 function drawAt(timeline: Timeline, step: number, more: Partial<LogViewOptions> = {}, size: Size = WIDE): LogsDrawing {
   const world = timeline.worldAt(step);
   return drawLogs(
-    { hidden: NOTHING_HIDDEN, timeline, step, world, name: (address) => `S${address}`, text: en, ...more },
+    { hidden: NOTHING_HIDDEN, timeline, step, world, name: (address) => `S${address}`, texts: en, ...more },
     size,
   );
 }

@@ -16,7 +16,7 @@ const LAPTOP = { width: 620, height: 480 };
 const PHONE = { width: 374, height: 300 };
 const US_PER_MS = 15;
 
-function layOut({ timeline, name, text }: FigureInput, atMs: number, usPerMs?: number, size = LAPTOP) {
+function layOut({ timeline, name, texts }: FigureInput, atMs: number, usPerMs?: number, size = LAPTOP) {
   const atUs = Math.round(1000 * atMs);
   const step = timeline.index.stepAt(atUs);
   const world = timeline.worldAt(step);
@@ -25,7 +25,7 @@ function layOut({ timeline, name, text }: FigureInput, atMs: number, usPerMs?: n
     scene: layOutCluster(addresses, world.links, size, true),
     spec: timeline.spec,
     name,
-    text,
+    texts,
     hidden: NOTHING_HIDDEN,
   };
   const moment = { timeline, world, step, atUs, usPerMs };

@@ -8,7 +8,7 @@ import { computeStoryLayout } from '#picture/story/layout.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { buildStory } from '#story/story.ts';
 import { en } from '#texts/en/index.ts';
-import { getMessages, listLanguages } from '#texts/index.ts';
+import { getTexts, listLanguages } from '#texts/index.ts';
 import { loadLessonTexts } from '#texts/protocols/load.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleCases } from '../../level.ts';
@@ -29,7 +29,7 @@ function expectNoOverlaps(input: FigureInput): void {
   for (const language of listLanguages())
     for (const room of WIDTHS)
       expect(
-        findOverlaps(buildStoryFigure({ ...input, room, text: getMessages(language) })),
+        findOverlaps(buildStoryFigure({ ...input, room, texts: getTexts(language) })),
         `${language} at ${room}`,
       ).toEqual([]);
 }
@@ -53,7 +53,7 @@ describe('nothing overlaps', () => {
     const scenario = await loadTestScene(id);
     const timeline = Timeline.of(scenarioToSpec(scenario));
     const end = findSceneEnd(simulateToLastStop(timeline, scenario.beats ?? []));
-    expectNoOverlaps(createFigureInput(scenario, timeline, end, 0, getMessages('en')));
+    expectNoOverlaps(createFigureInput(scenario, timeline, end, 0, getTexts('en')));
   });
 
   it.each([1, 9])('with %i servers', (servers) => {

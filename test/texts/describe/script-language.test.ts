@@ -17,7 +17,7 @@ import { describeScript } from '#texts/describe/script/script.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { describeCondition } from '#texts/describe/why-not.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
-import { getMessages, loadMessages } from '#texts/index.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
 import { isScaffoldingStep } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
@@ -52,8 +52,8 @@ function writeScript(seed: number): string {
 
 test.each(sampleSeeds([1, 2], 24))('every view of random script %i speaks its language', async (seed) => {
   const language = seed % 4 === 0 ? 'zh-Hans' : 'en';
-  await loadMessages(language);
-  const texts = getMessages(language);
+  await loadTexts(language);
+  const texts = getTexts(language);
   const text = writeScript(seed);
   const compiled = compileScript(text);
   assert(compiled.ok);

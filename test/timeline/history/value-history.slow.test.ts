@@ -87,7 +87,7 @@ const SEEDS = Array.from({ length: sampleSize(2, 200, 8) }, (_, nth) => firstSee
 
 it.each(SEEDS)('histories and breakpoints agree with the states of run %i', (seed) => {
   const timeline = playRandomRun(seed);
-  const context = { timeline, name: formatAddress, text: en };
+  const context = { timeline, name: formatAddress, texts: en };
   const worlds = Array.from({ length: timeline.steps + 1 }, (_, step) => timeline.worldAt(step));
   const states = worlds.map(listRaftStates);
 
@@ -106,7 +106,7 @@ it.each(SEEDS)('histories and breakpoints agree with the states of run %i', (see
 
 it.each(SEEDS)('the history of an entry agrees with the states of run %i', (seed) => {
   const timeline = playRandomRun(seed);
-  const context = { timeline, name: formatAddress, text: en };
+  const context = { timeline, name: formatAddress, texts: en };
   const worlds = Array.from({ length: timeline.steps + 1 }, (_, step) => timeline.worldAt(step));
   const states = worlds.map(listRaftStates);
 

@@ -1,10 +1,10 @@
-import { extendMessages } from '#texts/feature-texts.ts';
-import type { Messages } from '#texts/index.ts';
+import { extendTexts } from '#texts/feature-texts.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { messages } from './en/index.ts';
 
-export type ClassTexts = Messages & typeof messages;
+export type ClassTexts = Texts & typeof messages;
 
 /** Returns the tool's texts together with those of the page. */
-export const getClassTexts = extendMessages(
+export const getClassTexts = extendTexts(
   import.meta.glob<typeof messages>('./*/index.ts', { eager: true, import: 'messages' }),
 );

@@ -6,7 +6,7 @@ import { appStore } from '#page/api/state.ts';
 import { parseLenientJsonFile } from '#scenario/json/json-text.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { startBackgroundJob } from '#scheduler/background-job.ts';
-import { loadMessages } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { parseLogFormatWithMessages } from '../describe/custom-format.ts';
 import type { CustomLogFormat } from '../model/formats/custom-format.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
@@ -141,7 +141,7 @@ async function classifyFiles(files: readonly File[]): Promise<Result<ClassifiedF
       continue;
     }
     const { language } = appStore.getState();
-    await loadMessages(language);
+    await loadTexts(language);
     const texts = getDiagnoseTexts(language);
     const read = parseLenientJsonFile(bytes, (json) => parseLogFormatWithMessages(json, texts));
     if (!read.ok) return fail(`${file.name}: ${read.error.map(formatScenarioProblem).join(' ')}`);

@@ -1,10 +1,10 @@
-import { extendMessages } from '#texts/feature-texts.ts';
-import type { Messages } from '#texts/index.ts';
+import { extendTexts } from '#texts/feature-texts.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { messages } from './en/index.ts';
 
-export type DiagnoseTexts = Messages & typeof messages;
+export type DiagnoseTexts = Texts & typeof messages;
 
 /** Returns the tool's texts together with those of the page. */
-export const getDiagnoseTexts = extendMessages(
+export const getDiagnoseTexts = extendTexts(
   import.meta.glob<typeof messages>('./*/index.ts', { eager: true, import: 'messages' }),
 );

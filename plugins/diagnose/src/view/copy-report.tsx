@@ -14,15 +14,15 @@ import { computeLogDiagramFrame, type LogDiagramProps, LogDiagramSvg } from './l
 
 /** Copies the report as Markdown, and saves the diagram that it references as a PNG file. */
 export function CopyReportButton(shown: LogDiagramProps) {
-  const text = useToolTexts(getDiagnoseTexts);
-  const { logsWindow: messages } = text;
+  const texts = useToolTexts(getDiagnoseTexts);
+  const { logsWindow: messages } = texts;
   const [status, setStatus] = useState('');
 
   const copy = async (): Promise<void> => {
     const { report, window } = shown;
     const from = new Date(((report.fromUs ?? 0) + Math.max(0, window.fromUs)) / 1000).toISOString();
     const name = `cluster-${from.slice(0, 19).replaceAll(':', '-')}`;
-    const markdown = formatReportAsMarkdown(localizeReportForTicket(shown, text), report.files, `${name}.png`);
+    const markdown = formatReportAsMarkdown(localizeReportForTicket(shown, texts), report.files, `${name}.png`);
     // Copy first, because browsers allow clipboard access only right after a click.
     const isCopied = await tryCopyToClipboard(markdown);
     if (!isCopied) downloadFile(`${name}.md`, markdown, 'text/markdown');
@@ -46,17 +46,17 @@ const MAX_FINDINGS = 500;
 /** Returns the report's text, limited to the findings nearest to the time window that the diagram shows. */
 export function localizeReportForTicket(
   { report, window }: Omit<LogDiagramProps, 'lanes'>,
-  text: DiagnoseTexts,
+  texts: DiagnoseTexts,
 ): LocalizedLogReport {
   const { findings } = report;
-  if (findings.length <= MAX_FINDINGS) return localizeLogReport(report, text);
+  if (findings.length <= MAX_FINDINGS) return localizeLogReport(report, texts);
   const middleUs = (report.fromUs ?? 0) + window.fromUs + window.spanUs / 2;
   const before = findings.filter(({ fromUs }) => fromUs < middleUs).length;
   const first = clamp(before - MAX_FINDINGS / 2, 0, findings.length - MAX_FINDINGS);
-  const excerpt = localizeLogReport(report, text, findings.slice(first, first + MAX_FINDINGS));
+  const excerpt = localizeLogReport(report, texts, findings.slice(first, first + MAX_FINDINGS));
   return {
     ...excerpt,
-    about: excerpt.about + text.betweenSentences + text.logsWindow.copiedPart(MAX_FINDINGS, findings.length),
+    about: excerpt.about + texts.betweenSentences + texts.logsWindow.copiedPart(MAX_FINDINGS, findings.length),
   };
 }
 

@@ -11,8 +11,8 @@ import { CopyableCode, TabbedChoice, TraceSetupGuide } from './trace-setup-guide
 
 /** The page that opens a real cluster's logs and shows their diagnosis. */
 export default function DiagnosePage() {
-  const text = useToolTexts(getDiagnoseTexts);
-  const { logsWindow: messages } = text;
+  const texts = useToolTexts(getDiagnoseTexts);
+  const { logsWindow: messages } = texts;
   // Deferred, so that React time-slices rendering a report with thousands of outages.
   const logsState = useDeferredValue(useOpenedLogs());
   // The user can also define more line rules for logs that already have a report.
@@ -37,7 +37,7 @@ export default function DiagnosePage() {
         <ChooseFilesButton label={messages.other} />
         {logsState.incident.report.files.some(({ format }) => format === null || format === 'described') && (
           <Button className="button" onClick={() => setEditingFormatFor(logsState.incident)}>
-            {text.logFormat.form.open}
+            {texts.logFormat.form.open}
           </Button>
         )}
       </LogReportView>

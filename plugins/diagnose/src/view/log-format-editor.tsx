@@ -112,8 +112,8 @@ function LineRuleForm(props: {
   readonly onChange: (draft: LogLineRuleSource) => void;
 }) {
   const { draft, lines, onChange } = props;
-  const text = useToolTexts(getDiagnoseTexts);
-  const messages = text.logFormat.form;
+  const texts = useToolTexts(getDiagnoseTexts);
+  const messages = texts.logFormat.form;
   const input = useRef<HTMLInputElement>(null);
 
   const mark = (part: LogPatternPlaceholder): void => {
@@ -156,11 +156,11 @@ function LineRuleForm(props: {
 
 /** Shows how many lines match the rule, or why the rule is invalid. */
 function MatchCount({ draft, lines }: { readonly draft: LogLineRuleSource; readonly lines: readonly string[] }) {
-  const text = useToolTexts(getDiagnoseTexts);
+  const texts = useToolTexts(getDiagnoseTexts);
   const read = compileLogLineRule(draft);
-  if (!read.ok) return <p role="status">{describeLineRuleError(read.error, text)}</p>;
+  if (!read.ok) return <p role="status">{describeLineRuleError(read.error, texts)}</p>;
   const count = lines.filter((line) => matchLogLineRule(line, { lines: [read.value] }) !== null).length;
-  return <p role="status">{fillTemplate(text.logFormat.form.fits, { count, lines: lines.length })}</p>;
+  return <p role="status">{fillTemplate(texts.logFormat.form.fits, { count, lines: lines.length })}</p>;
 }
 
 function RuleList(props: {

@@ -53,17 +53,17 @@ type ReportSelection = LogFinding | number | null;
  * and the diagram.
  */
 export function LogReportView({ incident, quoted, children }: Props) {
-  const text = useToolTexts(getDiagnoseTexts);
-  const { logsWindow: messages } = text;
+  const texts = useToolTexts(getDiagnoseTexts);
+  const { logsWindow: messages } = texts;
   const { lanes } = incident;
   const [isNeutral, setNeutral] = useState(false);
   const [showsLines, showLines] = useState(false);
 
   const report = useMemo(() => (isNeutral ? anonymizeReport(incident.report) : incident.report), [incident, isNeutral]);
-  const context = createReportFormatContext(report, text);
+  const context = createReportFormatContext(report, texts);
   const violations = useMemo(
-    () => describeLoggedViolations(report.safety, createReportFormatContext(report, text)),
-    [report, text],
+    () => describeLoggedViolations(report.safety, createReportFormatContext(report, texts)),
+    [report, texts],
   );
 
   const { inTime, chosen, choose, step, ...time } = useReportSelection(incident);
@@ -73,8 +73,8 @@ export function LogReportView({ incident, quoted, children }: Props) {
 
   const clock = context.clock((report.fromUs ?? 0) + time.atUs);
   const header = useMemo(
-    () => buildHeader(chosen, inTime, report, violations, text),
-    [chosen, inTime, report, violations, text],
+    () => buildHeader(chosen, inTime, report, violations, texts),
+    [chosen, inTime, report, violations, texts],
   );
   // Split after the first sentence. A full stop inside a number or address is not followed by a space.
   const [, headline = header.text, rest = ''] = /^(.*?(?:\. |。))(.*)/.exec(header.text) ?? [];
@@ -84,7 +84,7 @@ export function LogReportView({ incident, quoted, children }: Props) {
     <>
       <hgroup tabIndex={-1} ref={head} aria-live="polite">
         <p>
-          {header.time} {typeof chosen === 'object' && chosen !== null && <i>{markInferred(chosen, text)}</i>}
+          {header.time} {typeof chosen === 'object' && chosen !== null && <i>{markInferred(chosen, texts)}</i>}
         </p>
         <h1 className={typeof chosen === 'number' ? 'diagnose-violation' : undefined}>
           {header.length}
@@ -92,7 +92,7 @@ export function LogReportView({ incident, quoted, children }: Props) {
         </h1>
       </hgroup>
       <ClusterAtTimeDiagram report={report} lanes={lanes} atUs={time.atUs} />
-      <section className="diagnose-report" aria-label={text.clusterLogs.summary.title}>
+      <section className="diagnose-report" aria-label={texts.clusterLogs.summary.title}>
         <p>{rest}</p>
         <div className="place-row">
           <Button
@@ -105,7 +105,7 @@ export function LogReportView({ incident, quoted, children }: Props) {
           <Button
             className="button"
             title={messages.playAbout}
-            onClick={() => openAsScenario({ report, lanes }, time.atUs, clock, text)}
+            onClick={() => openAsScenario({ report, lanes }, time.atUs, clock, texts)}
           >
             {messages.play}
           </Button>

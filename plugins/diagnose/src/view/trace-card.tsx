@@ -40,21 +40,21 @@ function getCurrentLineLocation(state: AppState) {
 export function getTraceHeadline(state: AppState) {
   const cluster = getOpenedTrace(state)?.cluster;
   const location = getCurrentLineLocation(state);
-  const text = getDiagnoseTexts(state.language);
+  const texts = getDiagnoseTexts(state.language);
   if (cluster === undefined) return null;
 
-  const { ownRaft: messages } = text;
+  const { ownRaft: messages } = texts;
   if (currentTimeline(state).appliedActions.length === 1) return { above: messages.takesOver };
   const isFlawed = cluster.mistakes.some((mistake) => mistake.place.nth === location?.nth);
   if (isFlawed) return { above: '', main: cluster.isJudged ? messages.alsoFlawed : messages.flawed };
   if (state.cursor.step === 0)
-    return { above: '', main: cluster.isJudged ? summarizeTraceResult(cluster, text) : messages.flawed };
+    return { above: '', main: cluster.isJudged ? summarizeTraceResult(cluster, texts) : messages.flawed };
 
   if (location === undefined) return null;
   const stall = cluster.stalls.find((candidate) => candidate.place.nth === location.nth);
   if (stall !== undefined) {
     const above = fillTemplate(messages.stalledAt, { place: fillTemplate(messages.line, location) });
-    return { kind: 'broken' as const, above, main: describeStall(stall, cluster, text).what, below: '' };
+    return { kind: 'broken' as const, above, main: describeStall(stall, cluster, texts).what, below: '' };
   }
 
   const danger = cluster.dangers.find((candidate) => candidate.place.nth === location.nth);
@@ -62,20 +62,20 @@ export function getTraceHeadline(state: AppState) {
   const above = fillTemplate(danger === cluster.dangers[0] ? messages.first : messages.later, {
     place: fillTemplate(messages.line, location),
   });
-  return { kind: 'broken' as const, above, main: describeRaftDeviation(danger, cluster, text).did, below: '' };
+  return { kind: 'broken' as const, above, main: describeRaftDeviation(danger, cluster, texts).did, below: '' };
 }
 
 /** Shows the traced and the correct outcome of the current step, and lists all deviations in the trace. */
 export function TraceCard() {
-  const text = useToolTexts(getDiagnoseTexts);
-  const { ownRaft: messages } = text;
+  const texts = useToolTexts(getDiagnoseTexts);
+  const { ownRaft: messages } = texts;
   const trace = useAppState(getOpenedTrace);
   const location = useAppState(getCurrentLineLocation);
   if (useAppState(hasRaftTakenOver) || trace === undefined) return null;
 
   const { cluster, played, part } = trace;
   const here = [...cluster.dangers, ...cluster.harmless].find((deviation) => deviation.place.nth === location?.nth);
-  const description = here && describeRaftDeviation(here, cluster, text);
+  const description = here && describeRaftDeviation(here, cluster, texts);
   const stall = cluster.stalls.find((candidate) => candidate.place.nth === location?.nth);
   const otherStalls = cluster.stalls.filter((candidate) => candidate !== stall);
 
@@ -85,13 +85,13 @@ export function TraceCard() {
   };
 
   const toParagraph = (line: string) => <p key={line}>{line}</p>;
-  const defects = cluster.mistakes.map((mistake) => toParagraph(describeTraceDefect(mistake, text)));
+  const defects = cluster.mistakes.map((mistake) => toParagraph(describeTraceDefect(mistake, texts)));
   const lists = { dangersTitle: cluster.dangers.filter((danger) => danger !== here), harmlessTitle: cluster.harmless };
 
   return (
     <section className="trace-card" aria-label={messages.title}>
       {!cluster.isJudged && defects}
-      {stall && <p>{describeStall(stall, cluster, text).hint}</p>}
+      {stall && <p>{describeStall(stall, cluster, texts).hint}</p>}
       {here && description && (
         <>
           <div className="trace-outcomes">
@@ -103,7 +103,7 @@ export function TraceCard() {
               <tr>
                 <th colSpan={2}>
                   <Button className="quiet" onClick={() => showRuleInSummary(description.rule)}>
-                    {text.ruleAndSource(description.rule)}
+                    {texts.ruleAndSource(description.rule)}
                   </Button>
                 </th>
                 <td>{description.rows.some(({ inTrace }) => inTrace !== null) && messages.fromZero}</td>
@@ -117,7 +117,7 @@ export function TraceCard() {
               ))}
             </tbody>
           </table>
-          {here === cluster.dangers[0] && <p>{describeHarm(here.kind, cluster, text)}</p>}
+          {here === cluster.dangers[0] && <p>{describeHarm(here.kind, cluster, texts)}</p>}
         </>
       )}
       {location && (
@@ -133,11 +133,11 @@ export function TraceCard() {
             <Button className="quiet" onClick={() => seekToFinding(otherStall)}>
               {fillTemplate(messages.line, otherStall.place)}
             </Button>{' '}
-            {describeStall(otherStall, cluster, text).what}
+            {describeStall(otherStall, cluster, texts).what}
           </p>
         ))}
       </div>
-      {describeEnding(cluster, text).map(toParagraph)}
+      {describeEnding(cluster, texts).map(toParagraph)}
       {(['dangersTitle', 'harmlessTitle'] as const).map((title) => (
         <div key={title} hidden={lists[title].length === 0}>
           <h3>{messages[title]}</h3>
@@ -146,7 +146,7 @@ export function TraceCard() {
               <Button className="quiet" onClick={() => seekToFinding(deviation)}>
                 {fillTemplate(messages.times, { ...deviation.place, count: deviation.count })}
               </Button>{' '}
-              {describeRaftDeviation(deviation, cluster, text).did}
+              {describeRaftDeviation(deviation, cluster, texts).did}
             </p>
           ))}
         </div>
@@ -228,7 +228,7 @@ export function PlayOn() {
 }
 
 export function ClusterChoice() {
-  const text = useToolTexts(getDiagnoseTexts);
+  const texts = useToolTexts(getDiagnoseTexts);
   const trace = useAppState(getOpenedTrace);
   if (trace === undefined || trace.clusters.length < 2) return null;
 
@@ -237,13 +237,13 @@ export function ClusterChoice() {
   return (
     <select
       className="trace-clusters"
-      aria-label={text.ownRaft.clusters}
+      aria-label={texts.ownRaft.clusters}
       value={clusters.indexOf(cluster)}
       onChange={({ target }) => choose(target.value)}
     >
       {clusters.toSorted(compareResultsBySeverity).map((result) => (
         <option key={result.place.nth} value={clusters.indexOf(result)}>
-          {formatTracedClusterName(result, clusters.indexOf(result), text)}: {summarizeTraceResult(result, text)}
+          {formatTracedClusterName(result, clusters.indexOf(result), texts)}: {summarizeTraceResult(result, texts)}
         </option>
       ))}
     </select>

@@ -69,7 +69,7 @@ describe('a recorded run', () => {
     const term = timeline.commitments.at(timeline.steps)?.log.termAt(1) ?? 0;
     const told = [...searchEntryHistory(timeline, { index: 1, term }, timeline.steps)]
       .filter((milestone) => milestone !== null)
-      .map((milestone) => describeMilestone(milestone, { timeline, name: formatAddress, text: en }));
+      .map((milestone) => describeMilestone(milestone, { timeline, name: formatAddress, texts: en }));
     expect(told).toEqual([expect.stringMatching(/commits index 1\.$/), expect.stringMatching(/appends index 1\.$/)]);
   });
 

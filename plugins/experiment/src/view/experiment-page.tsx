@@ -37,8 +37,8 @@ import { ExperimentResults } from './results.tsx';
  * cluster.
  */
 export default function ExperimentPage() {
-  const text = useToolTexts(getExperimentTexts);
-  const { experiments: messages } = text;
+  const texts = useToolTexts(getExperimentTexts);
+  const { experiments: messages } = texts;
   const { now, problem } = useExperimentState();
   const [written, setWritten] = useState<ExperimentFormState>(() =>
     parseExperimentForm(appStore.getState().view.experiment),
@@ -61,10 +61,10 @@ export default function ExperimentPage() {
   useResultLink(useCallback(() => buildExperimentLinkHash(submitted, own), [submitted, own]));
 
   const problems = [
-    ...(problem === null ? [] : [describeExperimentError(withSettingLabel(problem, text), text)]),
+    ...(problem === null ? [] : [describeExperimentError(withSettingLabel(problem, texts), texts)]),
     ...(hasRuns ? [] : [fillTemplate(messages.problems.badRuns, { most: MAX_EXPERIMENT_RUNS })]),
   ];
-  const questions = listQuestions(text);
+  const questions = listQuestions(texts);
   const current = questions.find(({ question }) => question === written.question);
   const choose = (question: ExperimentFormState['question'], button: Element): void => {
     begin(switchExperimentQuestion(written, question, own));
@@ -114,8 +114,8 @@ function listQuestions({ experiments: messages }: ExperimentTexts) {
 }
 
 /** Replaces the setting's name in an error with the label that the page uses for it. */
-function withSettingLabel(problem: ExperimentError, text: ExperimentTexts): ExperimentError {
-  return 'name' in problem ? { ...problem, name: getSettingLabel(problem.name, text) } : problem;
+function withSettingLabel(problem: ExperimentError, texts: ExperimentTexts): ExperimentError {
+  return 'name' in problem ? { ...problem, name: getSettingLabel(problem.name, texts) } : problem;
 }
 
 function hasValidRunCount(written: ExperimentFormState): boolean {
@@ -163,15 +163,15 @@ function QuestionForm({ written, own, onChange, onChoice }: Props) {
 
 /** The fields for the settings to vary and the number of runs. */
 function ExperimentOptions({ written, onChange, own }: Pick<Props, 'written' | 'onChange' | 'own'>) {
-  const text = useToolTexts(getExperimentTexts);
-  const { experiments: messages } = text;
-  const switches: { readonly [name: string]: string } = text.dialogs.settings.switches;
+  const texts = useToolTexts(getExperimentTexts);
+  const { experiments: messages } = texts;
+  const switches: { readonly [name: string]: string } = texts.dialogs.settings.switches;
   const scenario = getSelectedClusterScenario(written, own);
   const options = [
     { value: '', label: messages.varyNothing },
     ...[...EXPERIMENT_SETTING_NAMES, ...listLinkSettingNames(serverCount(scenario))].map((value) => ({
       value,
-      label: switches[value] ?? getSettingLabel(value, text),
+      label: switches[value] ?? getSettingLabel(value, texts),
     })),
   ];
 

@@ -46,8 +46,8 @@ const MIN_RUNS_TO_SHOW = 3;
 
 /** Shows the progress and the results so far. */
 export function ExperimentResults({ playing, written, own }: Props) {
-  const text = useToolTexts(getExperimentTexts);
-  const { experiments: messages } = text;
+  const texts = useToolTexts(getExperimentTexts);
+  const { experiments: messages } = texts;
   const { experiment, done, isOver } = playing;
 
   const combinations = useMemo(() => {
@@ -89,7 +89,7 @@ export function ExperimentResults({ playing, written, own }: Props) {
       )}
       {hasSome && (
         <>
-          <PlotView plot={buildExperimentPlot(found, text)} onChoice={choose} />
+          <PlotView plot={buildExperimentPlot(found, texts)} onChoice={choose} />
           {advice !== null && <TimeoutCosts advice={advice} chosenMs={chosenMs} onChoice={choose} />}
           {missing > 0 && <p>{fillTemplate(messages.missing, { missing, runs: done })}</p>}
           <ResultsTable {...found} combinations={combinations} />
@@ -107,15 +107,15 @@ function Answer(props: {
   readonly isOver: boolean;
 }) {
   const { advice, saved, isOver } = props;
-  const text = useToolTexts(getExperimentTexts);
+  const texts = useToolTexts(getExperimentTexts);
   const [answer, why] =
-    (advice && describeTimeoutAdvice(advice, text)) ?? (saved && describePreVoteComparison(saved, text)) ?? [];
+    (advice && describeTimeoutAdvice(advice, texts)) ?? (saved && describePreVoteComparison(saved, texts)) ?? [];
   if (answer === undefined) return null;
   return (
     <div className="experiment-advice" role={isOver ? 'status' : undefined}>
       <p className="place-large">{answer}</p>
       <p>{why}</p>
-      {!isOver && advice !== null && <p>{text.experiments.notFinal}</p>}
+      {!isOver && advice !== null && <p>{texts.experiments.notFinal}</p>}
     </div>
   );
 }
@@ -128,8 +128,8 @@ interface TimeoutCostsProps {
 
 /** Shows the leaderless time for the recommended timeout, or for one selected here or in the plot. */
 function TimeoutCosts({ advice: { tried, recommended }, chosenMs, onChoice }: TimeoutCostsProps) {
-  const text = useToolTexts(getExperimentTexts);
-  const { experiments: messages } = text;
+  const texts = useToolTexts(getExperimentTexts);
+  const { experiments: messages } = texts;
   const shown = tried.find(({ timeoutMs }) => timeoutMs === chosenMs) ?? recommended;
   return (
     <>
@@ -141,7 +141,7 @@ function TimeoutCosts({ advice: { tried, recommended }, chosenMs, onChoice }: Ti
           onChange={(value) => onChoice(Number(value))}
         />
       </div>
-      <p>{describeTimeoutCost(shown, text)}</p>
+      <p>{describeTimeoutCost(shown, texts)}</p>
       <p>{fillTemplate(messages.pauses, { low: shown.timeoutMs })}</p>
     </>
   );
@@ -152,13 +152,13 @@ function ResultActions(
   props: Props & { readonly found: ExperimentPlotData; readonly combinations: readonly SettingCombination[] },
 ) {
   const { found, playing, combinations, written, own } = props;
-  const text = useToolTexts(getExperimentTexts);
-  const { experiments: messages } = text;
+  const texts = useToolTexts(getExperimentTexts);
+  const { experiments: messages } = texts;
   const { experiment } = found;
 
   const name = `raftlight-${experiment.measure}`;
   const renderSvg = (): string =>
-    figureToSvg(layOutEnlargedLinePlot(buildExperimentPlot(found, text), EXPORT_SIZE, 1.4), 'light');
+    figureToSvg(layOutEnlargedLinePlot(buildExperimentPlot(found, texts), EXPORT_SIZE, 1.4), 'light');
   const savePng = async (): Promise<void> => downloadFile(`${name}.png`, await svgTextToPng(renderSvg()), 'image/png');
   const copy = () => buildExperimentLinkHash(written, own).then(copyLinkToClipboard);
 
@@ -218,8 +218,8 @@ function ResultsTable({
   numbers,
   combinations,
 }: ExperimentPlotData & { readonly combinations: readonly SettingCombination[] }) {
-  const text = useToolTexts(getExperimentTexts);
-  const { columns, table } = text.experiments;
+  const texts = useToolTexts(getExperimentTexts);
+  const { columns, table } = texts.experiments;
   const shown = getStatisticsColumns(experiment.measure);
 
   return (
@@ -231,7 +231,7 @@ function ResultsTable({
             <tr>
               {experiment.vary.map(({ setting }) => (
                 <th key={setting} scope="col">
-                  {getSettingLabel(setting, text)}
+                  {getSettingLabel(setting, texts)}
                 </th>
               ))}
               {shown.map((column) => (

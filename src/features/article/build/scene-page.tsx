@@ -88,7 +88,7 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
           </li>
         ))}
       </ol>
-      <SceneStory input={createFigureInput(parsed.value, timeline, findSceneEnd(stops), 0, input.text)} />
+      <SceneStory input={createFigureInput(parsed.value, timeline, findSceneEnd(stops), 0, input.texts)} />
       {about !== undefined && (
         <>
           <h2>In short</h2>
@@ -152,13 +152,13 @@ function findAnswer(stop: Stop, timeline: FigureInput['timeline']): CorrectAnswe
   return evaluateQuestion(timeline, parsed, asked.step, decided.step);
 }
 
-function Question({ stop, input: { timeline, name, text } }: { readonly stop: Stop; readonly input: FigureInput }) {
+function Question({ stop, input: { timeline, name, texts } }: { readonly stop: Stop; readonly input: FigureInput }) {
   const { question, choices = [], because } = stop;
   if (question === undefined) return null;
 
   const answer = findAnswer(stop, timeline);
   const right = answer === null ? null : toCorrectGuess(answer);
-  const words = { text, name, localize: ({ en }: StopJson['text']) => en };
+  const words = { texts, name, localize: ({ en }: StopJson['text']) => en };
   return (
     <div className="scene-question">
       <p>

@@ -22,12 +22,12 @@ import { drawChip } from './chip.ts';
 import { PANEL_WIDTH, type Panel } from './panel.ts';
 
 export function drawTablePanel(input: FigureInput, options: Partial<LogViewOptions> = {}): Figure {
-  const { timeline, step, text } = input;
+  const { timeline, step, texts } = input;
   const world = timeline.worldAt(step);
   const size = { width: PANEL_WIDTH, height: 100 + 30 * timeline.spec.servers };
   const columns = { role: false, term: false, votedFor: false, state: false, ...options.columns };
   const drawing = drawLogs({ ...input, world, isWhole: true, omitsKey: true, ...options, columns }, size);
-  return { title: text.logs.grid, ...size, marks: flattenLogsDrawing(drawing) };
+  return { title: texts.logs.grid, ...size, marks: flattenLogsDrawing(drawing) };
 }
 
 /** The classes of marks that the article never explains, and of those that show what is committed. */
@@ -107,7 +107,7 @@ function drawTable({ file, timeline }: FigureRun, input: FigureInput): Figure {
 const BAR_LANE_HEIGHT = 60;
 
 function drawBars(input: FigureInput): Figure {
-  const { timeline, step, atUs, name, text } = input;
+  const { timeline, step, atUs, name, texts } = input;
   const addresses = listLaneAddresses(input);
   const size = { width: PANEL_WIDTH, height: (addresses.length + 1) * BAR_LANE_HEIGHT };
   const frame = createSpaceTimeFrame({ ...size, width: PANEL_WIDTH - 2 }, addresses, {
@@ -118,7 +118,7 @@ function drawBars(input: FigureInput): Figure {
 
   const { marks, labels } = drawSpaceTimeDiagram({ ...input, keptMessages: [] }, frame, range);
   const names = addresses.map((address) => drawLaneLabel(frame, address, name(address)));
-  return describeHistory({ title: text.shell.spaceTime, ...size, marks: [...marks, ...labels, ...names] });
+  return describeHistory({ title: texts.shell.spaceTime, ...size, marks: [...marks, ...labels, ...names] });
 }
 
 function omitClasses(figure: Figure, classes: RegExp): Figure {

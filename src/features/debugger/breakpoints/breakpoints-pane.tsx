@@ -9,7 +9,7 @@ import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { formatStepPosition, useHostNamer, useText } from '#page/store/texts.ts';
+import { formatStepPosition, useHostNamer, useTexts } from '#page/store/texts.ts';
 import type { Breakpoint } from '#page/store/types.ts';
 import { listServerNames } from '#scenario/conditions/server-names.ts';
 import { getHitScan, type QueryHit } from '#timeline/query-scan.ts';
@@ -22,7 +22,7 @@ const MAX_HIT_COUNT = 999_999;
 
 /** Edits breakpoints, runs to their next or previous hit, and lists all hits so far. */
 export default function BreakpointsPane() {
-  const labels = useText().dialogs.breakpoints;
+  const labels = useTexts().dialogs.breakpoints;
   const breakpoints = useAppState((state) => state.breakpoints);
   const currentStep = useAppState((state) => state.cursor.step);
   const timeline = useCurrentTimeline();
@@ -100,7 +100,7 @@ function Examples() {
 
   return (
     <div className="text-buttons query-examples">
-      <span>{useText().dialogs.breakpoints.examples}</span>
+      <span>{useTexts().dialogs.breakpoints.examples}</span>
       {examples.map((example) => (
         <Button key={example} onClick={() => add(example)}>
           <code>{example}</code>
@@ -123,7 +123,7 @@ function HitCountField(props: { readonly breakpoint: Breakpoint; readonly onChan
   const { breakpoint, onChange } = props;
   // Kept as text, because the field can be empty while the user is typing.
   const [draft, setDraft] = useState(String(breakpoint.fromHit));
-  const labels = useText().dialogs.breakpoints;
+  const labels = useTexts().dialogs.breakpoints;
 
   return (
     <label>
@@ -155,9 +155,9 @@ interface Props {
 
 /** Lists all hits of the enabled breakpoints in the run so far. Each row seeks to its step. */
 function BreakpointHits({ timeline, breakpoints, hits }: Props) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
-  const labels = text.dialogs.breakpoints;
+  const labels = texts.dialogs.breakpoints;
 
   const all = mergeHits(breakpoints, hits);
   const [shown, more] = useShowMoreList(all);
@@ -171,8 +171,8 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
         {shown.map(({ step, i, nth, index }) => (
           <li key={`${step}.${i}.${index}`}>
             <Button onClick={() => appStore.getState().seekStep(step)}>
-              <b>#{step}</b> <i>{formatStepPosition(timeline, step, name, text)}</i>{' '}
-              <span>{describeStep({ timeline, step }, text, name, events.get(step) ?? null)}</span>{' '}
+              <b>#{step}</b> <i>{formatStepPosition(timeline, step, name, texts)}</i>{' '}
+              <span>{describeStep({ timeline, step }, texts, name, events.get(step) ?? null)}</span>{' '}
               {labels.hitNumber(nth, index + 1)}
             </Button>
           </li>

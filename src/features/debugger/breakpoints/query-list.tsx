@@ -5,7 +5,7 @@ import { Button } from '#page/controls/button.tsx';
 import { QueryEditor } from '#page/controls/query-editor.tsx';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { clearFocusRequest } from '#page/store/view/view-actions.ts';
 import type { QueryKind } from '#page/store/view/view-types.ts';
 import { Icon } from '#picture/svg/icons.tsx';
@@ -25,7 +25,7 @@ interface Props extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse'
 
 /** A list of queries about the run, with an input field for adding one. */
 export function QueryList({ labels, queries, onChange, renderPrefix, renderDetails, children, ...field }: Props) {
-  const { remove, removeThis } = useText().dialogs.breakpoints;
+  const { remove, removeThis } = useTexts().dialogs.breakpoints;
   return (
     <>
       <QueryField
@@ -72,8 +72,8 @@ interface QueryFieldProps {
 
 /** Input field for a query, with completions and an error message that highlights the offending text. */
 function QueryField({ label, example, parse, kind, refuse, onAdd }: QueryFieldProps) {
-  const text = useText();
-  const labels = text.dialogs.breakpoints;
+  const texts = useTexts();
+  const labels = texts.dialogs.breakpoints;
   const [source, setSource] = useState('');
   const input = useRef<HTMLTextAreaElement>(null);
   const id = useId();

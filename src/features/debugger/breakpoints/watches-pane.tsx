@@ -6,7 +6,7 @@ import { ToolSlot } from '#page/loading/feature-slot.tsx';
 import { setClaims, setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useText } from '#page/store/texts.ts';
+import { useTexts } from '#page/store/texts.ts';
 import { parseClaim, parseQuery, type Query } from '#scenario/conditions/compile.ts';
 import { claimToSearchGoal } from '#scenario/conditions/goal.ts';
 import { getWatchScan, type WatchReading } from '#timeline/query-scan.ts';
@@ -17,7 +17,7 @@ const PLOT_SIZE = { width: 240, height: 28 };
 
 /** Edits the watches, each with its value over time, and the properties of the run, each with its verdict so far. */
 export default function WatchesPane() {
-  const { watches, claims } = useText();
+  const { watches, claims } = useTexts();
   return (
     <>
       <div className="watches">
@@ -56,7 +56,7 @@ export default function WatchesPane() {
 
 function WatchRow({ query }: { readonly query: Query }) {
   const { timeline, step } = useDisplayedStep();
-  const labels = useText().watches;
+  const labels = useTexts().watches;
   const watch = getWatchScan(timeline, query);
   const scanning = useScans([watch], timeline.steps);
 

@@ -12,21 +12,21 @@ import { hoverHighlightProps } from '#page/input/pointing.ts';
 import { stopManualScheduling } from '#page/layout/panes.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, isSameSelection } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import type { Selection } from '#page/store/view/view-types.ts';
 import { getMessageAppearance, getMessageName, withoutLabel } from '#picture/messages/message-appearance.ts';
 import { drawMessageGlyph } from '#picture/messages/message-glyph.ts';
 import { SvgMarks } from '#picture/svg/drawing.tsx';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { previewActionEvents } from '#timeline/editing/edit.ts';
 import { describeStepPreview } from './describe-choices.ts';
 import { chooseNextEvent, undoLastChoice } from './scheduling.ts';
 
 /** Lists all possible next events, grouped by host, each with a preview of its effect. */
 export default function ChoicesPanel() {
-  const text = useText();
-  const labels = text.choices;
+  const texts = useTexts();
+  const labels = texts.choices;
   const name = useHostNamer();
   const { timeline, step } = useDisplayedStep();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -78,7 +78,7 @@ export default function ChoicesPanel() {
                     choice={choice}
                     index={index}
                     world={world}
-                    preview={describeStepPreview(previewActionEvents(timeline, step, choice), name, text)}
+                    preview={describeStepPreview(previewActionEvents(timeline, step, choice), name, texts)}
                     onTake={() => take(index)}
                   />
                 );
@@ -100,7 +100,7 @@ function getChoiceHost(choice: StepChoice): Address {
 
 /** Button that opens the command dialog. New client commands are not pending events, so they are not listed. */
 function SendCommandItem({ client }: { readonly client: Address }) {
-  const { choices: labels } = useText();
+  const { choices: labels } = useTexts();
   return (
     <li>
       <Button className="choice choice-ask" onClick={() => openDialog({ kind: 'command', client, server: null })}>
@@ -167,8 +167,8 @@ interface Props {
 
 /** One possible next event. Hovering over it or focusing it highlights its message or host in all views. */
 function ChoiceItem({ choice, index, world, preview, onTake }: Props) {
-  const text = useText();
-  const labels = text.choices;
+  const texts = useTexts();
+  const labels = texts.choices;
   const name = useHostNamer();
   const target = toSelection(choice);
   const isHighlighted = useAppState(({ selection }) => isSameSelection(selection, target));
@@ -180,7 +180,7 @@ function ChoiceItem({ choice, index, world, preview, onTake }: Props) {
   const what =
     envelope === undefined
       ? describeLocalEvent(choice, labels)
-      : text.workbench.message(getMessageName(envelope.message, text), name(envelope.from));
+      : texts.workbench.message(getMessageName(envelope.message, texts), name(envelope.from));
 
   return (
     <li>
@@ -213,13 +213,13 @@ function toSelection(choice: StepChoice): Selection {
 }
 
 /** Returns the label of a local event (a timer or a disk write), as opposed to a message delivery. */
-function describeLocalEvent(choice: StepChoice, labels: Messages['choices']): string {
+function describeLocalEvent(choice: StepChoice, labels: Texts['choices']): string {
   if (choice.do !== 'takeTimer') return labels.write;
   if (isClient(choice.server)) return labels.timeout;
   return choice.timer === ELECTION_TIMER ? labels.election : labels.heartbeat;
 }
 
-function describeDueTime(choice: StepChoice, world: World, labels: Messages['choices']): string {
+function describeDueTime(choice: StepChoice, world: World, labels: Texts['choices']): string {
   const dueUs = getDueTime(choice, world);
   if (typeof dueUs === 'string') return labels[dueUs];
   return dueUs < world.nowUs ? labels.overdue : labels.due(formatMs(dueUs));

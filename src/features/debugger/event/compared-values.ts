@@ -1,7 +1,7 @@
 import { type ComparisonName, type ExplainedComparison, explainComparisons } from '#raft/rules/explain.ts';
 import type { RuleValue } from '#raft/rules.ts';
 import { formatDurationMs, HOST_FIELD_NAMES } from '#texts/describe/template-values.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { isAgainstRaft, type StepDecision } from '#timeline/decisions.ts';
 
@@ -141,7 +141,7 @@ function getTrueOperator(left: RuleValue, operator: Operator, right: RuleValue):
   return holds[operator] ? operator : NEGATIONS[operator];
 }
 
-function formatValue(key: string, value: RuleValue, { common }: Messages, name: HostNamer): string {
+function formatValue(key: string, value: RuleValue, { common }: Texts, name: HostNamer): string {
   const isTime = key.endsWith('Us');
   const label = isTime ? key.slice(0, -2) : key;
 
@@ -156,16 +156,16 @@ function formatValue(key: string, value: RuleValue, { common }: Messages, name: 
 /** Formats a comparison as a true statement, with the rule's operator or its negation: `prevLogTerm 2 ≠ myPrevLogTerm 1`. */
 export function formatComparison(
   { comparison, theirs, own }: ExplainedComparison,
-  text: Messages,
+  texts: Texts,
   name: HostNamer,
 ): string {
   const notation = NOTATIONS[comparison];
-  if (typeof notation === 'string') return formatValue(notation, own, text, name);
-  if (notation.length === 1) return formatValue(notation[0], theirs, text, name);
+  if (typeof notation === 'string') return formatValue(notation, own, texts, name);
+  if (notation.length === 1) return formatValue(notation[0], theirs, texts, name);
 
   const [theirsName, operator, ownName] = notation;
-  const left = formatValue(theirsName, theirs, text, name);
-  const right = formatValue(ownName, own, text, name);
+  const left = formatValue(theirsName, theirs, texts, name);
+  const right = formatValue(ownName, own, texts, name);
   // A missing value settles a comparison by itself, as when a server has not voted.
   if (theirs === null) return left;
   if (own === null) return right;
@@ -180,11 +180,11 @@ export function formatComparison(
 }
 
 /** Lists the comparisons that a check has made. A rule that is not Raft's may have made those that Raft skips, too. */
-export function formatComparedValues({ decision, custom }: StepDecision, text: Messages, name: HostNamer): string[] {
+export function formatComparedValues({ decision, custom }: StepDecision, texts: Texts, name: HostNamer): string[] {
   const listsAll = isAgainstRaft(decision);
   const comparisons = explainComparisons(decision)
     .filter(({ weight }) => listsAll || weight !== 'notCompared')
-    .map((comparison) => formatComparison(comparison, text, name));
+    .map((comparison) => formatComparison(comparison, texts, name));
 
   // The conflict rule is asked for each index, which is not among the values that it compares.
   const index = decision.rule === 'conflictRule' ? custom?.inputs['index'] : undefined;

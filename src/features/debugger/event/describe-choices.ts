@@ -4,11 +4,11 @@ import { describeEvent } from '#texts/describe/events/events.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { TextTemplates } from '#texts/texts.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 /** Briefly describes the outcome of a step that was simulated as a preview. */
-export function describeStepPreview(events: readonly TraceEvent[], name: HostNamer, texts: TextTemplates): string {
+export function describeStepPreview(events: readonly TraceEvent[], name: HostNamer, texts: Texts): string {
   const principal = pickPrincipalEvent(events);
   if (principal === null) return texts.choiceTexts.nothing;
   const { server } = principal;

@@ -25,15 +25,15 @@ function findShownEvent(events: readonly TraceEvent[], step: number, i: number |
   return step === 0 ? null : (pickPrincipalEvent(events) ?? null);
 }
 
-function getEventTitle(step: number, { text, name }: Omit<TextContext, 'localize'>): string {
+function getEventTitle(step: number, { texts, name }: Omit<TextContext, 'localize'>): string {
   const line = name.script?.findLine(step) ?? null;
-  return line === null ? text.workbench.event(step) : text.workbench.lineEvent(line, step);
+  return line === null ? texts.workbench.event(step) : texts.workbench.lineEvent(line, step);
 }
 
 /** The event pane: a walk through the handler of a step. `i` selects one of the step's events. */
 export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: number | null }) {
-  const { text, name } = useTextContext();
-  const { workbench, inspector } = text;
+  const { texts, name } = useTextContext();
+  const { workbench, inspector } = texts;
   const { hasHeadline } = useLayout();
   const hidden = useAppState(getHiddenValues);
 
@@ -46,11 +46,11 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
       </>
     );
 
-  const { sentence, ruling } = describeEvent(event, name, text, getGuaranteeCaveatsAt(timeline, event));
+  const { sentence, ruling } = describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event));
   const received = findReceivedAt(timeline, step);
   const about =
     received !== undefined &&
-    workbench.receives(name(received.to), getMessageName(received.message, text, hidden), name(received.from));
+    workbench.receives(name(received.to), getMessageName(received.message, texts, hidden), name(received.from));
   // The checks of a handler have their own links to their rules.
   const showsChecks = !hidden.outcomes && (ruling !== null || received !== undefined);
   const rule = name.isLesson === true || showsChecks ? null : getCitedRule(event.fact);
@@ -58,7 +58,7 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
 
   return (
     <>
-      <InspectorHeader title={getEventTitle(step, { text, name })} about={about} />
+      <InspectorHeader title={getEventTitle(step, { texts, name })} about={about} />
       <HandlerView
         timeline={timeline}
         step={step}
@@ -73,11 +73,11 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
       )}
       <div className="text-buttons">
         {rule !== null && (
-          <Button title={text.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
-            {text.ruleAndSource(rule)}
+          <Button title={texts.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
+            {texts.ruleAndSource(rule)}
           </Button>
         )}
-        {!hidden.outcomes && <Button onClick={() => showStoryAbout(step)}>{text.menus.ledTo}</Button>}
+        {!hidden.outcomes && <Button onClick={() => showStoryAbout(step)}>{texts.menus.ledTo}</Button>}
         {!hasHeadline && <ToolSlot at="event" timeline={timeline} step={step} />}
         <Button
           aria-haspopup="menu"

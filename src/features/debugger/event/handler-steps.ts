@@ -5,7 +5,7 @@ import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import { findStoryStep, listStoryRows } from '#story/rows.ts';
 import { describeFact } from '#texts/describe/story/facts.ts';
 import { describeNotes, describeViolations } from '#texts/describe/story/notes.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { isAgainstRaft, isRoutineDecision, listDecisionsAt, type StepDecision } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -26,7 +26,7 @@ function getMember(timeline: Timeline, step: number, id: number | null): ServerM
  * Lists what a server did in a step. What changed between a yes and the next check is the effect of that yes. The other
  * variables share one line, where the last of them changed, so that a long handler fits the pane.
  */
-export function listHandlerLines(timeline: Timeline, step: number, text: Messages, name: HostNamer): HandlerLine[] {
+export function listHandlerLines(timeline: Timeline, step: number, texts: Texts, name: HostNamer): HandlerLine[] {
   const checks = listDecisionsAt(timeline, step);
   const id = checks[0]?.server ?? timeline.index.server(step);
   const first = getMember(timeline, step - 1, id);
@@ -37,16 +37,16 @@ export function listHandlerLines(timeline: Timeline, step: number, text: Message
   const explained: (readonly [Server, Server])[] = [];
   let updatePosition = Infinity;
   const addLines = (check: StepDecision | null, before: Server, after: Server): void => {
-    const { removed, added } = diffLogs(before, after, text, name);
+    const { removed, added } = diffLogs(before, after, texts, name);
     const isRoutine = check !== null && isRoutineDecision(check.decision);
     const isEffect = check?.decision.outcome === true && !isRoutine;
     if (isEffect) explained.push([before, after]);
 
     if (check !== null) {
-      const changes = isEffect ? [...removed, ...diffVariables(before, after, text, name)] : [];
+      const changes = isEffect ? [...removed, ...diffVariables(before, after, texts, name)] : [];
       lines.push({ kind: 'check', check, changes, isRoutine });
     }
-    if (!isEffect && diffVariables(before, after, text, name).length > 0) updatePosition = lines.length;
+    if (!isEffect && diffVariables(before, after, texts, name).length > 0) updatePosition = lines.length;
     if (!isEffect && removed.length > 0) lines.push({ kind: 'update', changes: removed });
     if (added.length > 0) lines.push({ kind: 'append', changes: added });
   };
@@ -55,11 +55,11 @@ export function listHandlerLines(timeline: Timeline, step: number, text: Message
   for (const [nth, check] of checks.entries()) addLines(check, check.state, checks[nth + 1]?.state ?? last.raft);
 
   const others = [
-    ...diffOtherVariables(first.raft, last.raft, explained, text, name),
-    ...diffDisks(first.raft, last.raft, text),
+    ...diffOtherVariables(first.raft, last.raft, explained, texts, name),
+    ...diffDisks(first.raft, last.raft, texts),
   ];
   if (others.length > 0) lines.splice(updatePosition, 0, { kind: 'update', changes: others });
-  const applied = diffStateMachines(first.machine, last.machine, text);
+  const applied = diffStateMachines(first.machine, last.machine, texts);
   if (applied.length > 0) lines.push({ kind: 'apply', changes: applied });
   return lines;
 }
@@ -72,7 +72,7 @@ export function listFaults(
   timeline: Timeline,
   step: number,
   lines: readonly HandlerLine[],
-  texts: Messages,
+  texts: Texts,
   name: HostNamer,
 ): string[] {
   const isShown =
@@ -86,7 +86,7 @@ export function listFaults(
 }
 
 /** Says what comes of a late, stale or duplicated message. Empty for any other step. */
-export function describeUnusualArrival(timeline: Timeline, step: number, texts: Messages, name: HostNamer): string {
+export function describeUnusualArrival(timeline: Timeline, step: number, texts: Texts, name: HostNamer): string {
   const arrival = findStoryStep(timeline, step);
   const facts = arrival === undefined ? [] : listUnusualArrivalFacts(arrival, timeline);
   return facts.map((fact) => describeFact(fact, { timeline, name, texts })).join(texts.betweenSentences);

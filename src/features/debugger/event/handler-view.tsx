@@ -12,9 +12,9 @@ import { ToolSlot } from '#page/loading/feature-slot.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { getMessageName } from '#picture/messages/message-appearance.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { isAgainstRaft, isRoutineDecision, type StepDecision } from '#timeline/decisions.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
@@ -29,13 +29,13 @@ interface Props extends TimelineStep {
 
 /** Shows a step as a walk through its handler: the message, each check with its effect, and what was sent. */
 export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Props) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const hidesAnswer = useAppState(isAwaitingAnswer);
   const [showsRoutine, setShowsRoutine] = useState(false);
   const lines = useMemo(
-    () => (hidesAnswer ? [] : listHandlerLines(timeline, step, text, name)),
-    [timeline, step, text, name, hidesAnswer],
+    () => (hidesAnswer ? [] : listHandlerLines(timeline, step, texts, name)),
+    [timeline, step, texts, name, hidesAnswer],
   );
 
   const events = timeline.eventsOf(step);
@@ -47,10 +47,10 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
   const routineCount = hasChanges ? lines.filter(isRoutine).length : 0;
   const isFolded = routineCount > 0 && !showsRoutine;
   const faults = useMemo(
-    () => (hidesAnswer ? [] : listFaults(timeline, step, lines, text, name)),
-    [timeline, step, lines, text, name, hidesAnswer],
+    () => (hidesAnswer ? [] : listFaults(timeline, step, lines, texts, name)),
+    [timeline, step, lines, texts, name, hidesAnswer],
   );
-  const arrival = hidesAnswer ? '' : describeUnusualArrival(timeline, step, text, name);
+  const arrival = hidesAnswer ? '' : describeUnusualArrival(timeline, step, texts, name);
   const showsSentence = !hidesAnswer && (isSentenceWanted || (!hasCheck && arrival === ''));
 
   return (
@@ -58,7 +58,7 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
       {received !== undefined && <MessageFields envelope={received} />}
       {arrival !== '' && <p className="insp-why">{arrival}</p>}
       {showsSentence && <p className="insp-why">{sentence}</p>}
-      <ol aria-label={text.workbench.checks}>
+      <ol aria-label={texts.workbench.checks}>
         {lines.map(
           (line, nth) =>
             // biome-ignore lint/suspicious/noArrayIndexKey: a rule can be asked twice, so only the position identifies a line.
@@ -72,10 +72,10 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
         ))}
       </ol>
       <div className="handler-end">
-        <p>{hidesAnswer ? text.workbench.checksHidden : describeSentMessages(events, text, name)}</p>
+        <p>{hidesAnswer ? texts.workbench.checksHidden : describeSentMessages(events, texts, name)}</p>
         {routineCount > 0 && (
           <Button aria-expanded={showsRoutine} onClick={() => setShowsRoutine(!showsRoutine)}>
-            {text.workbench.routine(routineCount)}
+            {texts.workbench.routine(routineCount)}
           </Button>
         )}
       </div>
@@ -96,8 +96,8 @@ const ADDED_FIELDS: { readonly [T in WireMessage['type']]?: { figure: number; fi
 };
 
 function MessageFields({ envelope: { message } }: { readonly envelope: ClusterEnvelope }) {
-  const text = useText();
-  const fields = listMessageFields(message, text, useHostNamer(), useAppState(getHiddenValues));
+  const texts = useTexts();
+  const fields = listMessageFields(message, texts, useHostNamer(), useAppState(getHiddenValues));
   if (fields.length === 0) return null;
 
   const added = ADDED_FIELDS[message.type];
@@ -113,14 +113,14 @@ function MessageFields({ envelope: { message } }: { readonly envelope: ClusterEn
         ))}
       </dl>
       {added !== undefined && fields.some(([field]) => isAdded(field)) && (
-        <p>{text.workbench.notInFigure(added.figure)}</p>
+        <p>{texts.workbench.notInFigure(added.figure)}</p>
       )}
     </div>
   );
 }
 
 function Line({ timeline, step, line }: TimelineStep & { readonly line: HandlerLine }) {
-  const { workbench } = useText();
+  const { workbench } = useTexts();
   const changes = (
     <span className="handler-changes">
       {line.changes.map((change, nth) => (
@@ -155,10 +155,10 @@ const REJECTING_RULES: ReadonlySet<StepDecision['decision']['rule']> = new Set([
 
 function Check(props: TimelineStep & { readonly check: StepDecision; readonly changes: ReactNode }) {
   const { timeline, step, check, changes } = props;
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
 
-  const { workbench, common } = text;
+  const { workbench, common } = texts;
   const { rule, outcome } = check.decision;
   const { preVote } = new ClusterView(timeline.spec, timeline.worldAt(step)).config(check.server);
   const hasPassed = REJECTING_RULES.has(rule) ? !outcome : outcome;
@@ -167,8 +167,8 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
   // In a lab, finding the check that went wrong is the student's task.
   const isWrong = timeline.spec.secret !== true && isAgainstRaft(check.decision);
   // A source is a section or a figure, or else the name of an implementation.
-  const source = text.ruleSource(rule);
-  const flip = (): void => flipDecision(step, check, false, { text, name });
+  const source = texts.ruleSource(rule);
+  const flip = (): void => flipDecision(step, check, false, { texts, name });
 
   return (
     <li data-rule={rule} className={isWrong ? 'handler-wrong' : undefined}>
@@ -177,11 +177,11 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
       </span>
       <div>
         <span>
-          {describeOutcome(rule, outcome, text, preVote)}{' '}
+          {describeOutcome(rule, outcome, texts, preVote)}{' '}
           <Button
             className="handler-source"
-            aria-label={text.ruleAndSource(rule)}
-            title={text.summary.ruleOnPage}
+            aria-label={texts.ruleAndSource(rule)}
+            title={texts.summary.ruleOnPage}
             onClick={() => showRuleInSummary(rule)}
           >
             {/\d/.test(source) ? source : workbench.asIn(source)}
@@ -192,7 +192,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
       </div>
       <div className="handler-values">
         <code>
-          {formatComparedValues(check, text, name).map((values) => (
+          {formatComparedValues(check, texts, name).map((values) => (
             <span key={values}>{values} </span>
           ))}
         </code>
@@ -208,15 +208,15 @@ function setsElectionTimer({ server, fact }: TraceEvent): boolean {
   return fact.type === 'TimerSet' && fact.timer === ELECTION_TIMER && server !== null && !isClient(server);
 }
 
-function describeSentMessages(events: readonly TraceEvent[], text: Messages, name: HostNamer): string {
+function describeSentMessages(events: readonly TraceEvent[], texts: Texts, name: HostNamer): string {
   const receivers = new Map<string, Set<string>>();
   for (const { fact } of events) {
     if (fact.type !== 'MessageSent') continue;
-    const kind = getMessageName(fact.envelope.message, text);
+    const kind = getMessageName(fact.envelope.message, texts);
     receivers.set(kind, (receivers.get(kind) ?? new Set<string>()).add(name(fact.envelope.to)));
   }
-  const sentences = [...receivers].map(([kind, hosts]) => text.workbench.sends(kind, [...hosts].join(', ')));
-  if (name.isLesson !== true && events.some(setsElectionTimer)) sentences.push(text.workbench.restartsTimer);
-  if (events.some(({ fact }) => fact.type === 'MessagesHeldBack')) sentences.push(text.workbench.waitsForDisk);
-  return sentences.join(text.betweenSentences);
+  const sentences = [...receivers].map(([kind, hosts]) => texts.workbench.sends(kind, [...hosts].join(', ')));
+  if (name.isLesson !== true && events.some(setsElectionTimer)) sentences.push(texts.workbench.restartsTimer);
+  if (events.some(({ fact }) => fact.type === 'MessagesHeldBack')) sentences.push(texts.workbench.waitsForDisk);
+  return sentences.join(texts.betweenSentences);
 }

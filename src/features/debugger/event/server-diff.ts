@@ -4,7 +4,7 @@ import type { Configuration, ServerId } from '#raft/configuration.ts';
 import { flowOf } from '#raft/extensions/state.ts';
 import type { Log } from '#raft/log.ts';
 import { type Candidate, followersOf, type Leader, type PreCandidate, type Server } from '#raft/server.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 /** Describes how a server's state differs between two moments, for the event pane. */
@@ -13,23 +13,23 @@ import type { HostNamer } from '#texts/types.ts';
 type Variables = Readonly<Record<string, string | number | undefined>>;
 
 type Field = keyof Leader | keyof Candidate | keyof PreCandidate;
-type FieldReader = (server: Server, text: Messages, name: HostNamer) => Variables;
+type FieldReader = (server: Server, texts: Texts, name: HostNamer) => Variables;
 
-function formatServers(servers: readonly ServerId[], { common }: Messages, name: HostNamer): string {
+function formatServers(servers: readonly ServerId[], { common }: Texts, name: HostNamer): string {
   return servers.length === 0 ? common.none : servers.map(name).join(' ');
 }
 
-function formatServer(server: ServerId | null, text: Messages, name: HostNamer): string {
-  return formatServers(server === null ? [] : [server], text, name);
+function formatServer(server: ServerId | null, texts: Texts, name: HostNamer): string {
+  return formatServers(server === null ? [] : [server], texts, name);
 }
 
-function formatConfiguration({ voters, old }: Configuration, text: Messages, name: HostNamer): string {
-  const names = formatServers(voters, text, name);
-  return old === null ? names : text.workbench.joint(formatServers(old, text, name), names);
+function formatConfiguration({ voters, old }: Configuration, texts: Texts, name: HostNamer): string {
+  const names = formatServers(voters, texts, name);
+  return old === null ? names : texts.workbench.joint(formatServers(old, texts, name), names);
 }
 
-function readLeader(read: (leader: Leader, text: Messages, name: HostNamer) => Variables): FieldReader {
-  return (server, text, name) => (server.role === 'leader' ? read(server, text, name) : {});
+function readLeader(read: (leader: Leader, texts: Texts, name: HostNamer) => Variables): FieldReader {
+  return (server, texts, name) => (server.role === 'leader' ? read(server, texts, name) : {});
 }
 
 /** Reads an array that a leader indexes by follower, such as `nextIndex[S2]`. */
@@ -43,19 +43,19 @@ function readPerFollower(label: string, read: (leader: Leader, id: ServerId) => 
 const FIELD_READERS: Readonly<Record<Field, FieldReader | null>> = {
   currentTerm: ({ currentTerm }) => ({ currentTerm }),
   role: ({ role }, { common }) => ({ role: common.roles[role] }),
-  votedFor: ({ votedFor }, text, name) => ({ votedFor: formatServer(votedFor, text, name) }),
-  leaderId: ({ leaderId }, text, name) => ({ leaderId: formatServer(leaderId, text, name) }),
-  votesGranted: (server, text, name) =>
-    server.role === 'candidate' ? { votes: formatServers(server.votesGranted, text, name) } : {},
-  votesRefused: (server, text, name) =>
+  votedFor: ({ votedFor }, texts, name) => ({ votedFor: formatServer(votedFor, texts, name) }),
+  leaderId: ({ leaderId }, texts, name) => ({ leaderId: formatServer(leaderId, texts, name) }),
+  votesGranted: (server, texts, name) =>
+    server.role === 'candidate' ? { votes: formatServers(server.votesGranted, texts, name) } : {},
+  votesRefused: (server, texts, name) =>
     server.role === 'candidate' && server.votesRefused.length > 0
-      ? { refusals: formatServers(server.votesRefused, text, name) }
+      ? { refusals: formatServers(server.votesRefused, texts, name) }
       : {},
-  preVotesGranted: (server, text, name) =>
-    server.role === 'pre-candidate' ? { preVotes: formatServers(server.preVotesGranted, text, name) } : {},
-  preVotesRefused: (server, text, name) =>
+  preVotesGranted: (server, texts, name) =>
+    server.role === 'pre-candidate' ? { preVotes: formatServers(server.preVotesGranted, texts, name) } : {},
+  preVotesRefused: (server, texts, name) =>
     server.role === 'pre-candidate' && server.preVotesRefused.length > 0
-      ? { refusals: formatServers(server.preVotesRefused, text, name) }
+      ? { refusals: formatServers(server.preVotesRefused, texts, name) }
       : {},
   mayVote: ({ mayVote }, { common }) => ({ mayVote: mayVote === 'onceCaughtUp' ? common.no : common.yes }),
 
@@ -96,9 +96,9 @@ const FIELD_READERS: Readonly<Record<Field, FieldReader | null>> = {
   obeysBelow: null,
 };
 
-function readVariables(server: Server, text: Messages, name: HostNamer): Variables {
+function readVariables(server: Server, texts: Texts, name: HostNamer): Variables {
   const readers = Object.values(FIELD_READERS).filter((read) => read !== null);
-  return Object.fromEntries(readers.flatMap((read) => Object.entries(read(server, text, name))));
+  return Object.fromEntries(readers.flatMap((read) => Object.entries(read(server, texts, name))));
 }
 
 /** Lists the changes as `commitIndex 2 → 3`, and a new variable as `nextIndex[S2] = 4`. */
@@ -114,9 +114,9 @@ function diff(before: Variables, after: Variables, none: string, listsRemoved: b
 }
 
 /** Lists every variable that differs. Those that end with a role, such as a leader's `nextIndex`, go without saying. */
-export function diffVariables(before: Server, after: Server, text: Messages, name: HostNamer): string[] {
+export function diffVariables(before: Server, after: Server, texts: Texts, name: HostNamer): string[] {
   const isSameRole = before.role === after.role;
-  return diff(readVariables(before, text, name), readVariables(after, text, name), text.common.none, isSameRole);
+  return diff(readVariables(before, texts, name), readVariables(after, texts, name), texts.common.none, isSameRole);
 }
 
 /** Lists what has changed between `first` and `last`, apart from the changes within the `explained` spans. */
@@ -124,26 +124,26 @@ export function diffOtherVariables(
   first: Server,
   last: Server,
   explained: readonly (readonly [before: Server, after: Server])[],
-  text: Messages,
+  texts: Texts,
   name: HostNamer,
 ): string[] {
-  const known = { ...readVariables(first, text, name) };
+  const known = { ...readVariables(first, texts, name) };
   for (const span of explained) {
-    const before = readVariables(span[0], text, name);
-    const after = readVariables(span[1], text, name);
+    const before = readVariables(span[0], texts, name);
+    const after = readVariables(span[1], texts, name);
     for (const label of Object.keys({ ...before, ...after }))
       if (before[label] !== after[label]) known[label] = after[label];
   }
-  return diff(known, readVariables(last, text, name), text.common.none, first.role === last.role);
+  return diff(known, readVariables(last, texts, name), texts.common.none, first.role === last.role);
 }
 
 /** Lists how much of the log has reached the disk, unless the disk has kept up with the log anyway. */
-export function diffDisks(before: Server, after: Server, { common }: Messages): string[] {
+export function diffDisks(before: Server, after: Server, { common }: Texts): string[] {
   if ([before, after].every(({ durableIndex, log }) => durableIndex === log.lastIndex)) return [];
   return diff({ durableIndex: before.durableIndex }, { durableIndex: after.durableIndex }, common.none, true);
 }
 
-export function diffStateMachines(before: StateMachine, after: StateMachine, { common }: Messages): string[] {
+export function diffStateMachines(before: StateMachine, after: StateMachine, { common }: Texts): string[] {
   if (before === after) return [];
   const read = ({ contents }: StateMachine): Variables => Object.fromEntries(contents);
   const readSessions = ({ sessions }: StateMachine): Variables => ({ sessions: sessions.size });
@@ -159,7 +159,7 @@ const MAX_NAMED_ENTRIES = 3;
 export function diffLogs(
   before: Server,
   after: Server,
-  text: Messages,
+  texts: Texts,
   name: HostNamer,
 ): Record<'removed' | 'added', string[]> {
   const { log: old } = before;
@@ -178,8 +178,8 @@ export function diffLogs(
       const entry = of.entryAt(index);
       if (entry === undefined) continue;
       const { term, command } = entry;
-      const label = command.kind === 'configuration' ? text.workbench.configuration : formatCommandLabel(command);
-      lines.push(`${sign} log[${index}] ${label} (${text.cluster.term(term)})`);
+      const label = command.kind === 'configuration' ? texts.workbench.configuration : formatCommandLabel(command);
+      lines.push(`${sign} log[${index}] ${label} (${texts.cluster.term(term)})`);
     }
     return lines;
   };
@@ -187,9 +187,9 @@ export function diffLogs(
   const removed = describe('−', old);
   const added = describe('+', log);
   const readMembers = ({ configuration }: Server): Variables => ({
-    voters: formatConfiguration(configuration, text, name),
-    learners: formatServers(configuration.learners, text, name),
+    voters: formatConfiguration(configuration, texts, name),
+    learners: formatServers(configuration.learners, texts, name),
   });
-  const members = diff(readMembers(before), readMembers(after), text.common.none, true);
+  const members = diff(readMembers(before), readMembers(after), texts.common.none, true);
   return added.length > 0 ? { removed, added: [...added, ...members] } : { removed: [...removed, ...members], added };
 }

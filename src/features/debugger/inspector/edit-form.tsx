@@ -10,13 +10,13 @@ import { CheckboxField, SelectField, TextField } from '#page/controls/fields.tsx
 import { ModalDialog, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
 import type { DialogRequest } from '#page/store/view/view-types.ts';
 import { votersOf } from '#raft/configuration.ts';
 import { followersOf, type Role, type Server } from '#raft/server.ts';
 import { describeEditProblem } from '#texts/describe/edits.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 interface Editor {
@@ -28,7 +28,7 @@ interface Editor {
 
 /** Provides inline editing for one section of the server panel. Only a running server can be edited. */
 export function useServerStateEditor(host: ClusterHost): Editor {
-  const { edits } = useText();
+  const { edits } = useTexts();
   const [target, setTarget] = useState<EditTarget | null>(null);
   const opener = useRef<HTMLElement | null>(null);
   const { state: member } = host;
@@ -69,7 +69,7 @@ const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leade
 
 /** Form for editing one server value. Enter applies and Esc cancels; invalid input shows an error and is kept. */
 function EditForm({ member, target, onDone }: Props) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const form = useRef<HTMLFormElement>(null);
   const [draft, setDraft] = useState(() => createDraft(member, target));
@@ -88,7 +88,7 @@ function EditForm({ member, target, onDone }: Props) {
 
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
-    const read = validateDraft(member, target, draft, text, name);
+    const read = validateDraft(member, target, draft, texts, name);
     if ('problem' in read) {
       setProblem(read.problem);
       return;
@@ -118,10 +118,10 @@ function EditForm({ member, target, onDone }: Props) {
       <ValidationErrorList problems={problem === null ? [] : [problem]} />
       <div className="share-row">
         <Button className="button" onClick={onDone}>
-          {text.dialogs.cancel}
+          {texts.dialogs.cancel}
         </Button>
         <button type="submit" className="button primary">
-          {text.edits.apply}
+          {texts.edits.apply}
         </button>
       </div>
     </form>
@@ -137,7 +137,7 @@ interface FieldsProps {
 
 /** Renders the inputs that the edited field needs. */
 function Fields({ member, target, draft, onChange }: FieldsProps) {
-  const { edits, editTexts, common } = useText();
+  const { edits, editTexts, common } = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const { field, of } = target;
@@ -221,7 +221,7 @@ const FIELDS: readonly ServerEdit['field'][] = [
 export default function EditServerDialog(props: {
   readonly request: Extract<DialogRequest, { readonly kind: 'edit' }>;
 }) {
-  const { edits } = useText();
+  const { edits } = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const [field, setField] = useState<ServerEdit['field']>('currentTerm');
@@ -320,17 +320,17 @@ function validateDraft(
   member: ServerMember,
   { field, of = 0 }: EditTarget,
   draft: EditDraft,
-  text: Messages,
+  texts: Texts,
   name: HostNamer,
 ): { readonly edit: ServerEdit } | { readonly problem: string } {
-  const read = parseEdit(field, of, draft, text);
+  const read = parseEdit(field, of, draft, texts);
   if (typeof read === 'string') return { problem: read };
   const problem = validateEdit(member, read);
   if (problem === null) return { edit: read };
-  return { problem: describeEditProblem(read, problem, { who: name(member.raft.id), name, texts: text }) };
+  return { problem: describeEditProblem(read, problem, { who: name(member.raft.id), name, texts }) };
 }
 
-function parseEdit(field: ServerEdit['field'], of: number, draft: EditDraft, { edits }: Messages): ServerEdit | string {
+function parseEdit(field: ServerEdit['field'], of: number, draft: EditDraft, { edits }: Texts): ServerEdit | string {
   const { value } = draft;
   switch (field) {
     case 'role':

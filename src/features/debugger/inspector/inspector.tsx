@@ -14,9 +14,9 @@ import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore, findVisibleStep } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import type { Selection } from '#page/store/view/view-types.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import { EventPanel } from '../event/event-panel.tsx';
 import { FollowBar } from '../story/follow-bar.tsx';
 import { ClientPanel } from './client-panel.tsx';
@@ -27,7 +27,7 @@ const WhyNotPanel = lazyComponent(() => import('#features/why-not/view/why-not-p
 
 /** The Details panel. Shows, in order of priority: an open "why not?" question, the selection, or the current event. */
 export default function Inspector() {
-  const { inspector } = useText();
+  const { inspector } = useTexts();
   const selection = useDeferredIfRunIsLong(useAppState((state) => state.selection));
   const question = useAppState((state) => state.whyNot);
   const box = useRef<HTMLElement>(null);
@@ -94,10 +94,10 @@ function Selected({ selection }: { readonly selection: Selection }) {
 
 /** Details panel for a log entry: its command, which servers store it, and whether it is committed. */
 function EntryPanel({ index, term }: { readonly index: number; readonly term: number }) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
-  const { inspector } = text;
+  const { inspector } = texts;
   const hidesAnswer = useAppState(isAwaitingAnswer);
   const isPlaying = useAppState((state) => state.playing);
   const subject = useMemo(() => ({ index, term }), [index, term]);
@@ -115,14 +115,14 @@ function EntryPanel({ index, term }: { readonly index: number; readonly term: nu
     <>
       <InspectorHeader
         title={inspector.entry(index, term)}
-        about={entry === undefined ? text.common.none : formatCommand(entry.command)}
+        about={entry === undefined ? texts.common.none : formatCommand(entry.command)}
       />
       {!hidesAnswer && <p className="insp-why">{commitments[commitment]}</p>}
       {!hidesAnswer && !isPlaying && <HistoryList subject={subject} />}
       <NameValueSection
         title={inspector.hasIt}
         end={inspector.storedBy(holders.length, servers.length)}
-        rows={servers.map((host) => [name(host.address), describeEntryStatus(host, index, term, text)])}
+        rows={servers.map((host) => [name(host.address), describeEntryStatus(host, index, term, texts)])}
       />
     </>
   );
@@ -136,7 +136,7 @@ function entryAt({ state }: ClusterHost, index: number) {
   return state.kind === 'server' ? state.raft.log.entryAt(index) : undefined;
 }
 
-function describeEntryStatus(host: ClusterHost, index: number, term: number, { inspector }: Messages): string {
+function describeEntryStatus(host: ClusterHost, index: number, term: number, { inspector }: Texts): string {
   if (host.state.kind !== 'server') return '';
   const { raft } = host.state;
   const own = raft.log.termAt(index);

@@ -8,18 +8,18 @@ import { findLink } from '#page/commands/topology.ts';
 import { InspectorHeader, NameValueSection } from '#page/controls/inspector/inspector-components.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 /** Details panel for a message: its RPC fields and its delivery status. */
 export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const hidden = useAppState(getHiddenValues);
-  const { inspector } = text;
+  const { inspector } = texts;
 
   const envelope = findMessageInFlight(world, messageRef);
   if (envelope === null) {
@@ -35,29 +35,24 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
   return (
     <>
       <InspectorHeader
-        title={text.menus.message(getMessageNoun(message, text), name(from), name(to)).replace(/^the /, '')}
+        title={texts.menus.message(getMessageNoun(message, texts), name(from), name(to)).replace(/^the /, '')}
         about={formatMessageName(envelope, name)}
       />
-      <NameValueSection title={message.type} rows={listMessageFields(message, text, name, hidden)} />
-      <NameValueSection title={inspector.progress} rows={listDeliveryFields(envelope, world, text, name)} />
+      <NameValueSection title={message.type} rows={listMessageFields(message, texts, name, hidden)} />
+      <NameValueSection title={inspector.progress} rows={listDeliveryFields(envelope, world, texts, name)} />
     </>
   );
 }
 
-function listDeliveryFields(
-  envelope: ClusterEnvelope,
-  world: World,
-  text: Messages,
-  name: HostNamer,
-): readonly Field[] {
-  const { inspector } = text;
+function listDeliveryFields(envelope: ClusterEnvelope, world: World, texts: Texts, name: HostNamer): readonly Field[] {
+  const { inspector } = texts;
   const waiting = world.hosts.some((host) => host.inbox.some((item) => item === envelope));
   const fate = waiting ? 'waiting' : getTransitFate(envelope, world);
   const line = name.script?.findLine(envelope.sentStep) ?? null;
   if (line !== null)
     return [
       [inspector.fate, inspector.fates[fate]],
-      [inspector.sent, `${text.transport.line(line)}, #${envelope.sentStep}`],
+      [inspector.sent, `${texts.transport.line(line)}, #${envelope.sentStep}`],
     ];
 
   const ms = (us: number): string => `${formatMs(us)} ms`;
@@ -80,7 +75,7 @@ function getTransitFate(envelope: ClusterEnvelope, world: World): 'held' | 'work
 
 /** Details panel for both directions of a network link. */
 export function LinkPanel({ from, to }: { readonly from: Address; readonly to: Address }) {
-  const { inspector } = useText();
+  const { inspector } = useTexts();
   const name = useHostNamer();
   return (
     <>
@@ -92,7 +87,7 @@ export function LinkPanel({ from, to }: { readonly from: Address; readonly to: A
 }
 
 function Direction({ from, to }: { readonly from: Address; readonly to: Address }) {
-  const { inspector, dialogs } = useText();
+  const { inspector, dialogs } = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
 

@@ -23,7 +23,7 @@ import {
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '#page/store/hooks.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { getTimerRemainingUs } from '#picture/cluster/hosts.ts';
 import { getReplicationFlow } from '#picture/logs/log-facts.ts';
 import { getWriteProgress } from '#picture/marks/annotations.ts';
@@ -34,8 +34,8 @@ import type { Leader } from '#raft/server.ts';
 import { type Durable, followersOf, peersOf, type Server } from '#raft/server.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
 import { describeClockRate, getMessageNoun } from '#texts/describe/phrases.ts';
-import type { Messages } from '#texts/index.ts';
 import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { formatPersistentState, formatSnapshotState, formatVolatileState } from './changes.ts';
@@ -43,10 +43,10 @@ import { SINGLE_VALUE_SERVER_FIELDS, useServerStateEditor } from './edit-form.ts
 
 /** Details panel for a server: its persistent and volatile state, its view of its peers and its state machine. */
 export function ServerPanel({ host }: { readonly host: ClusterHost }) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
-  const { inspector, common } = text;
+  const { inspector, common } = texts;
   const editor = useServerStateEditor(host);
   const member = host.state;
   if (member.kind !== 'server') return null;
@@ -57,16 +57,16 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
   // While writes are pending, the disk lags behind memory. Show the disk, since that is what a crash would leave.
   const durable = host.disk ?? raft;
   // In a script, a timer fires when a line needs it.
-  const timers = name.script === undefined ? timerRows(world, host, raft, text) : [];
+  const timers = name.script === undefined ? timerRows(world, host, raft, texts) : [];
 
   return (
     <>
       <InspectorHeader title={name(host.address)} about={`${inspector.roleIn(status, raft.currentTerm)}${paused}`} />
       <DiskAndMemoryState
         disk={
-          durable.snapshot === null ? formatPersistentState(durable, text, name) : withSnapshot(durable, text, name)
+          durable.snapshot === null ? formatPersistentState(durable, texts, name) : withSnapshot(durable, texts, name)
         }
-        memory={formatVolatileState(raft, text, name)}
+        memory={formatVolatileState(raft, texts, name)}
         renderValue={(name, value) => {
           const field = SINGLE_VALUE_SERVER_FIELDS.find((single) => single === name);
           return field === undefined ? value : editor.value({ field }, field, value);
@@ -77,7 +77,7 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
       {host.up && (
         <NameValueList
           rows={[
-            ...clockRows(host.clock, world.nowUs, text),
+            ...clockRows(host.clock, world.nowUs, texts),
             ...timers,
             ...(host.inbox.length > 0 ? ([['inbox', inspector.waiting(host.inbox.length)]] as const) : []),
           ]}
@@ -96,7 +96,7 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
 }
 
 /** Returns no rows for a clock that has never drifted or jumped. */
-function clockRows(clock: HostClock, nowUs: number, texts: Messages): (readonly [string, string])[] {
+function clockRows(clock: HostClock, nowUs: number, texts: Texts): (readonly [string, string])[] {
   const { inspector } = texts;
   if (clock === null) return [];
   return [
@@ -107,7 +107,7 @@ function clockRows(clock: HostClock, nowUs: number, texts: Messages): (readonly 
   ];
 }
 
-function timerRows(world: World, host: ClusterHost, { role }: Server, { inspector }: Messages): NameValueRow[] {
+function timerRows(world: World, host: ClusterHost, { role }: Server, { inspector }: Texts): NameValueRow[] {
   const rows: NameValueRow[] = [
     [inspector.electionTimer, <TimerValue key="e" world={world} host={host} timer={ELECTION_TIMER} />],
   ];
@@ -118,8 +118,8 @@ function timerRows(world: World, host: ClusterHost, { role }: Server, { inspecto
   return rows;
 }
 
-function withSnapshot(durable: Durable, text: Messages, name: HostNamer): ServerValueTable {
-  return new Map([...formatPersistentState(durable, text, name), ...formatSnapshotState(durable, text)]);
+function withSnapshot(durable: Durable, texts: Texts, name: HostNamer): ServerValueTable {
+  return new Map([...formatPersistentState(durable, texts, name), ...formatSnapshotState(durable, texts)]);
 }
 
 function TimerValue({
@@ -131,7 +131,7 @@ function TimerValue({
   readonly host: ClusterHost;
   readonly timer: number;
 }) {
-  const { inspector } = useText();
+  const { inspector } = useTexts();
   const atUs = useAppState(({ playing, cursor }) =>
     playing || cursor.step !== world.step ? world.nowUs : cursor.atUs,
   );
@@ -146,7 +146,7 @@ const FOLLOWER_VALUES = ['matchIndex', 'nextIndex'] as const;
 
 /** Shows a leader's matchIndex and nextIndex for each follower, or the votes that a candidate has received. */
 function PeersSection({ host, server }: { readonly host: ClusterHost; readonly server: Server }): ReactNode {
-  const { inspector, common } = useText();
+  const { inspector, common } = useTexts();
   const name = useHostNamer();
   const editor = useServerStateEditor(host);
   const others = server.role === 'leader' ? followersOf(server) : peersOf(server);
@@ -194,7 +194,7 @@ function KeyValueSection(props: {
   readonly contents: ReadonlyMap<string, number | string>;
 }) {
   const { host, contents } = props;
-  const { inspector, edits } = useText();
+  const { inspector, edits } = useTexts();
   const editor = useServerStateEditor(host);
   const [shown, more] = useShowMoreList([...contents]);
 
@@ -218,7 +218,7 @@ function KeyValueSection(props: {
 
 /** Details panel for a process of a lesson protocol: its local state. */
 export function ProcessPanel({ host, process }: { readonly host: ClusterHost; readonly process: ProcessMember }) {
-  const texts = useText();
+  const texts = useTexts();
   const { inspector, lessons } = texts;
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
@@ -252,7 +252,7 @@ export function ProcessPanel({ host, process }: { readonly host: ClusterHost; re
 
 /** Shows a server's cluster configuration, whether it is committed, and the progress of a membership change. */
 function ClusterConfigurationSection({ server }: { readonly server: Server }) {
-  const { inspector, common } = useText();
+  const { inspector, common } = useTexts();
   const name = useHostNamer();
   const isOn = useAppState((state) => (state.scenario.raft?.membership ?? 'off') !== 'off');
   const { timeline, world } = useDisplayedStep();
@@ -283,7 +283,7 @@ function ClusterConfigurationSection({ server }: { readonly server: Server }) {
 function changeRows(
   view: ClusterView,
   leader: Leader,
-  labels: Messages['inspector'],
+  labels: Texts['inspector'],
   name: (id: number) => string,
 ): NameValueRow[] {
   const { change, log } = leader;
@@ -306,7 +306,7 @@ function changeRows(
 
 /** Shows the progress of a leadership transfer. Renders nothing if none is in progress. */
 function LeadershipTransferSection({ server }: { readonly server: Server }) {
-  const { inspector } = useText();
+  const { inspector } = useTexts();
   const name = useHostNamer();
   if (server.role !== 'leader' || server.transfer === null) return null;
 
@@ -333,18 +333,18 @@ function LeadershipTransferSection({ server }: { readonly server: Server }) {
  * Shows a leader's lease and read confirmation rounds, and a server's pending reads. Renders nothing if there are none.
  */
 function PendingReadsSection({ server, localUs }: { readonly server: Server; readonly localUs: number }) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const usesLease = useAppState((state) => state.scenario.raft?.reads === 'lease');
-  const { inspector } = text;
+  const { inspector } = texts;
   const leads = server.role === 'leader';
   const [reads, more] = useShowMoreList(server.reads.toArray());
 
   const rows: NameValueRow[] = [];
-  if (leads && usesLease) rows.push([inspector.lease, leaseText(server, localUs, text)]);
+  if (leads && usesLease) rows.push([inspector.lease, leaseText(server, localUs, texts)]);
   if (leads && server.rounds.started > 0)
     rows.push([inspector.readRound, inspector.roundOf(server.rounds.confirmed, server.rounds.started)]);
-  for (const read of reads) rows.push([describeRequester(read, name), describeReadStatus(read, server, text, name)]);
+  for (const read of reads) rows.push([describeRequester(read, name), describeReadStatus(read, server, texts, name)]);
   if (rows.length === 0) return null;
 
   return (
@@ -355,7 +355,7 @@ function PendingReadsSection({ server, localUs }: { readonly server: Server; rea
   );
 }
 
-function leaseText(leader: Leader, localUs: number, { inspector }: Messages): string {
+function leaseText(leader: Leader, localUs: number, { inspector }: Texts): string {
   const { leaseUntilUs } = leader.rounds;
   if (leaseUntilUs === 0) return inspector.leaseNone;
   if (leaseUntilUs <= localUs) return inspector.leaseOver;
@@ -367,7 +367,7 @@ function describeRequester({ asker, tag }: WaitingRead, name: HostNamer): string
   return asker.type === 'server' ? `${of} (${name(asker.id)})` : `${formatCommandLabel(asker.command)} (${of})`;
 }
 
-function describeReadStatus(read: WaitingRead, server: Server, { inspector }: Messages, name: HostNamer): string {
+function describeReadStatus(read: WaitingRead, server: Server, { inspector }: Texts, name: HostNamer): string {
   const { readWaits } = inspector;
   const { readIndex, round, leader, confirmed, asker } = read;
   if (confirmed) return readWaits.apply(Math.max(readIndex ?? 0, asker.type === 'client' ? asker.minIndex : 0));
@@ -377,7 +377,7 @@ function describeReadStatus(read: WaitingRead, server: Server, { inspector }: Me
 
 /** Shows the contents of a server's snapshot, snapshot transfers in progress, and the distance to the next snapshot. */
 function SnapshotSection({ server }: { readonly server: Server }) {
-  const { inspector } = useText();
+  const { inspector } = useTexts();
   const name = useHostNamer();
   const raft = useAppState((state) => state.scenario.raft);
   const { snapshot, partial } = server;
@@ -418,7 +418,7 @@ function SnapshotSection({ server }: { readonly server: Server }) {
 
 /** Shows the leader's flow-control state and window usage for each follower. Renders nothing without `pipelining`. */
 function FlowControlSection({ server }: { readonly server: Server }) {
-  const { inspector, common } = useText();
+  const { inspector, common } = useTexts();
   const name = useHostNamer();
   const { raft } = useCurrentTimeline().spec;
   if (server.role !== 'leader') return null;
@@ -431,7 +431,7 @@ function FlowControlSection({ server }: { readonly server: Server }) {
 
 /** Lists the client sessions in a server's state machine, with their cached responses. Renders nothing if empty. */
 function ClientSessionTable({ sessions }: { readonly sessions: Sessions }) {
-  const texts = useText();
+  const texts = useTexts();
   const { inspector, common } = texts;
   if (sessions.size === 0) return null;
   return (
@@ -456,7 +456,7 @@ type Write = ClusterHost['writes'][number];
 
 /** Lists pending disk writes in order, with their progress and the messages held back until each is durable. */
 function PendingWritesSection({ host }: { readonly host: ClusterHost }) {
-  const { inspector } = useText();
+  const { inspector } = useTexts();
   const [writes, more] = useShowMoreList(host.writes);
   if (!host.up || host.writes.length === 0) return null;
   return (
@@ -472,9 +472,9 @@ function PendingWritesSection({ host }: { readonly host: ClusterHost }) {
 }
 
 function WriteItem({ write }: { readonly write: Write }) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
-  const { inspector } = text;
+  const { inspector } = texts;
   const { disk, ordinal, dueAtUs, sends } = write;
 
   return (
@@ -488,7 +488,7 @@ function WriteItem({ write }: { readonly write: Write }) {
         <ul>
           {sends.map(({ to, message }, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the same message can be queued twice, and the order is fixed
-            <li key={index}>{inspector.waitsForDisk(getMessageNoun(message, text), name(to))}</li>
+            <li key={index}>{inspector.waitsForDisk(getMessageNoun(message, texts), name(to))}</li>
           ))}
         </ul>
       )}
@@ -506,5 +506,5 @@ function WriteProgressBar({ write }: { readonly write: Write }) {
       }),
     [write],
   );
-  return <progress ref={bar} aria-label={useText().inspector.write(write.ordinal)} />;
+  return <progress ref={bar} aria-label={useTexts().inspector.write(write.ordinal)} />;
 }

@@ -7,7 +7,7 @@ import { useWork } from '#page/hooks/use-work.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useText, useTextContext } from '#page/store/texts.ts';
+import { useTextContext, useTexts } from '#page/store/texts.ts';
 import { clearFocusRequest } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { parseCondition, type Query } from '#scenario/conditions/compile.ts';
@@ -17,7 +17,7 @@ import type { QueryServers } from '#scenario/conditions/server-names.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeQueryError } from '#texts/describe/problems.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { getHitScan, IncrementalScan } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -43,11 +43,11 @@ interface SearchState {
 
 /** Searches all events of a run for words or a condition. */
 export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: number): SearchState {
-  const { text, name } = useTextContext();
+  const { texts, name } = useTextContext();
   const [value, onChange] = useState('');
   const { search, problem } = useMemo(
-    () => parseEventSearch(value, timeline, text, name),
-    [value, timeline, text, name],
+    () => parseEventSearch(value, timeline, texts, name),
+    [value, timeline, texts, name],
   );
 
   const scanning = useScans(search === null ? [] : [search.scan], timeline.steps);
@@ -87,8 +87,8 @@ export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: 
 
 export function EventSearchField({ search }: { readonly search: SearchState }) {
   const { value, onChange, problem, servers, count, scanning, go } = search;
-  const text = useText();
-  const { events } = text;
+  const texts = useTexts();
+  const { events } = texts;
   const input = useRef<HTMLInputElement>(null);
   const [caret, setCaret] = useState(0);
   const id = useId();
@@ -131,7 +131,7 @@ export function EventSearchField({ search }: { readonly search: SearchState }) {
         {problem !== null && (
           <>
             <mark>{value.slice(problem.at, problem.at + Math.max(1, problem.length)) || '…'}</mark>{' '}
-            {describeQueryError(problem, text)}
+            {describeQueryError(problem, texts)}
           </>
         )}
         {problem === null && count !== null && events.found(count)}
@@ -178,14 +178,14 @@ const CONDITION_SYNTAX = /==|!=|<|>|&&|\|\||^\s*!|\b(?:leader|any|all|broken)\(/
 export function parseEventSearch(
   value: string,
   timeline: Timeline,
-  text: Messages,
+  texts: Texts,
   name: HostNamer,
 ): { readonly search: EventSearch | null; readonly problem: QueryProblem | null } {
   const words = value.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return { search: null, problem: null };
 
   if (!CONDITION_SYNTAX.test(value) && value.trim() !== 'logsDiffer') {
-    const scan = new WordScan(timeline, words, (event) => getSearchText(event, text, name));
+    const scan = new WordScan(timeline, words, (event) => getSearchText(event, texts, name));
     const glance = new SamplingSearch(timeline, EVERY_EVENT, (step) => {
       let hits: ListedEvent[] = [];
       timeline.visitEvents(step, step, (_, events) => (hits = scan.findHits(events.slice(0, EVENT_BATCH_SIZE))));
@@ -207,8 +207,8 @@ function createSearch(scan: EventSearch['scan'], glance: SamplingSearch): EventS
   return { scan, glance, toListed: ({ step, i }) => ({ step, i: scan.query.usesEvents ? i : -1 }) };
 }
 
-function getSearchText(event: TraceEvent, text: Messages, name: HostNamer): string {
-  const { title, sentence } = describeEvent(event, name, text, null);
+function getSearchText(event: TraceEvent, texts: Texts, name: HostNamer): string {
+  const { title, sentence } = describeEvent(event, name, texts, null);
   return `#${event.step} ${event.fact.type} ${title} ${sentence}`.toLowerCase();
 }
 

@@ -8,7 +8,7 @@ import { playStep } from '#page/scene/played-step.ts';
 import { createCommandContext, hasKey, isEnabled } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore, pointAtStep } from '#page/store/store.ts';
-import { useText, useTextContext } from '#page/store/texts.ts';
+import { useTextContext, useTexts } from '#page/store/texts.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { findMarkAt } from '#picture/marks/drawn-marks.ts';
@@ -75,7 +75,7 @@ interface MarkProps extends ComponentProps<typeof Button>, Pick<Props, 'onPress'
 
 /** A mark opens its event's menu, and most can be dragged and deleted. */
 function Mark({ timeline, step, onPress, ...props }: MarkProps) {
-  const { markHelp, fixedMarkHelp } = useText().workbench;
+  const { markHelp, fixedMarkHelp } = useTexts().workbench;
   // Finding out costs a replay, so it waits for the pointer.
   const [isFixed, setFixed] = useState(false);
   const showMenu = (click: MouseEvent<HTMLElement>): void => showEventMenu(timeline, step, click);
@@ -97,7 +97,7 @@ function Mark({ timeline, step, onPress, ...props }: MarkProps) {
 
 /** A click on a lane opens its server's menu at that height. By keyboard, it acts at the cursor. */
 export function Lanes({ sheet, step }: Pick<Props, 'sheet' | 'step'>) {
-  const { text, name } = useTextContext();
+  const { texts, name } = useTextContext();
   const { layout, drawing } = sheet;
 
   const act = (server: number, click: MouseEvent<HTMLElement>): void => {
@@ -122,7 +122,7 @@ export function Lanes({ sheet, step }: Pick<Props, 'sheet' | 'step'>) {
       key={server}
       className="story-lane"
       style={{ left: getLaneX(layout, server), top: drawing.top }}
-      aria-label={text.workbench.actHere(name(server))}
+      aria-label={texts.workbench.actHere(name(server))}
       aria-haspopup="menu"
       onClick={(click) => act(server, click)}
       onPointerMove={(move) =>
@@ -134,7 +134,7 @@ export function Lanes({ sheet, step }: Pick<Props, 'sheet' | 'step'>) {
 
 /** The ticks, diamonds and tags. Only those of the current row are tab stops. */
 export function Handles({ sheet, current, visible, onPress }: Props) {
-  const { text, name } = useTextContext();
+  const { texts, name } = useTextContext();
   const shown = [...sheet.drawing.items.entries()]
     .filter(([, item]) => isVisible(item, visible) && listRowsOf(item.item).length > 0)
     .flatMap(([position, { handles }]) =>
@@ -145,8 +145,8 @@ export function Handles({ sheet, current, visible, onPress }: Props) {
 
   return shown.map(({ position, handle: { step, x, y, width, height } }) => {
     const event = events[steps.indexOf(step)] ?? null;
-    const label = text.workbench.change(
-      event === null ? text.workbench.event(step) : describeEvent(event, name, text, null).title,
+    const label = texts.workbench.change(
+      event === null ? texts.workbench.event(step) : describeEvent(event, name, texts, null).title,
     );
     return (
       <Mark
@@ -165,7 +165,7 @@ export function Handles({ sheet, current, visible, onPress }: Props) {
 
 /** The listed events in the visible range. */
 export function EventLines({ sheet, step: cursorStep, visible, onPress }: Props) {
-  const { shell } = useText();
+  const { shell } = useTexts();
   const { timeline } = sheet.story;
   const lines = sheet.lines.filter((line) => isVisible(line, visible));
   const steps = lines.map(({ step }) => step).sort((a, b) => a - b);
@@ -201,8 +201,8 @@ interface LineProps extends EventLine, Pick<Props, 'onPress'> {
  * events that come into range.
  */
 const Line = memo(function Line({ timeline, step, i, top, bottom, event, isCurrent, onPress }: LineProps) {
-  const { text, name } = useTextContext();
-  const { title = '', sentence = '' } = event === null ? {} : describeEvent(event, name, text, null);
+  const { texts, name } = useTextContext();
+  const { title = '', sentence = '' } = event === null ? {} : describeEvent(event, name, texts, null);
   const isViolation = (timeline.index.marks(step) & StepMark.violation) !== 0;
 
   const go = (): void => {
@@ -224,7 +224,7 @@ const Line = memo(function Line({ timeline, step, i, top, bottom, event, isCurre
         <Mark
           className="story-grip"
           tabIndex={isCurrent ? 0 : -1}
-          aria-label={text.workbench.change(`#${step}`)}
+          aria-label={texts.workbench.change(`#${step}`)}
           {...{ timeline, step, onPress }}
         >
           ⋮

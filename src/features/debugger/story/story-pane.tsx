@@ -11,7 +11,7 @@ import { compareWith } from '#page/store/branches/comparison.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { getSteppedLine } from '#page/store/script/script.ts';
 import { currentBranch, findVisibleStep, showsEveryEvent } from '#page/store/store.ts';
-import { useText } from '#page/store/texts.ts';
+import { useTexts } from '#page/store/texts.ts';
 import { clearStorySubject, showEveryEvent } from '#page/store/view/view-actions.ts';
 import { createItemLocator } from '#story/navigation.ts';
 import { buildStory, listStepNumbers, type Story, type StoryItem } from '#story/story.ts';
@@ -26,7 +26,7 @@ const ChoicesPanel = lazyComponent(() => import('../event/choices-panel.tsx'));
 
 /** The story of the current run. Any of its rows might answer a question that hides something in the picture. */
 export default function StoryPane() {
-  const { hidden } = useText().workbench;
+  const { hidden } = useTexts().workbench;
   const values = useAppState(getHiddenValues);
   return values.commitment || hidesServerState(values) ? <p className="story-hidden">{hidden}</p> : <OpenStory />;
 }
@@ -41,7 +41,7 @@ function toggle(keys: ReadonlySet<number>, key: number): ReadonlySet<number> {
 }
 
 function OpenStory() {
-  const { workbench } = useText();
+  const { workbench } = useTexts();
   const { hasPaneControls } = useLayout();
   const displayed = useDisplayedStep();
   const { timeline } = displayed;
@@ -150,7 +150,7 @@ function PageButton({ label, onClick }: { readonly label: string; readonly onCli
 
 /** Names the story's subject and the what-if, each with the way out of it. */
 function StoryContext({ subjectStep }: { readonly subjectStep: number | null }) {
-  const { workbench, branches } = useText();
+  const { workbench, branches } = useTexts();
   const { name, parent } = useAppState(currentBranch);
   const version = useAppState(findOtherVersion);
 

@@ -41,7 +41,7 @@ const NO_EVENTS: readonly ListedEvent[] = [];
 
 /** `events` must be in ascending order. */
 export function useStorySheet(story: Story, layout: StoryLayout, events = NO_EVENTS): StorySheet {
-  const { text: texts, name } = useTextContext();
+  const { texts, name } = useTextContext();
   return useMemo(() => {
     const locate = createItemLocator(story);
     const groups = Array.from({ length: story.items.length + 1 }, (): ListedEvent[] => []);

@@ -7,7 +7,7 @@ import { playStep } from '#page/scene/played-step.ts';
 import { goToAdjacentRow } from '#page/scene/row-stepping.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { findMovableLine } from '#page/store/script/script.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { computeStoryLayout, MARGIN } from '#picture/story/layout.ts';
 import { drawStickyHeader } from '#picture/story/painter.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
@@ -36,7 +36,7 @@ const MIN_WIDTH = 280;
 
 /** A story that scrolls with the cursor, and in which the run is edited. */
 export function StoryView({ story, step, events, onOpen, isOpen, before, after }: Props) {
-  const text = useText();
+  const texts = useTexts();
   const { hasPaneControls } = useLayout();
   const [scroller, size] = useElementSize<HTMLElement>();
   const layout = useMemo(() => computeStoryLayout([story], Math.max(MIN_WIDTH, size.width)), [story, size.width]);
@@ -70,7 +70,7 @@ export function StoryView({ story, step, events, onOpen, isOpen, before, after }
     <section
       ref={scroller}
       className="story-scroll"
-      aria-label={text.workbench.rows}
+      aria-label={texts.workbench.rows}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and takes the arrow keys for its rows.
       tabIndex={0}
       data-dragging={pointer !== null || undefined}
@@ -99,7 +99,7 @@ export function StoryView({ story, step, events, onOpen, isOpen, before, after }
               <Button
                 className="story-open"
                 style={{ top: drawn.top, width: layout.textLeft }}
-                aria-label={drawn.item.kind === 'fold' ? text.workbench.openFold : text.workbench.eventsOfRow}
+                aria-label={drawn.item.kind === 'fold' ? texts.workbench.openFold : texts.workbench.eventsOfRow}
                 aria-expanded={isOpen(drawn.item)}
                 onClick={() => onOpen(drawn.item)}
               />

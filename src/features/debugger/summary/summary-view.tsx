@@ -20,7 +20,7 @@ import { openPane } from '#page/layout/panes.ts';
 import { ToolSlot } from '#page/loading/feature-slot.tsx';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import { getVisibleBrokenRules } from '#scenario/types.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
@@ -32,8 +32,8 @@ import { ClauseTally } from '../model/clause-tally.ts';
  * One-page summary of Raft's rules. Highlights the clauses applied in the current step and lists where each applied.
  */
 export default function RaftSummaryView() {
-  const text = useText();
-  const { summary: labels } = text;
+  const texts = useTexts();
+  const { summary: labels } = texts;
   const { timeline, step } = useDisplayedStep();
   const tally = useTally();
   const asked = useAppState((state) => state.requestedRule);
@@ -71,7 +71,7 @@ export default function RaftSummaryView() {
   return (
     <section
       className="summary"
-      aria-label={text.shell.rulesTab}
+      aria-label={texts.shell.rulesTab}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || open === null) return;
         event.stopPropagation();
@@ -134,7 +134,7 @@ function useTally(): ClauseTally {
 }
 
 function Box({ box, children }: { readonly box: ClauseBox; readonly children: (id: ClauseId) => ReactNode }) {
-  const [title, note] = useText().summary.boxes[box.id];
+  const [title, note] = useTexts().summary.boxes[box.id];
   return (
     <section className="summary-box" aria-label={title}>
       <h3>
@@ -203,7 +203,7 @@ function ClauseItem({ id, state, count, isComplete, onToggle }: ItemProps) {
     ruleSource,
     ruleTitle,
     common: { signs },
-  } = useText();
+  } = useTexts();
   const { isLit, isFirst, isChosen, isOpen, brokenRule } = state;
   const className = [isLit && 'lit', isFirst && 'first', isChosen && 'chosen', isOpen && 'open'].filter(Boolean);
 
@@ -237,8 +237,8 @@ const PAGE_SIZE = 24;
 
 /** Paginated list of the events in which a clause applied, starting around the cursor. */
 function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProps) {
-  const text = useText();
-  const { summary: labels } = text;
+  const texts = useTexts();
+  const { summary: labels } = texts;
   const broken = useAppState(({ scenario }) =>
     getVisibleBrokenRules(scenario).find((name) =>
       CLAUSES[clause].rules.some((rule) => rule === getBrokenRule(name).breaks),
@@ -255,8 +255,8 @@ function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProp
   const name = useHostNamer();
   const links = useMemo(() => {
     const events = tally.slice(clause, from, to).flatMap(({ step, i }) => timeline.eventsOf(step)[i] ?? []);
-    return events.map((event) => ({ ...event, title: describeEvent(event, name, text, null).title }));
-  }, [timeline, tally, clause, from, to, text, name]);
+    return events.map((event) => ({ ...event, title: describeEvent(event, name, texts, null).title }));
+  }, [timeline, tally, clause, from, to, texts, name]);
 
   return (
     <section className="clause-places" aria-label={labels.where}>
@@ -269,7 +269,7 @@ function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProp
             at="rule"
             goal={{ kind: 'anyRule' }}
             breaking={broken}
-            what={text.ruleTitle(getBrokenRule(broken).breaks)}
+            what={texts.ruleTitle(getBrokenRule(broken).breaks)}
           />
         )}
         <ToolSlot at="clause" rules={CLAUSES[clause].rules} />

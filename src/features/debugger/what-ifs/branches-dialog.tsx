@@ -1,10 +1,10 @@
 import { ModalDialog } from '#page/controls/modal-dialog.tsx';
-import { useText } from '#page/store/texts.ts';
+import { useTexts } from '#page/store/texts.ts';
 import WhatIfsPane from './what-ifs-pane.tsx';
 
 export default function BranchesDialog() {
   return (
-    <ModalDialog title={useText().branches.title} wide>
+    <ModalDialog title={useTexts().branches.title} wide>
       <WhatIfsPane />
     </ModalDialog>
   );

@@ -9,7 +9,7 @@ import { getBranchScenario } from '#page/store/branches/branching.ts';
 import { compareWith, getComparedBranches, switchSides } from '#page/store/branches/comparison.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import type { Branch } from '#page/store/types.ts';
 import { formatNotRaftWarning, listNotRaftReasons } from '#picture/not-raft.ts';
 import { computeStoryLayout, type StoryLayout } from '#picture/story/layout.ts';
@@ -53,7 +53,7 @@ function useSideStory(branch: Branch, step: number, openFolds: ReadonlySet<numbe
 }
 
 function Comparison({ pair }: { readonly pair: Pair }) {
-  const labels = useText().branches.side;
+  const labels = useTexts().branches.side;
   const isFirstCurrent = useAppState((state) => state.branchId === pair[0].id);
   const { step } = useDisplayedStep();
   const besideStep = useBesideStep(pair[isFirstCurrent ? 1 : 0].timeline);
@@ -141,7 +141,7 @@ function Comparison({ pair }: { readonly pair: Pair }) {
 }
 
 function FirstDifferenceSentence({ found }: { readonly found: FirstDifference | null }) {
-  const labels = useText().branches.side;
+  const labels = useTexts().branches.side;
   const line = useAppState((state) => findScriptLine(currentTimeline(state).spec, Math.max(1, found?.step ?? 0)));
   if (found === null) return <p>{labels.together}</p>;
   const goThere = (): void => {
@@ -185,14 +185,14 @@ function Part({ story, layout, step, onGo, onOpen }: PartProps & { readonly onGo
 
 /** The rest of one run. Steps, actions and the other panes belong to the current side, and a click makes a side current. */
 function Side({ branch, ...part }: PartProps & { readonly branch: Branch }) {
-  const text = useText();
-  const labels = text.branches.side;
+  const texts = useTexts();
+  const labels = texts.branches.side;
   const { id, name, timeline } = branch;
   const isCurrent = useAppState((state) => state.branchId === id);
   const warning = useAppState((state) =>
     formatNotRaftWarning({
-      notRaft: listNotRaftReasons(getBranchScenario(state, branch), timeline, timeline.steps, text),
-      text,
+      notRaft: listNotRaftReasons(getBranchScenario(state, branch), timeline, timeline.steps, texts),
+      texts,
     }),
   );
 

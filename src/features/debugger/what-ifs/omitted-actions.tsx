@@ -13,8 +13,8 @@ import { canTellFuture } from '../story/story-window.ts';
 
 /** The actions that have no place in the story: switched off, not reached, or left out by other settings. */
 export function OmittedActions({ run }: { readonly run: Timeline }) {
-  const { text, name } = useTextContext();
-  const labels = text.branches;
+  const { texts, name } = useTextContext();
+  const labels = texts.branches;
   const { leftOut = [] } = useAppState(currentBranch);
   const showsFuture = useAppState(canTellFuture);
 
@@ -37,7 +37,7 @@ export function OmittedActions({ run }: { readonly run: Timeline }) {
     <section className="story-omitted" aria-label={labels.notDone}>
       <h3>{labels.notDone}</h3>
       {shown.map(({ placed }) => {
-        const description = describeUserAction(placed.action, name, text);
+        const description = describeUserAction(placed.action, name, texts);
         return (
           <label key={run.spec.actions.indexOf(placed)} className="check">
             <input type="checkbox" checked={placed.off !== true} onChange={() => toggle(placed, description)} />
@@ -49,8 +49,8 @@ export function OmittedActions({ run }: { readonly run: Timeline }) {
       {leftOut.length > 0 && (
         <p>
           {leftOut
-            .map((action) => describeLapsedAction(toLeftOutLapse(action), name, text))
-            .join(text.betweenSentences)}
+            .map((action) => describeLapsedAction(toLeftOutLapse(action), name, texts))
+            .join(texts.betweenSentences)}
         </p>
       )}
     </section>

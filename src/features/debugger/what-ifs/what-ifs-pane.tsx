@@ -4,12 +4,12 @@ import '#page/styles/dialogs.css';
 import { compareWith } from '#page/store/branches/comparison.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useText } from '#page/store/texts.ts';
+import { useTexts } from '#page/store/texts.ts';
 import type { Branch } from '#page/store/types.ts';
 
 /** Lists the branches. Fills and scrolls its container. */
 export default function WhatIfsPane() {
-  const labels = useText().branches;
+  const labels = useTexts().branches;
   const branches = useAppState((state) => state.branches);
   return (
     <div className="what-ifs">
@@ -24,7 +24,7 @@ export default function WhatIfsPane() {
 }
 
 function BranchRow({ branch }: { readonly branch: Branch }) {
-  const labels = useText().branches;
+  const labels = useTexts().branches;
   const { id, name, parent, forkStep } = branch;
   const parentName = useAppState((state) => state.branches.find((other) => other.id === parent)?.name);
   const isShown = useAppState((state) => state.branchId === id);

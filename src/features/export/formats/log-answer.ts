@@ -22,7 +22,7 @@ export function buildLogAnswerFigure({
   timeline,
   step,
   name,
-  text,
+  texts,
   room,
   recording,
   hidden,
@@ -41,24 +41,24 @@ export function buildLogAnswerFigure({
     timeline,
     step,
     name,
-    text,
+    texts,
     isHidden,
     room: { width: room ?? DEFAULT_WIDTH, height: Infinity },
   });
 
   const premises = findPremises(new ClusterView(timeline.spec, timeline.worldAt(step)), hidden);
-  const note = describePremises(premises, { name, text });
+  const note = describePremises(premises, { name, texts });
   const noteLines = wrapText(note, FontSize.label, figure.width).map((content, row) =>
     captionAt(0, figure.height + (row + 0.5) * LINE_HEIGHT, content, { size: FontSize.label, ink: 'text' }),
   );
 
-  const context = { name, texts: text };
+  const context = { name, texts };
   const answer: string[] = note === '' ? [] : [note];
   if (!isHidden) answer.push(describeTableWinners(table, context), ...describeTableVerdicts(table, context));
 
   return {
     title: figure.title,
-    description: answer.join(text.betweenSentences),
+    description: answer.join(texts.betweenSentences),
     width: figure.width + 2 * MARGIN,
     height: figure.height + noteLines.length * LINE_HEIGHT + MARGIN,
     marks: [groupAt({ x: MARGIN, y: MARGIN / 2 }, [...figure.marks, ...noteLines])],

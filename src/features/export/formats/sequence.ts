@@ -68,7 +68,7 @@ function listSequenceItems(subject: FigureInput): SequenceItem[] {
   const commitments = timeline.commitments.between(first, step).flatMap((commitment): SequenceItem[] => {
     const who = timeline.index.server(commitment.step);
     const atUs = timeline.index.atUs(commitment.step);
-    const text = subject.text.logs.committedShort(commitment.index);
+    const text = subject.texts.logs.committedShort(commitment.index);
     return who === null ? [] : [{ kind: 'note', atUs, step: commitment.step, who, text }];
   });
 
@@ -78,20 +78,20 @@ function listSequenceItems(subject: FigureInput): SequenceItem[] {
   );
 }
 
-function stateText({ step, address, state, role, term }: LaneChange, { timeline, name, text }: FigureInput): string {
-  const { common, cluster } = text;
+function stateText({ step, address, state, role, term }: LaneChange, { timeline, name, texts }: FigureInput): string {
+  const { common, cluster } = texts;
   if (state === 'down') return common.down;
   const member = timeline.worldAt(step).hosts.find((host) => host.address === address)?.state;
   const parts =
     member?.kind === 'process'
-      ? [getLessonFormatters().summarizeProcessState(member.values, member.leads, { name, texts: text })]
+      ? [getLessonFormatters().summarizeProcessState(member.values, member.leads, { name, texts })]
       : [common.roles[role], cluster.term(term)];
   return [...parts, ...(state === 'paused' ? [common.paused] : [])].join(common.signs.part);
 }
 
 /** Exports the time range as a Mermaid sequence diagram, which GitHub, GitLab and many wikis render. */
 export function toMermaidSequenceDiagram(subject: FigureInput): string {
-  const { name, text } = subject;
+  const { name, texts } = subject;
   const body = listSequenceItems(subject).map((line) => {
     if (line.kind === 'note') return `Note over ${formatAddress(line.who)}: ${escapeMermaid(line.text)}`;
     const { envelope, fate } = line.passage;
@@ -99,7 +99,7 @@ export function toMermaidSequenceDiagram(subject: FigureInput): string {
     const isReply = getMessageAppearance(message).reply;
     // The type is enough for messages between servers. For clients, include the command and its result.
     const isOfClient = message.type === 'ClientRequest' || message.type === 'ClientResponse';
-    const label = isOfClient ? describeWireMessage(message, text) : getMessageNoun(message, text);
+    const label = isOfClient ? describeWireMessage(message, texts) : getMessageNoun(message, texts);
     const arrow = `${isReply ? '--' : '-'}${fate === 'lost' ? 'x' : '>>'}`;
     return `${formatAddress(envelope.from)}${arrow}${formatAddress(envelope.to)}: ${escapeMermaid(label)}`;
   });
@@ -114,12 +114,12 @@ export function toMermaidSequenceDiagram(subject: FigureInput): string {
 
 /** Exports the time range as a Markdown table, which is also readable as plain text. */
 export function toMarkdownEventTable(subject: FigureInput): string {
-  const { name, text } = subject;
-  const { figureLabels, cluster } = text;
+  const { name, texts } = subject;
+  const { figureLabels, cluster } = texts;
   const rows = listSequenceItems(subject).map((line) => {
     const who =
       line.kind === 'note' ? name(line.who) : `${name(line.passage.envelope.from)} → ${name(line.passage.envelope.to)}`;
-    const what = line.kind === 'note' ? line.text : describeWireMessage(line.passage.envelope.message, text);
+    const what = line.kind === 'note' ? line.text : describeWireMessage(line.passage.envelope.message, texts);
     const isLost = line.kind === 'message' && line.passage.fate === 'lost';
     const cells = [formatFixedMs(line.atUs), who, isLost ? `${what} (${cluster.lost})` : what];
     return `| ${cells.map(toMarkdownText).join(' | ')} |`;

@@ -18,7 +18,7 @@ import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { describeViolations } from '#texts/describe/story/notes.ts';
 import { describeFacts, describeStoryItem } from '#texts/describe/story/story.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
-import type { TextTemplates } from '#texts/texts.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { CounterexampleStories } from '../model/counterexample-stories.ts';
 import {
   type ComparedScript,
@@ -80,7 +80,7 @@ export interface Narration {
 export function compareScriptRuns(
   compared: ComparedScript,
   explained: readonly ExplainedLine[],
-  texts: TextTemplates,
+  texts: Texts,
 ): ComparedRuns {
   const { own, comparison } = compared;
   const { scenario, setup, world } = own.script;
@@ -151,7 +151,7 @@ function listAppendedCommandNames(step: StoryStep): string[] {
 export function compareTimedRuns(
   scenario: Scenario,
   { own, raft, deciding }: CounterexampleStories,
-  texts: TextTemplates,
+  texts: Texts,
   authored?: { readonly mistake: Narration; readonly harm: Narration },
 ): ComparedRuns {
   const context = createContext(scenario, own, texts);
@@ -279,7 +279,7 @@ function listOutcomes(items: readonly StoryItem[], context: StoryTextContext): s
 function addLabels(
   runs: Omit<ComparedRuns, 'wrongStep'>,
   candidates: readonly StoryStep[],
-  texts: TextTemplates,
+  texts: Texts,
 ): ComparedRuns {
   const { scenario, own, raft } = runs;
   const context = createContext(scenario, own.story, texts);
@@ -318,7 +318,7 @@ function addLabels(
 }
 
 /** Tells what the lanes of one side show, for a screen reader. */
-export function describeSide(runs: ComparedRuns, side: 'own' | 'raft', texts: TextTemplates): string {
+export function describeSide(runs: ComparedRuns, side: 'own' | 'raft', texts: Texts): string {
   const { story } = runs[side] ?? runs.own;
   return describeItems(story.items, createContext(runs.scenario, story, texts));
 }
@@ -332,7 +332,7 @@ function doVotesMatter({ timeline }: Story, mistake: Mistake | undefined): boole
   return mistake?.difference?.aspect === 'answer' && getReceived(mistake.step)?.message.type === 'RequestVoteRequest';
 }
 
-function createContext(scenario: Scenario, { timeline }: Story, texts: TextTemplates): StoryTextContext {
+function createContext(scenario: Scenario, { timeline }: Story, texts: Texts): StoryTextContext {
   return { timeline, name: getNamerAt(scenario, timeline.spec, 0), texts, rules: scenario.rules };
 }
 

@@ -12,7 +12,7 @@ import { describeFacts } from '#texts/describe/story/story.ts';
 import { formatLog } from '#texts/describe/story/transcript.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { TextTemplates } from '#texts/texts.ts';
+import type { Texts } from '#texts/texts.ts';
 import {
   type ComparedScript,
   findLastRaftLine,
@@ -44,7 +44,7 @@ interface ExplainedCounterexample {
 }
 
 /** Explains a script that was found, with marks that are derived from its run. */
-export function explainCounterexample(played: PlayedCounterexample, texts: TextTemplates): ExplainedCounterexample {
+export function explainCounterexample(played: PlayedCounterexample, texts: Texts): ExplainedCounterexample {
   const { own, harm, harmLine } = played;
   const context = createContext(own, texts);
 
@@ -60,7 +60,7 @@ export function explainCounterexample(played: PlayedCounterexample, texts: TextT
 /** Gives each line of a script its answer and its marks. */
 export function explainLines(
   compared: ComparedScript,
-  texts: TextTemplates,
+  texts: Texts,
   listMarks: (line: number) => readonly LineMark[],
 ): ExplainedLine[] {
   const { own } = compared;
@@ -76,7 +76,7 @@ export function explainLines(
   return lines.filter(({ text }) => text.trim() !== '');
 }
 
-function createContext({ script: { scenario }, timeline }: ScriptRun, texts: TextTemplates): StoryTextContext {
+function createContext({ script: { scenario }, timeline }: ScriptRun, texts: Texts): StoryTextContext {
   return { timeline, name: getNamerAt(scenario, timeline.spec, 0), texts, rules: scenario.rules };
 }
 
@@ -127,7 +127,7 @@ function describeHarm(harm: Violation, rows: readonly StoryRow[], context: Story
   return join(isLoss ? describeNotes(losses, context) : describeViolations([harm], context), context);
 }
 
-function describeRaft({ comparison }: ComparedScript, texts: TextTemplates): ExplainedCounterexample['raft'] {
+function describeRaft({ comparison }: ComparedScript, texts: Texts): ExplainedCounterexample['raft'] {
   if (comparison === null) return null;
   const { line, raft, server, reply } = comparison;
   const context = createContext(raft, texts);
@@ -148,7 +148,7 @@ function describeRaft({ comparison }: ComparedScript, texts: TextTemplates): Exp
 }
 
 /** Says how the lines end under Raft. Empty if only the labels on the lanes differ. */
-export function describeRaftEnding({ own, comparison }: ComparedScript, texts: TextTemplates): string {
+export function describeRaftEnding({ own, comparison }: ComparedScript, texts: Texts): string {
   if (comparison === null) return '';
   const { raft, server, reply } = comparison;
   const context = createContext(raft, texts);
@@ -189,7 +189,7 @@ function describeDifference({ field, own, raft }: ServerDifference, { name, text
 }
 
 /** Returns a counterexample as numbered lines with comments, which can be run as they are, and Raft's answer to it. */
-export function formatScriptedCounterexample(played: PlayedCounterexample, texts: TextTemplates): string[] {
+export function formatScriptedCounterexample(played: PlayedCounterexample, texts: Texts): string[] {
   const { lines, raft } = explainCounterexample(played, texts);
   const { counterexample } = texts.story;
   const width = String(lines.at(-1)?.line).length + 3;

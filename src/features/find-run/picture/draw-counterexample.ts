@@ -8,7 +8,7 @@ import { PILL_HEIGHT, PILL_PADDING, StoryPainter } from '#picture/story/painter.
 import { listStepNumbers, type StoryItem, sliceStory } from '#story/story.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { TextTemplates } from '#texts/texts.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { ComparedRuns, ComparedSide } from '../describe/compared-runs.ts';
 import type { LaneLabel } from '../describe/lane-labels.ts';
 
@@ -43,7 +43,7 @@ export function layOutComparison({ own, raft }: ComparedRuns, width: number, mus
 }
 
 export interface ComparisonOptions extends ComparisonLayout {
-  readonly texts: TextTemplates;
+  readonly texts: Texts;
   /** The position of the first line to draw. */
   readonly first: number;
   /** The height of the text of each line from that one on. */

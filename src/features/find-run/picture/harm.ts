@@ -19,7 +19,7 @@ const LANE_NAMES_WIDTH = 56;
 
 /** Draws what explains the harm of a counterexample: the lease behind a stale read, or else the server table. */
 export function buildHarmFigure(subject: FigureInput, maxWidth: number): Figure {
-  const { timeline, step, text } = subject;
+  const { timeline, step, texts } = subject;
   const violated = timeline.violations.filter((each) => each.step <= step).map(({ invariant }) => invariant);
   const view = deriveMomentView({ ...subject, topic: { kind: 'run' }, omitsPossible: true });
   const { majorities } = view;
@@ -55,19 +55,19 @@ export function buildHarmFigure(subject: FigureInput, maxWidth: number): Figure 
     { ...options, comparison: findIgnoredComparison(shown, servers, subject) },
     { width, height: Infinity },
   );
-  return { title: text.logs.grid, width, height: table.grid.height + BOTTOM_MARGIN, marks: flattenLogsDrawing(table) };
+  return { title: texts.logs.grid, width, height: table.grid.height + BOTTOM_MARGIN, marks: flattenLogsDrawing(table) };
 }
 
 /** Returns the comparison of logs by which a voter should have refused the winner, if their logs still show it. */
 function findIgnoredComparison(
   { pair, tallies }: Majorities,
   servers: readonly Server[],
-  { name, text }: FigureInput,
+  { name, texts }: FigureInput,
 ): LogComparison | undefined {
   if (pair?.kind !== 'votedDespiteEntry') return undefined;
 
   const winner = servers.find(({ id }) => id === tallies[1]?.server);
   const voter = servers.find(({ id }) => id === pair.tied[0]);
   if (winner === undefined || voter === undefined || isAtLeastAsUpToDate(winner.log, voter.log)) return undefined;
-  return compareLastEntries(winner, voter, name, text);
+  return compareLastEntries(winner, voter, name, texts);
 }

@@ -1,7 +1,7 @@
 import { appStore } from '#page/api/state.ts';
 import { serverCount } from '#scenario/types.ts';
 import { describeLinkMistakes } from '#texts/describe/problems.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { getLoneBrokenRule, parseLinkGoal } from './link-goal.ts';
 import { openSearchPage } from './search-store.ts';
 
@@ -14,7 +14,5 @@ export function openSearchLink(find: string, hasCluster: boolean): string | null
   const goal = parseLinkGoal(find, serverCount(scenario));
   const aim = goal ?? { kind: 'anyRule' };
   openSearchPage({ aim, breaking: getLoneBrokenRule(scenario, hasCluster, aim) ?? undefined });
-  return goal === null
-    ? describeLinkMistakes([{ kind: 'find', written: `find=${find}` }], getMessages(language))
-    : null;
+  return goal === null ? describeLinkMistakes([{ kind: 'find', written: `find=${find}` }], getTexts(language)) : null;
 }

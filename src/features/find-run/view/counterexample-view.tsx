@@ -5,7 +5,7 @@ import { Button } from '#page/controls/button.tsx';
 import { useElementSize } from '#page/hooks/use-size.ts';
 import { otherRunPictureProps } from '#page/input/pointing.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import { useText } from '#page/store/texts.ts';
+import { useTexts } from '#page/store/texts.ts';
 import type { Block } from '#picture/story/logs.ts';
 import { drawLaneNames } from '#picture/story/painter.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
@@ -48,7 +48,7 @@ export function CounterexampleView({
   startsWithHarm = false,
 }: Props) {
   useSvgPatterns();
-  const texts = useText();
+  const texts = useTexts();
   const [box, size] = useElementSize<HTMLElement>(DEFAULT_SIZE);
   const [chosen, setChosen] = useState<Side>('own');
   const width = Math.floor(size.width / zoom);

@@ -31,29 +31,29 @@ import { CounterexampleView } from './counterexample-view.tsx';
 const offerFoundEvent = createToolFieldAction('foundEvent');
 
 export function FoundScript({ script }: { readonly script: PlayedCounterexample }) {
-  const text = useToolTexts(getSearchTexts);
+  const texts = useToolTexts(getSearchTexts);
   const runs = useMemo(
-    () => compareScriptRuns(script, explainCounterexample(script, text).lines, text),
-    [script, text],
+    () => compareScriptRuns(script, explainCounterexample(script, texts).lines, texts),
+    [script, texts],
   );
   return <CounterexampleView runs={runs} />;
 }
 
 /** The story of a found run, and the settings that it needs. */
 export function FoundRunStory({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
-  const text = useToolTexts(getSearchTexts);
+  const texts = useToolTexts(getSearchTexts);
   const runs = useMemo(
-    () => compareTimedRuns(found.scenario, tellCounterexample(toCounterexample(found)), text),
-    [found, text],
+    () => compareTimedRuns(found.scenario, tellCounterexample(toCounterexample(found)), texts),
+    [found, texts],
   );
-  const settings = task.breaking === null ? [] : describeNonDefaultSettings(found.scenario, text);
+  const settings = task.breaking === null ? [] : describeNonDefaultSettings(found.scenario, texts);
 
   return (
     <>
       <CounterexampleView runs={runs} />
       {settings.length > 0 && (
         <div>
-          {text.findRun.settings}
+          {texts.findRun.settings}
           <ul>
             {settings.map((setting) => (
               <li key={setting}>{setting}</li>

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useElementSize } from '#page/hooks/use-size.ts';
-import { useText } from '#page/store/texts.ts';
+import { useTexts } from '#page/store/texts.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import type { ComparedRuns } from '../describe/compared-runs.ts';
@@ -16,7 +16,7 @@ const DEFAULT_SIZE = { width: 560, height: 0 };
 
 /** The picture of a counterexample's harm. */
 export default function HarmPicture({ runs: { scenario, own }, step, zoom }: Props) {
-  const texts = useText();
+  const texts = useTexts();
   const [box, size] = useElementSize<HTMLDivElement>(DEFAULT_SIZE);
   const { timeline } = own.story;
   const figure = useMemo(() => {

@@ -1,5 +1,5 @@
 import type { Ref } from 'react';
-import { appStore, closeRoute, endFirstVisit, openScriptInEditor, useText } from '#page/api/state.ts';
+import { appStore, closeRoute, endFirstVisit, openScriptInEditor, useTexts } from '#page/api/state.ts';
 import { Button, ToolSlot } from '#page/api/ui.ts';
 import type { Scenario } from '#scenario/types.ts';
 
@@ -11,7 +11,7 @@ interface Props {
 
 /** Plays a counterexample as a scene, opens its script in the editor, or adds it to the playlist. */
 export function RunButtons({ scenario, playRef }: Props) {
-  const { counterexample } = useText().story;
+  const { counterexample } = useTexts().story;
   const lastStep = scenario.script?.lines.at(-1)?.lastStep;
 
   // A script that comes by a link is read stop by stop, without its editor.

@@ -155,8 +155,8 @@ function ObjectiveList() {
 
 /** Runs a search for a violation, or for the shortest run to the current position, and shows its state. */
 function SearchPanel({ aim, breaking }: SearchPageRequest) {
-  const text = useToolTexts(getSearchTexts);
-  const { findRun: messages } = text;
+  const texts = useToolTexts(getSearchTexts);
+  const { findRun: messages } = texts;
   const [task] = useState(() => createSearchTask(appStore.getState(), aim, breaking ?? null));
   const [isReached] = useState(() => {
     const world = currentTimeline(appStore.getState()).worldAt(task.step);
@@ -174,7 +174,7 @@ function SearchPanel({ aim, breaking }: SearchPageRequest) {
   }, [task, isNeeded]);
   const session = useSearchSession();
 
-  const what = breaking === undefined ? describeObjective(aim, text) : text.brokenRules[breaking];
+  const what = breaking === undefined ? describeObjective(aim, texts) : texts.brokenRules[breaking];
   const from = breaking === undefined ? messages.fromMoment(task.step) : messages.fromStart;
   return (
     <>
@@ -258,15 +258,15 @@ function SearchProgressBar({ seconds, state, reports }: SearchSession) {
 /** A run with more events than this, or one that may become a script, is told only after the search has ended. */
 const MAX_PREVIEW_LENGTH = 20;
 
-function describeFound({ task, state, script }: SearchSession, found: FoundScenario, text: SearchTexts): string {
-  const { findRun: messages, betweenSentences } = text;
-  if (script !== null) return describeFoundScript(script, continuesScript(task), text);
+function describeFound({ task, state, script }: SearchSession, found: FoundScenario, texts: SearchTexts): string {
+  const { findRun: messages, betweenSentences } = texts;
+  if (script !== null) return describeFoundScript(script, continuesScript(task), texts);
   if (state === 'writing') return messages.script.writing;
 
   const name = (address: number): string => getHostLabel(found.scenario, address);
   const result = isMinimizationObjective(task.aim)
     ? messages.enough(found.length, task.step)
-    : messages.found(found.length, describeDecisiveEvent(task.aim, found, name, text));
+    : messages.found(found.length, describeDecisiveEvent(task.aim, found, name, texts));
   if (state === 'ended') return result;
 
   const seeksHarm = task.aim.kind === 'anyRule' && found.harm === undefined;
@@ -276,10 +276,10 @@ function describeFound({ task, state, script }: SearchSession, found: FoundScena
 /** Shows the found run and a button to open it. */
 function FoundResult({ session, found }: { readonly session: SearchSession; readonly found: FoundScenario }) {
   const { task, script } = session;
-  const text = useToolTexts(getSearchTexts);
+  const texts = useToolTexts(getSearchTexts);
   const focus = useCallback((button: HTMLButtonElement | null) => button?.focus(), []);
-  const name = getFoundRunBranchName(task.aim, found.broken, text);
-  const title = task.breaking === null ? name : text.brokenRules[task.breaking];
+  const name = getFoundRunBranchName(task.aim, found.broken, texts);
+  const title = task.breaking === null ? name : texts.brokenRules[task.breaking];
 
   const open = (): void => {
     closeRoute();
@@ -288,11 +288,11 @@ function FoundResult({ session, found }: { readonly session: SearchSession; read
 
   return (
     <div className="search-found">
-      <p className="place-row place-large">{describeFound(session, found, text)}</p>
+      <p className="place-row place-large">{describeFound(session, found, texts)}</p>
       {script === null ? (
         <div className="place-row">
           <Button ref={focus} className="button primary" onClick={open}>
-            {text.findRun.show}
+            {texts.findRun.show}
           </Button>
           <ToolSlot
             at="counterexample"
@@ -340,8 +340,8 @@ function OtherViolationLinks(props: Pick<SearchSession, 'task' | 'script'> & { r
 
 /** States exactly what was searched, and that finding nothing is no proof. */
 function NothingFound({ task, reports }: SearchSession) {
-  const text = useToolTexts(getSearchTexts);
-  const { findRun: messages } = text;
+  const texts = useToolTexts(getSearchTexts);
+  const { findRun: messages } = texts;
   const { random, exhaustive } = reports;
   const all = exhaustive?.all ?? null;
 
@@ -354,9 +354,9 @@ function NothingFound({ task, reports }: SearchSession) {
         </p>
       )}
       {task.breaking !== null && affectsLivenessOnly(task.breaking) && (
-        <p>{messages.costs(describeBrokenRuleCost(task.breaking, text))}</p>
+        <p>{messages.costs(describeBrokenRuleCost(task.breaking, texts))}</p>
       )}
-      {all !== null && <p className="window-note">{describeExhaustiveCoverage(all, text)}</p>}
+      {all !== null && <p className="window-note">{describeExhaustiveCoverage(all, texts)}</p>}
     </>
   );
 }

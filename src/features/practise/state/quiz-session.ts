@@ -5,7 +5,7 @@ import { persistedAnswers, seekToStop } from '#page/api/scene.ts';
 import { appStore, beginNavigation, closeRoute, type ScenarioOrigin, withLoadError } from '#page/api/state.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { listLanguages, loadMessages } from '#texts/index.ts';
+import { listLanguages, loadTexts } from '#texts/index.ts';
 import { buildRandomQuestionTexts } from '../describe.ts';
 import { generateRandomQuestion } from '../model/random/generate.ts';
 import {
@@ -108,7 +108,7 @@ export function nextRandomQuestionSource({ order, inTurn }: RandomQuestionSource
 
 /** Builds a random question's scenario with texts in all languages, because its link may be shared with anybody. */
 export async function loadRandomQuestionScenario(order: RandomQuestionParams): Promise<Scenario> {
-  await Promise.all(listLanguages().map(loadMessages));
+  await Promise.all(listLanguages().map(loadTexts));
   const question = generateRandomQuestion(order);
   const texts = Object.fromEntries(
     listLanguages().map((language) => [language, buildRandomQuestionTexts(question, getPractiseTexts(language))]),

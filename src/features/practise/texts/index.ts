@@ -1,11 +1,12 @@
-import { extendMessages } from '#texts/feature-texts.ts';
-import type { Language, Messages } from '#texts/index.ts';
+import { extendTexts } from '#texts/feature-texts.ts';
+import type { Language } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { messages } from './en/index.ts';
 
-export type PractiseTexts = Messages & typeof messages;
+export type PractiseTexts = Texts & typeof messages;
 
 /** Returns the tool's texts together with those of the page. */
-export const getPractiseTexts = extendMessages(
+export const getPractiseTexts = extendTexts(
   import.meta.glob<typeof messages>('./*/index.ts', { eager: true, import: 'messages' }),
 );
 

@@ -101,15 +101,15 @@ function TaskOverview() {
 const PREVIEW_SIZE = { width: 420, height: 290 };
 
 function NextTask({ task }: { readonly task: PractiseTask }) {
-  const text = useToolTexts(getPractiseTexts);
+  const texts = useToolTexts(getPractiseTexts);
   const localize = useToolTexts(createTaskLocalizer);
   const { marks, width, height } = useMemo(() => {
     const start = { ...createTaskStartScenario(task), clients: 0 };
     return buildClusterFigure(
-      createFigureInput(start, Timeline.of(scenarioToSpec(start)), { step: 0, atUs: 0 }, 0, text),
+      createFigureInput(start, Timeline.of(scenarioToSpec(start)), { step: 0, atUs: 0 }, 0, texts),
       PREVIEW_SIZE,
     );
-  }, [task, text]);
+  }, [task, texts]);
 
   return (
     <section className="task-next">
@@ -119,11 +119,11 @@ function NextTask({ task }: { readonly task: PractiseTask }) {
         </SvgCanvas>
       </span>
       <div>
-        <small>{text.tasks.number(task.number, PRACTISE_TASKS.length)}</small>
+        <small>{texts.tasks.number(task.number, PRACTISE_TASKS.length)}</small>
         <h2>{localize(task.title)}</h2>
-        <p>{text.tasks.youHave(task.acts)}</p>
+        <p>{texts.tasks.youHave(task.acts)}</p>
         <Button className="button primary" onClick={() => openTask(task)}>
-          {text.tasks.begin}
+          {texts.tasks.begin}
         </Button>
       </div>
     </section>

@@ -1,7 +1,7 @@
 import { quizToCsv, quizToGift } from '#analysis/questions/quiz-files.ts';
 import type { QuizItem } from '#analysis/questions/quiz-item.ts';
 import { downloadFile, getCsvSeparator, PrintedAnswer, PrintedQuestion, titleToFileName } from '#page/api/sharing.ts';
-import { useText } from '#page/api/state.ts';
+import { useTexts } from '#page/api/state.ts';
 import { Button, openPrintDialog, PrintOnlyContent, SandboxWarning } from '#page/api/ui.ts';
 export interface SheetItem extends QuizItem {
   readonly stopIndex: number;
@@ -14,7 +14,7 @@ interface Props {
 
 /** Prints or saves a sheet of generated questions. Those of scenes are exported with the course material. */
 export function QuestionSheet({ title, items }: Props) {
-  const { quiz } = useText();
+  const { quiz } = useTexts();
   const base = titleToFileName(title) || 'questions';
 
   return (
@@ -44,7 +44,7 @@ export function QuestionSheet({ title, items }: Props) {
 }
 
 function PrintableQuizSheet({ title, items }: Props) {
-  const { quiz } = useText();
+  const { quiz } = useTexts();
   return (
     <PrintOnlyContent className="quiz-sheet">
       <h1>{title}</h1>

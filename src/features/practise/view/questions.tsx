@@ -8,7 +8,7 @@ import {
   useHostNamer,
   useScenarioTitle,
   useSceneTextLocalizer,
-  useText,
+  useTexts,
 } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 
@@ -20,7 +20,7 @@ interface QuizItemWithResult extends QuizItem {
 
 /** Lists the current scene's questions with their results. */
 export function SceneQuestionList() {
-  const { quiz, common } = useText();
+  const { quiz, common } = useTexts();
   const items = useQuestions() ?? [];
   const title = useScenarioTitle();
 
@@ -52,7 +52,7 @@ export function SceneQuestionList() {
 
 /** Returns the current scene's questions, or null while they are being computed. */
 function useQuestions(): readonly QuizItemWithResult[] | null {
-  const words = { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
+  const words = { texts: useTexts(), localize: useSceneTextLocalizer(), name: useHostNamer() };
   const [loading] = useState(() => buildQuizItems(appStore.getState(), words));
   const [items, setItems] = useState<readonly QuizItemWithResult[] | null>(null);
   useEffect(() => {

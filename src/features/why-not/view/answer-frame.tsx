@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { closeWhyNotPanel } from '#page/layout/panes.ts';
-import { useText } from '#page/store/texts.ts';
+import { useTexts } from '#page/store/texts.ts';
 
 interface Props {
   readonly title: string;
@@ -12,7 +12,7 @@ interface Props {
 
 /** Shows a short answer above whatever supports it. */
 export function AnswerFrame({ title, sentences, isBusy, children }: Props) {
-  const { whyNot, betweenSentences } = useText();
+  const { whyNot, betweenSentences } = useTexts();
   const heading = useRef<HTMLHeadingElement>(null);
 
   // Focus the heading, so that screen readers read the answer from the start.

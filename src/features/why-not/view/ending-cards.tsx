@@ -1,7 +1,7 @@
 import './ending-cards.css';
 import type { Ending, EndingKind, EntryEndings } from '#analysis/driver/fate-types.ts';
 import { Button } from '#page/controls/button.tsx';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { formatEnding } from '#texts/describe/script/entry-fate.ts';
 
 interface Props {
@@ -11,7 +11,7 @@ interface Props {
 
 /** Shows the lines after which an entry survives, and those after which it is lost. */
 export function EndingCards({ endings, action }: Props) {
-  const { titles, outcomes } = useText().whyAnswers.fate;
+  const { titles, outcomes } = useTexts().whyAnswers.fate;
   const name = useHostNamer();
 
   const renderCard = (kind: EndingKind) => {

@@ -6,7 +6,7 @@ import { observeMoment } from '#analysis/logs/observed-moment.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useWork } from '#page/hooks/use-work.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { describeEntryFate } from '#texts/describe/script/entry-fate.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
 import { createEndingTimeline } from '../model/ending-timeline.ts';
@@ -15,7 +15,7 @@ import { EndingCards } from './ending-cards.tsx';
 
 /** Says whether an entry can still be lost, and shows how it can end. */
 export function FateAnswer({ entry }: { readonly entry: EntryId }) {
-  const texts = useText();
+  const texts = useTexts();
   const context = { name: useHostNamer(), texts };
   const { timeline, step } = useDisplayedStep();
   const violation = timeline.violations.find((one) => one.step <= step);
@@ -37,7 +37,7 @@ export function FateAnswer({ entry }: { readonly entry: EntryId }) {
 
 /** Shows the two endings, each with a button that opens it as a what-if. */
 export function PlayableEndings({ endings }: { readonly endings: EntryEndings }) {
-  const { show } = useText().whyAnswers.fate;
+  const { show } = useTexts().whyAnswers.fate;
   const { timeline, step } = useDisplayedStep();
 
   const open = (ending: Ending, title: string): void => {

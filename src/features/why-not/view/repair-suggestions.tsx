@@ -4,7 +4,7 @@ import { performActions } from '#page/commands/action-command.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { describeHelpingSets } from '../describe/repairs.ts';
 import { useWhyNotForecast } from './use-why-not-forecast.ts';
 
@@ -13,18 +13,18 @@ const MAX_SUGGESTED_REPAIRS = 3;
 
 /** Suggests repairs that end the outage in a trial run. Renders nothing if waiting is enough. */
 export default function RepairSuggestions() {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const [step] = useState(() => appStore.getState().cursor.step);
   const outlook = useWhyNotForecast(useCurrentTimeline(), step, ANY_LEADER);
 
-  const repairs = describeHelpingSets(outlook?.experiment?.sets ?? [], { name, texts: text });
+  const repairs = describeHelpingSets(outlook?.experiment?.sets ?? [], { name, texts });
   // Healing any one of several cut links may help, so they share a single "heal all" button.
   const offers = new Map(
     repairs.flatMap(({ text: label, actions }): [string, readonly ClusterAction[]][] => {
       if (actions === null) return [];
       return [
-        actions.every((action) => action.do === 'heal') ? [text.menus.healAll, [{ do: 'healAll' }]] : [label, actions],
+        actions.every((action) => action.do === 'heal') ? [texts.menus.healAll, [{ do: 'healAll' }]] : [label, actions],
       ];
     }),
   );
@@ -37,7 +37,7 @@ export default function RepairSuggestions() {
   if (offers.size === 0) return null;
   return (
     <fieldset className="ways what-helps">
-      <legend>{text.narration.standstill.help}</legend>
+      <legend>{texts.narration.standstill.help}</legend>
       {[...offers].slice(0, MAX_SUGGESTED_REPAIRS).map(([label, actions]) => (
         <Button key={label} className="way" onClick={() => repair(actions)}>
           {label}

@@ -15,12 +15,12 @@ import { InspectorSection } from '#page/controls/inspector/inspector-components.
 import { useWork } from '#page/hooks/use-work.ts';
 import { useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { formatStepPosition, useHostNamer, useText } from '#page/store/texts.ts';
+import { formatStepPosition, useHostNamer, useTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
 import { describeCondition } from '#texts/describe/why-not.ts';
-import type { Messages } from '#texts/index.ts';
+import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getActionsLabel } from '../describe/repairs.ts';
@@ -45,7 +45,7 @@ interface ConditionListProps {
 
 /** Lists what has to be true, with what is missing first. */
 export function ConditionList({ answer, outlook, timeline, step }: ConditionListProps) {
-  const { whyNot } = useText();
+  const { whyNot } = useTexts();
   const isScripted = useHostNamer().script !== undefined;
   const since = useSinceSteps(timeline, step, answer);
   const { conditions } = answer;
@@ -138,7 +138,7 @@ function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
 
 /** Shows a condition's text, the servers that would suffice, and the rule that requires it. */
 function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
-  const texts = useText();
+  const texts = useTexts();
   const { whyNot, ruleAndSource } = texts;
   const name = useHostNamer();
   const { rule } = condition;
@@ -154,11 +154,12 @@ function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
 }
 
 function SinceLine({ step, timeline }: { readonly step: number | null; readonly timeline: Timeline }) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
-  const { whyNot, inspector } = text;
+  const { whyNot, inspector } = texts;
   if (step === null) return <span className="whynot-since insp-note">{whyNot.searching}</span>;
-  const where = step === 0 ? whyNot.start : inspector.eventNumber(step, formatStepPosition(timeline, step, name, text));
+  const where =
+    step === 0 ? whyNot.start : inspector.eventNumber(step, formatStepPosition(timeline, step, name, texts));
   return (
     <span className="whynot-since insp-note">
       {whyNot.since} <Button onClick={() => appStore.getState().seekStep(step)}>{where}</Button>
@@ -183,7 +184,7 @@ function StatusIcon({ state }: { readonly state: ConditionDisplayState }) {
 
 /** Lists ways to satisfy a condition: an action to take, or the time at which it happens by itself. */
 function NextSteps({ steps }: { readonly steps: readonly ConditionRemedy[] }) {
-  const { whyNot } = useText();
+  const { whyNot } = useTexts();
   if (steps.length === 0) return null;
   return (
     <ul className="whynot-next" aria-label={whyNot.next}>
@@ -197,7 +198,7 @@ function NextSteps({ steps }: { readonly steps: readonly ConditionRemedy[] }) {
 }
 
 function NextStep({ step }: { readonly step: ConditionRemedy }) {
-  const { whyNot } = useText();
+  const { whyNot } = useTexts();
   switch (step.kind) {
     case 'act':
       return <ActionButton actions={step.actions} />;
@@ -226,12 +227,12 @@ export function TimeButton({ text, atUs }: { readonly text: string; readonly atU
 }
 
 function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind: 'message' }> }) {
-  const text = useText();
+  const texts = useTexts();
   const { world } = useWorldAtCursor();
-  const { whyNot } = text;
+  const { whyNot } = texts;
 
   const envelope = findMessageInFlight(world, step.ref);
-  const noun = envelope === null ? text.inspector.message : getMessageNoun(envelope.message, text);
+  const noun = envelope === null ? texts.inspector.message : getMessageNoun(envelope.message, texts);
   const fateInTransit = step.doomed ? whyNot.isDoomed : whyNot.arrives(formatMs(step.arriveAtUs));
   const fate = step.held ? whyNot.isHeld : fateInTransit;
   const isWaiting = world.hosts.some(({ inbox }) => inbox.some((item) => item === envelope));
@@ -252,21 +253,19 @@ function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind:
 
 /** Button that applies the actions to the cluster. */
 function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] }) {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
-  const label = actions.map((action) => getSpecialActionLabel(action, text, name, world));
+  const label = actions.map((action) => getSpecialActionLabel(action, texts, name, world));
   return (
-    <Button onClick={() => performActions(...actions)}>
-      {label[0] ?? getActionsLabel(actions, { name, texts: text })}
-    </Button>
+    <Button onClick={() => performActions(...actions)}>{label[0] ?? getActionsLabel(actions, { name, texts })}</Button>
   );
 }
 
 /** Returns the label of an action that only conditions suggest (firing a timer, aborting a transfer), else null. */
 function getSpecialActionLabel(
   action: ClusterAction,
-  { whyNot: { acts } }: Messages,
+  { whyNot: { acts } }: Texts,
   name: HostNamer,
   { hosts }: World,
 ): string | null {

@@ -4,7 +4,7 @@ import { formatMs } from '#base/time.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
-import { useHostNamer, useText } from '#page/store/texts.ts';
+import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import { describeWhyNotDetails } from '../describe/outlook.ts';
 import { describeExperiment, type ExperimentReport } from '../describe/repairs.ts';
 import { describeWhyNotAnswer } from '../describe/why-answer.ts';
@@ -25,9 +25,9 @@ export default function WhyNotPanel({ question }: { readonly question: PanelQues
 
 /** Explains why something has not happened: the short answer at once, what helps as it is found, and the conditions. */
 function Explanation({ question }: { readonly question: WhyNotQuestion }) {
-  const text = useText();
-  const { whyNot } = text;
-  const context = { name: useHostNamer(), texts: text };
+  const texts = useTexts();
+  const { whyNot } = texts;
+  const context = { name: useHostNamer(), texts };
   const { timeline, step } = useDisplayedStep();
   const [isStopped, setStopped] = useState(false);
 
@@ -47,7 +47,7 @@ function Explanation({ question }: { readonly question: WhyNotQuestion }) {
       {fate !== null && 'endings' in fate && <PlayableEndings endings={fate.endings} />}
       {isBusy && <SearchProgress outlook={outlook} isStopped={isStopped} onToggle={() => setStopped(!isStopped)} />}
       <Remedies finding={finding} report={report} nowUs={timeline.index.atUs(step)} />
-      <Collapsed summary={text.whyAnswers.details} lines={details} />
+      <Collapsed summary={texts.whyAnswers.details} lines={details} />
       {report !== null && <Collapsed summary={report.summary} lines={report.tried} />}
       {present.conditions.length > 0 && (
         <ConditionList answer={present} outlook={outlook} timeline={timeline} step={step} />
@@ -63,7 +63,7 @@ interface SearchProgressProps {
 }
 
 function SearchProgress({ outlook, isStopped, onToggle }: SearchProgressProps) {
-  const { whyNot, dialogs } = useText();
+  const { whyNot, dialogs } = useTexts();
   return (
     <p className="looking">
       <progress value={outlook.experiment?.spent ?? 0} aria-label={whyNot.outlook.playing} />{' '}
@@ -85,7 +85,7 @@ interface RemediesProps {
 
 /** Offers to wait until the event happens by itself, and the changes that have helped in trial runs. */
 function Remedies({ finding, report, nowUs }: RemediesProps) {
-  const { whyNot } = useText();
+  const { whyNot } = useTexts();
   // In a script, nothing happens by waiting.
   const waiting = useHostNamer().script === undefined ? (finding.outlook?.waiting ?? null) : null;
   const isAwaited = !finding.happened || finding.question.kind === 'anyLeader';

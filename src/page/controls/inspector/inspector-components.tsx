@@ -3,7 +3,7 @@ import './inspector.css';
 import { type ReactNode, useState } from 'react';
 import { formatMs } from '#base/time.ts';
 import { appStore } from '../../store/store.ts';
-import { useText } from '../../store/texts.ts';
+import { useTexts } from '../../store/texts.ts';
 import { Button } from '../button.tsx';
 
 /** Formatted state variables of a server, keyed by their names in the Raft paper. */
@@ -40,7 +40,7 @@ const PAGE_SIZE = 50;
 
 /** Returns the first items of a potentially long list, and a button that reveals more. */
 export function useShowMoreList<T>(items: readonly T[]): readonly [shown: readonly T[], more: ReactNode] {
-  const { dialogs } = useText();
+  const { dialogs } = useTexts();
   const [count, setCount] = useState(PAGE_SIZE);
   const remaining = items.length - count;
   const more = remaining > 0 && (
@@ -119,7 +119,7 @@ export function DiskAndMemoryState(props: {
   readonly memory: ServerValueTable;
   readonly renderValue: (name: string, value: string) => ReactNode;
 }) {
-  const { inspector } = useText();
+  const { inspector } = useTexts();
   return (
     <div className="insp-store">
       {(['disk', 'memory'] as const).map((store) => (

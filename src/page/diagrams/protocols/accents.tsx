@@ -3,9 +3,9 @@ import { type DiagramMoment, drawDiagramAccents } from '#picture/protocols/diagr
 import { SvgMarks } from '#picture/svg/drawing.tsx';
 import { getHiddenValues } from '../../scene/focus.ts';
 import { useAppState } from '../../store/hooks.ts';
-import { useHostNamer, useText } from '../../store/texts.ts';
+import { useHostNamer, useTexts } from '../../store/texts.ts';
 
-interface Props extends Omit<DiagramMoment, 'name' | 'text' | 'hidden'> {
+interface Props extends Omit<DiagramMoment, 'name' | 'texts' | 'hidden'> {
   /** The layer above the veil that dims the future. */
   readonly above: SVGSVGElement;
 }
@@ -13,9 +13,9 @@ interface Props extends Omit<DiagramMoment, 'name' | 'text' | 'hidden'> {
 /** The marks of the small protocols in the space-time diagram, which a page of Raft does not load. */
 export default function LessonAccents({ above, ...moment }: Props) {
   const name = useHostNamer();
-  const text = useText();
+  const texts = useTexts();
   const hidden = useAppState(getHiddenValues);
-  const { lines, tags } = drawDiagramAccents({ ...moment, name, text, hidden });
+  const { lines, tags } = drawDiagramAccents({ ...moment, name, texts, hidden });
 
   return (
     <g className="st-accents">

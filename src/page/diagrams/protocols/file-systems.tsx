@@ -3,7 +3,7 @@ import { type FileSharingCosts, measureFileSharingCosts } from '#engine/safety/f
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { LoadingPlaceholder } from '../../loading/error-boundary.tsx';
-import { useText } from '../../store/texts.ts';
+import { useTexts } from '../../store/texts.ts';
 
 const SCENE = 'who-has-the-file';
 const VARIANTS = { index: null, flooding: 'flooding', 'super-peers': 'super-peers', tracker: 'tracker' } as const;
@@ -30,7 +30,7 @@ export default function FileSystemComparison() {
     void costsPromise.then(setRows);
   }, []);
 
-  const { lessonTexts, lessons } = useText();
+  const { lessonTexts, lessons } = useTexts();
   const { filesTable: labels } = lessonTexts;
   if (rows.length === 0) return <LoadingPlaceholder />;
 

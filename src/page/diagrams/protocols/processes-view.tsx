@@ -9,14 +9,14 @@ import { isAwaitingAnswer } from '../../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../../scene/spoiler-guards.ts';
 import { useAppState } from '../../store/hooks.ts';
 import { isPictureMoving } from '../../store/playback/drawn-moment.ts';
-import { useHostNamer, useText } from '../../store/texts.ts';
+import { useHostNamer, useTexts } from '../../store/texts.ts';
 import { AutoFitBox, HostMenuButton } from '../picture-panel.tsx';
 
 const FileSystemComparison = lazyComponent(() => import('./file-systems.tsx'));
 
 /** Table of each lesson process's state, shown in place of the logs. Only the debugger has all of its columns. */
 export default function ProcessesView() {
-  const text = useText();
+  const texts = useTexts();
   const name = useHostNamer();
   const { timeline, step, world } = useDisplayedStep('picture');
   const isCompared = useAppState(shouldShowFileSystemComparison);
@@ -27,8 +27,8 @@ export default function ProcessesView() {
     isPictureMoving(state) ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs),
   );
 
-  const { hosts, columns } = buildProcessTable({ timeline, step, atUs, name, text });
-  const { pending, awaits, keys, fingers, successors, predecessor } = text.lessonTexts.fields;
+  const { hosts, columns } = buildProcessTable({ timeline, step, atUs, name, texts });
+  const { pending, awaits, keys, fingers, successors, predecessor } = texts.lessonTexts.fields;
   // The ring shows the keys, and the first finger is the successor.
   const hasFingers = columns.some(({ head }) => head === fingers);
   const omitted: string[] = [pending, awaits, keys, ...(hasFingers ? [successors, predecessor] : [])];
@@ -62,7 +62,7 @@ export default function ProcessesView() {
         </tbody>
       </table>
       {money !== null && (
-        <p>{getLessonFormatters().describeMoneyTotals(money.balances, money.onTheRoad, money.writtenDown, text)}</p>
+        <p>{getLessonFormatters().describeMoneyTotals(money.balances, money.onTheRoad, money.writtenDown, texts)}</p>
       )}
     </AutoFitBox>
   );

@@ -15,7 +15,7 @@ import { useAppState } from '../../store/hooks.ts';
 import { getDrawnCursor } from '../../store/playback/drawn-moment.ts';
 import { subscribeFrame } from '../../store/playback/frame.ts';
 import { appStore } from '../../store/store.ts';
-import { useHostNamer, useText } from '../../store/texts.ts';
+import { useHostNamer, useTexts } from '../../store/texts.ts';
 
 /** A drawing is designed for about this size, and is enlarged in a larger pane. */
 const DESIGN_SIZE: Size = { width: 520, height: 330 };
@@ -47,7 +47,7 @@ function ClockChart({ size }: { readonly size: Size }) {
   const atUs = Math.max(world.nowUs, displayedUs);
   const fromUs = Math.max(0, atUs - spanUs);
   const hidden = useAppState(getHiddenValues);
-  const input = { hidden, timeline, step, atUs, fromUs, name: useHostNamer(), text: useText() };
+  const input = { hidden, timeline, step, atUs, fromUs, name: useHostNamer(), texts: useTexts() };
   const figure = buildClockChart(input, size, fromUs + spanUs);
   return <FigureCanvas figure={figure} role="img" label={`${figure.title}: ${figure.description}`} />;
 }
@@ -55,11 +55,11 @@ function ClockChart({ size }: { readonly size: Size }) {
 function PaxosTallies({ size }: { readonly size: Size }) {
   const { timeline, step } = useDisplayedStep('picture');
   const name = useHostNamer();
-  const text = useText();
+  const texts = useTexts();
   const hidden = useAppState(getHiddenValues);
   const figure = useMemo(
-    () => buildPaxosTallies({ timeline, step, name, text, hidden }, size),
-    [timeline, step, name, text, hidden, size],
+    () => buildPaxosTallies({ timeline, step, name, texts, hidden }, size),
+    [timeline, step, name, texts, hidden, size],
   );
   return <FigureCanvas figure={figure} role="group" label={figure.title} />;
 }

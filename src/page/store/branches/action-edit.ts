@@ -2,7 +2,7 @@ import type { ClusterAction, ClusterPlacedAction } from '#engine/cluster/types.t
 import { runWork } from '#scheduler/run-work.ts';
 import { describeLapsedAction } from '#texts/describe/actions.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { type ActionReplacements, replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { findLapsedActions, toLeftOutLapse } from '#timeline/editing/lapsed-actions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -50,7 +50,7 @@ export class ActionEdit {
     const sentences = await describeLapses(original, shown, currentBranch(appStore.getState()).forkStep);
     const state = appStore.getState();
     if (sentences.length === 0 || currentTimeline(state) !== shown) return;
-    state.setNotice({ kind: 'info', text: sentences.join(getMessages(state.language).betweenSentences) });
+    state.setNotice({ kind: 'info', text: sentences.join(getTexts(state.language).betweenSentences) });
   }
 }
 
@@ -68,11 +68,11 @@ export async function describeLapses(
   const lapsed = [...leftOut.map(toLeftOutLapse), ...found];
   if (lapsed.length === 0) return [];
   const { language, scenario } = appStore.getState();
-  const text = getMessages(language);
+  const texts = getTexts(language);
   const named = lapsed
     .slice(0, MAX_NAMED_LAPSES)
-    .map((lapse) => describeLapsedAction(lapse, getHostNamer(scenario), text));
-  return [text.pins.lapsed(lapsed.length), ...named];
+    .map((lapse) => describeLapsedAction(lapse, getHostNamer(scenario), texts));
+  return [texts.pins.lapsed(lapsed.length), ...named];
 }
 
 /** Replaces, removes or adds actions of the current run in a new what-if. */

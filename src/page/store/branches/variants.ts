@@ -1,6 +1,6 @@
 import type { ScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { findOriginalSceneBranch } from '../current-run.ts';
 import { appStore, currentBranch, currentTimeline } from '../store.ts';
@@ -28,7 +28,7 @@ export function openVariant(change: ScenarioChange, name: string): readonly Scen
     const state = appStore.getState();
     if (currentTimeline(state) !== timeline) return;
     const isCompared = state.besideId === original.id;
-    const { branches, betweenSentences } = getMessages(state.language);
+    const { branches, betweenSentences } = getTexts(state.language);
     const sentences = [...(isCompared ? [] : [branches.variant.opened(original.name)]), ...lapses];
     if (sentences.length === 0) return;
     const action = { label: branches.compare, run: () => compareWith(original.id) };

@@ -2,7 +2,7 @@ import type { Work } from '#base/work.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import { listChangingFields, listOperands } from '#scenario/conditions/operands.ts';
 import { listServerNames } from '#scenario/conditions/server-names.ts';
-import { getMessages } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { findHitsBetween, getHitScan, getQueryScopeAt, type QueryHit } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { appStore, currentTimeline } from '../store.ts';
@@ -22,7 +22,7 @@ function announceHit(query: Query): void {
   const state = appStore.getState();
   const timeline = currentTimeline(state);
   const { step } = state.cursor;
-  const text = getMessages(state.language);
+  const texts = getTexts(state.language);
   const servers = getQueryServers(timeline, getCurrentNamer(state));
 
   const actor = listServerNames(servers)[(timeline.index.server(step) ?? 0) - 1];
@@ -30,9 +30,9 @@ function announceHit(query: Query): void {
   if (actor !== undefined) operands.push(...listChangingFields(query, servers, actor));
 
   const values = operands.map(({ source, read }) => {
-    const before = text.watches.value(read(getQueryScopeAt(timeline, Math.max(0, step - 1))));
-    const after = text.watches.value(read(getQueryScopeAt(timeline, step)));
-    return source + text.common.signs.colon + (before === after ? after : `${before} → ${after}`);
+    const before = texts.watches.value(read(getQueryScopeAt(timeline, Math.max(0, step - 1))));
+    const after = texts.watches.value(read(getQueryScopeAt(timeline, step)));
+    return source + texts.common.signs.colon + (before === after ? after : `${before} → ${after}`);
   });
 
   const holds = (): boolean => {
@@ -41,7 +41,7 @@ function announceHit(query: Query): void {
   };
   state.setNotice({
     kind: 'info',
-    text: text.dialogs.breakpoints.paused(query.source, values.join(text.common.signs.saying)),
+    text: texts.dialogs.breakpoints.paused(query.source, values.join(texts.common.signs.saying)),
     holds,
   });
 }

@@ -3,7 +3,7 @@ import type { Work } from '#base/work.ts';
 import { delay, runSlice, runWork } from '#scheduler/run-work.ts';
 import { readDraft } from '#script/draft.ts';
 import { type DescribedDraft, describeDraft } from '#texts/describe/script/script-draft.ts';
-import { getMessages, type Language } from '#texts/index.ts';
+import { getTexts, type Language } from '#texts/index.ts';
 import { withProgressBar } from '../resource-loading.ts';
 import { appStore } from '../store.ts';
 
@@ -22,7 +22,7 @@ function getKey(text: string, language: Language): string {
 }
 
 function* compileIntoCache(key: string, text: string, language: Language): Work {
-  const draft = describeDraft(yield* readDraft(text), getMessages(language));
+  const draft = describeDraft(yield* readDraft(text), getTexts(language));
   const [oldest] = drafts.keys();
   if (drafts.size >= MAX_CACHED_DRAFTS && oldest !== undefined) drafts.delete(oldest);
   drafts.set(key, draft);

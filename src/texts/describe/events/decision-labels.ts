@@ -9,7 +9,7 @@ import type { MomentView } from '#story/moment/moment-view.ts';
 import { isRefusedForLeader } from '#story/moment/subject.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import type { Messages } from '../../index.ts';
+import type { Texts } from '../../texts.ts';
 import type { HostNamer } from '../../types.ts';
 
 /** The values on which an event turned, as labels for the cluster. */
@@ -22,7 +22,7 @@ export interface DecisionLabels {
 
 interface Words {
   readonly name: HostNamer;
-  readonly text: Messages;
+  readonly texts: Texts;
 }
 
 interface Context extends Words {
@@ -59,7 +59,7 @@ export function describeDecision({ timeline, subject, step: shownStep }: MomentV
 }
 
 function describeElectionFact(fact: Fact, context: Context): DecisionLabels | null {
-  const labels = context.text.decisionLabels;
+  const labels = context.texts.decisionLabels;
 
   switch (fact.type) {
     case 'MessageReceived':
@@ -85,21 +85,21 @@ function describeElectionFact(fact: Fact, context: Context): DecisionLabels | nu
   }
 }
 
-function describeLeaderContact({ before: { role, leaderId }, name, text }: Context): string {
+function describeLeaderContact({ before: { role, leaderId }, name, texts }: Context): string {
   return role === 'leader' || leaderId === null
-    ? text.decisionLabels.hasLeader
-    : text.decisionLabels.hearsLeader(name(leaderId));
+    ? texts.decisionLabels.hasLeader
+    : texts.decisionLabels.hearsLeader(name(leaderId));
 }
 
 function describeRaceWithTimer({ message, to, sentAtUs }: ClusterEnvelope, context: Context): DecisionLabels | null {
-  const { timeline, step, text } = context;
+  const { timeline, step, texts } = context;
   const dueUs = new ClusterView(timeline.spec, timeline.getStateBeforeStep(step)[1]).electionDueUs(to);
   if (message.type !== 'RequestVoteRequest' || dueUs === null) return null;
 
   const atUs = timeline.index.atUs(step);
   return {
-    message: text.decisionLabels.voteRequestTook(formatWholeMs(atUs - sentAtUs)),
-    outcome: text.trail.timeLeft(formatWholeMs(dueUs - atUs)),
+    message: texts.decisionLabels.voteRequestTook(formatWholeMs(atUs - sentAtUs)),
+    outcome: texts.trail.timeLeft(formatWholeMs(dueUs - atUs)),
   };
 }
 
@@ -109,7 +109,7 @@ function describeVote(
   context: Context,
 ): DecisionLabels | null {
   const { timeline, step, facts, before, after, name } = context;
-  const labels = context.text.decisionLabels;
+  const labels = context.texts.decisionLabels;
   const { votedFor, currentTerm: term } = decision.values;
 
   if (granted) {
@@ -136,7 +136,7 @@ function describeVote(
 
 function describeLogFact(fact: Fact, context: Context): DecisionLabels | null {
   const { after, received } = context;
-  const labels = context.text.decisionLabels;
+  const labels = context.texts.decisionLabels;
   const message = received?.message;
   if (message?.type === 'AppendEntriesRequest') return describeAppend(fact, message, context);
 
@@ -174,8 +174,8 @@ function describeLogFact(fact: Fact, context: Context): DecisionLabels | null {
   }
 }
 
-function describeRestart({ timeline, step, after: { id, log }, text }: Context): DecisionLabels | null {
-  const labels = text.decisionLabels;
+function describeRestart({ timeline, step, after: { id, log }, texts }: Context): DecisionLabels | null {
+  const labels = texts.decisionLabels;
   if (log.baseIndex > 0) return { outcome: labels.restartedFromSnapshot(log.baseIndex) };
   if (log.lastIndex === 0) return null;
 
@@ -186,14 +186,14 @@ function describeRestart({ timeline, step, after: { id, log }, text }: Context):
   return { outcome: isAcknowledged ? labels.restartedWithAcknowledged(entries) : labels.restartedWith(entries) };
 }
 
-function describeFirstOwnEntry({ before, after, text }: Context): DecisionLabels | null {
+function describeFirstOwnEntry({ before, after, texts }: Context): DecisionLabels | null {
   if (before.log.lastIndex === 0 || before.log.lastTerm === after.log.lastTerm) return null;
-  return { outcome: text.decisionLabels.appendedAfter(after.log.lastTerm, before.log.lastTerm) };
+  return { outcome: texts.decisionLabels.appendedAfter(after.log.lastTerm, before.log.lastTerm) };
 }
 
 function describeAppend(fact: Fact, request: AppendEntriesRequest, context: Context): DecisionLabels | null {
   const { timeline, shownStep, before, after } = context;
-  const labels = context.text.decisionLabels;
+  const labels = context.texts.decisionLabels;
   const { prevLogIndex, entries, leaderCommit } = request;
   const lastSent = prevLogIndex + entries.count;
   const message =
@@ -226,7 +226,7 @@ function describeAppend(fact: Fact, request: AppendEntriesRequest, context: Cont
 const MAX_SEARCHED_STEPS = 400;
 
 /** Sets a round of catching up beside the one before it. */
-function describeRounds(last: FactOf<'CatchUpRoundEnded'>, { timeline, step, after, text }: Context): string {
+function describeRounds(last: FactOf<'CatchUpRoundEnded'>, { timeline, step, after, texts }: Context): string {
   const earlier: FactOf<'CatchUpRoundEnded'>[] = [];
   timeline.visitEvents(Math.max(1, step - MAX_SEARCHED_STEPS), step, (_, events) => {
     for (const { server, fact } of events)
@@ -234,14 +234,14 @@ function describeRounds(last: FactOf<'CatchUpRoundEnded'>, { timeline, step, aft
   });
 
   return [...earlier.slice(-1), last]
-    .map(({ round, tookUs }) => text.decisionLabels.round(round, formatWholeMs(tookUs)))
-    .join(text.common.signs.part);
+    .map(({ round, tookUs }) => texts.decisionLabels.round(round, formatWholeMs(tookUs)))
+    .join(texts.common.signs.part);
 }
 
-function describeReply({ operation: finished }: FactOf<'OperationFinished'>, { text }: Words): DecisionLabels {
+function describeReply({ operation: finished }: FactOf<'OperationFinished'>, { texts }: Words): DecisionLabels {
   const { operation, result, reason } = finished;
   if (reason === 'leadershipLost')
-    return { message: text.decisionLabels.leadershipLost(formatCommandLabel({ kind: 'client', operation })) };
+    return { message: texts.decisionLabels.leadershipLost(formatCommandLabel({ kind: 'client', operation })) };
 
   const hasValue = operation.kind === 'get' && result?.ok === true && result.value !== null;
   return hasValue ? { message: `${operation.key}=${result.value}` } : {};

@@ -4,7 +4,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import { type ComparisonName, explainComparisons } from '#raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValues } from '#raft/rules.ts';
 import { fillTemplateUnchecked, type PlaceholderNames } from '../../template.ts';
-import type { TextTemplates } from '../../texts.ts';
+import type { Texts } from '../../texts.ts';
 import type { DecisionExplanation } from '../../types.ts';
 import { toTemplateValues } from '../template-values.ts';
 import {
@@ -16,7 +16,7 @@ import {
 } from './deviations.ts';
 import type { EventTextContext } from './event-context.ts';
 
-type Explanations = TextTemplates['decisions']['whys'];
+type Explanations = Texts['decisions']['whys'];
 
 /** The keys of the explanations whose placeholders are all among the values that the rule compared. */
 type ExplanationKey<R extends RuleId> = {

@@ -3,15 +3,15 @@ import type { Fact } from '#engine/cluster/types.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { type Decision, evaluate, type RuleId } from '#raft/rules.ts';
 import { fillTemplate } from '../../template.ts';
-import type { TextTemplates } from '../../texts.ts';
+import type { Texts } from '../../texts.ts';
 import { formatListWithAnd } from './event-context.ts';
 
 /**
  * Explains decisions in runs that are not correct Raft. The returned templates still need their placeholders filled.
  */
 
-type ExplanationKey = keyof TextTemplates['decisions']['whys'];
-type DeviationTexts = TextTemplates['decisions']['departures'];
+type ExplanationKey = keyof Texts['decisions']['whys'];
+type DeviationTexts = Texts['decisions']['departures'];
 type DeviationKey = keyof DeviationTexts['behaviours'];
 
 /**
@@ -42,11 +42,7 @@ const DEVIATION_BY_RULE: { readonly [R in RuleId]?: readonly [yes: DeviationKey,
 };
 
 /** Returns the template that says what Raft would do and what the server does instead. */
-export function getDeviationTemplate(
-  fact: Fact,
-  { rule, outcome, brokenBy }: Decision,
-  { decisions }: TextTemplates,
-): string {
+export function getDeviationTemplate(fact: Fact, { rule, outcome, brokenBy }: Decision, { decisions }: Texts): string {
   const { behaviours } = decisions.departures;
   if (brokenBy === 'refuseOutsiders') return behaviours.outsiderRefused;
   if (fact.type === 'CommitDecided' && fact.to < fact.from) return behaviours.commitsLess;
@@ -69,7 +65,7 @@ const VALUE_ONLY_EXPLANATIONS: ReadonlySet<ExplanationKey> = new Set<Explanation
 export function getOverruledValuesTemplate(
   why: ExplanationKey,
   { rule, values, brokenBy }: Decision,
-  texts: TextTemplates,
+  texts: Texts,
 ): string {
   const templates = texts.decisions.departures.values;
   if (brokenBy === 'refuseOutsiders') return templates.outsider;
@@ -78,7 +74,7 @@ export function getOverruledValuesTemplate(
   return overrides[why] ?? (VALUE_ONLY_EXPLANATIONS.has(why) ? getCautiousExplanation(why, texts) : '');
 }
 
-export function getCautiousExplanation(why: ExplanationKey, { decisions }: TextTemplates): string {
+export function getCautiousExplanation(why: ExplanationKey, { decisions }: Texts): string {
   const overrides: { readonly [W in ExplanationKey]?: string } = decisions.departures.uncertain;
   return overrides[why] ?? decisions.whys[why];
 }
@@ -99,7 +95,7 @@ const CONCLUDING_INVARIANT: { readonly [W in ExplanationKey]?: InvariantName } =
 export function describeEndangeredInvariant(
   why: ExplanationKey,
   { fallen, broken }: RaftGuaranteeCaveats,
-  texts: TextTemplates,
+  texts: Texts,
 ): string {
   const invariant = CONCLUDING_INVARIANT[why];
   if (invariant === undefined) return '';

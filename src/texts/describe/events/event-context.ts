@@ -1,7 +1,7 @@
 import type { Fact, FactType } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { fillTemplate, type PlaceholderNames, type TemplateValues } from '../../template.ts';
-import type { TextTemplates } from '../../texts.ts';
+import type { Texts } from '../../texts.ts';
 import type { HostNamer } from '../../types.ts';
 import type { toTemplateValues } from '../template-values.ts';
 
@@ -10,11 +10,11 @@ export interface EventTextContext {
   readonly who: string;
   readonly self: Address | null;
   readonly name: HostNamer;
-  readonly texts: TextTemplates;
+  readonly texts: Texts;
 }
 
-type Title = keyof TextTemplates['eventTitles'];
-type Sentence = keyof TextTemplates['eventSentences'];
+type Title = keyof Texts['eventTitles'];
+type Sentence = keyof Texts['eventSentences'];
 
 /** The title and sentence chosen for an event, with their values. If there is no such sentence, the title is used. */
 export interface EventTextChoice {
@@ -24,7 +24,7 @@ export interface EventTextChoice {
 }
 
 type RequiredPlaceholders<T extends Title, S extends Sentence> = Exclude<
-  PlaceholderNames<TextTemplates['eventTitles'][T] | TextTemplates['eventSentences'][S]>,
+  PlaceholderNames<Texts['eventTitles'][T] | Texts['eventSentences'][S]>,
   'who'
 >;
 
@@ -64,10 +64,7 @@ export function formatHostList(
 }
 
 /** Joins names with commas and a final "and", in the given language. */
-export function formatListWithAnd(
-  names: readonly string[],
-  texts: Pick<TextTemplates, 'and' | 'betweenNames'>,
-): string {
+export function formatListWithAnd(names: readonly string[], texts: Pick<Texts, 'and' | 'betweenNames'>): string {
   const last = names.at(-1) ?? '';
   return names.length < 2
     ? last

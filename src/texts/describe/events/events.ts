@@ -2,7 +2,7 @@ import type { RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts'
 import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
 import { getLessonFormatters } from '../../protocols/formatters.ts';
 import { fillTemplateUnchecked } from '../../template.ts';
-import type { TextTemplates } from '../../texts.ts';
+import type { Texts } from '../../texts.ts';
 import type { EventText, HostNamer } from '../../types.ts';
 import { editEventDescribers } from '../edits.ts';
 import { getVariantValues, toTemplateValues } from '../template-values.ts';
@@ -35,7 +35,7 @@ const describers: {
  * These sentences assume that a server's view of the others is correct. If the run is not Raft, the title is used
  * instead.
  */
-const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof TextTemplates['eventSentences']>([
+const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof Texts['eventSentences']>([
   ...(['wins', 'committed', 'commitLearnt', 'logsMatch', 'MatchAdvanced', 'MatchKept', 'TargetCaughtUp'] as const),
   ...(['NextIndexLowered', 'roundConfirmed', 'ReadIndexGiven', 'readIndex', 'lease', 'StaleRequestRefused'] as const),
 ]);
@@ -46,7 +46,7 @@ const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof TextTemplates
 export function describeEvent(
   event: Pick<TraceEvent, 'server' | 'fact'>,
   name: HostNamer,
-  texts: TextTemplates,
+  texts: Texts,
   doubts: RaftGuaranteeCaveats | null,
 ): EventText {
   const { server, fact } = event;

@@ -1,12 +1,12 @@
 import type { VoteCount } from '#raft/rules/basic.ts';
-import type { TextTemplates } from '../../texts.ts';
+import type { Texts } from '../../texts.ts';
 import { describeConfiguration, describeLogCommand, describeServerOrder } from '../phrases.ts';
 import { formatDurationMs, toTemplateValues } from '../template-values.ts';
 import { chooseEventText, type EventDescriberMap, formatHostList, formatListWithAnd } from './event-context.ts';
 import { formatCommandResult, formatIndexRange } from './message.ts';
 
 /** Formats the numbers that an election rule was given, as "2 of 5" or "2 of 3 old and 1 of 3 new". */
-function formatVoteCount({ votes, voters, oldVotes = 0, oldVoters }: VoteCount, texts: TextTemplates): string {
+function formatVoteCount({ votes, voters, oldVotes = 0, oldVoters }: VoteCount, texts: Texts): string {
   const { counts } = texts.table;
   if (oldVoters === undefined) return counts.all(votes, voters);
   return formatListWithAnd([counts.old(oldVotes, oldVoters), counts.new(votes, voters)], texts);

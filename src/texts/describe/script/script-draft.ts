@@ -7,7 +7,7 @@ import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getNamerAt } from '../../host-namer.ts';
 import { fillTemplate } from '../../template.ts';
-import type { TextTemplates } from '../../texts.ts';
+import type { Texts } from '../../texts.ts';
 import type { HostNamer } from '../../types.ts';
 import { describeViolationDetails } from '../violations.ts';
 import { type DescribedScript, describeScript, describeScriptProblems, VERDICT_MARKS } from './script.ts';
@@ -19,7 +19,7 @@ export interface DescribedDraft extends Pick<ScriptDraft, 'scenario' | 'correcti
   readonly problems: readonly ScenarioProblem[];
 }
 
-export function describeDraft(draft: ScriptDraft, texts: TextTemplates): DescribedDraft {
+export function describeDraft(draft: ScriptDraft, texts: Texts): DescribedDraft {
   const script = draft.script === null ? null : describeScript(draft.script, texts);
   return { ...draft, script, problems: describeScriptProblems(draft.problems, texts) };
 }
@@ -28,7 +28,7 @@ export function describeDraft(draft: ScriptDraft, texts: TextTemplates): Describ
 export function describeLineViolations(
   { spec, violations }: Pick<Timeline, 'spec' | 'violations'>,
   name: HostNamer,
-  texts: TextTemplates,
+  texts: Texts,
 ): Map<number, string> {
   const byLine = new Map<number, string>();
   for (const violation of violations) {
@@ -46,7 +46,7 @@ export function describeLineViolations(
  * Writes a script as a Markdown code block, with its verdict and any violation behind each line. The block can be read
  * as a script again, and its verdicts are then replaced.
  */
-export function formatScriptAsMarkdown({ script, scenario }: DescribedDraft, texts: TextTemplates): string {
+export function formatScriptAsMarkdown({ script, scenario }: DescribedDraft, texts: Texts): string {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: script?.compiled.world.step ?? 0 });
   const violations = describeLineViolations(timeline, getNamerAt(scenario, timeline.spec, 0), texts);

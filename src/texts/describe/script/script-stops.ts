@@ -10,7 +10,7 @@ import { isAnsweredByVerdicts } from '#script/verdict-questions.ts';
 import { formatCheckAsQuestion } from '#script/writing/format-question.ts';
 import { getNamerAt } from '../../host-namer.ts';
 import { fillTemplate } from '../../template.ts';
-import type { TextTemplates } from '../../texts.ts';
+import type { Texts } from '../../texts.ts';
 import { type DescribedLine, type DescribedScript, describeRemark } from './script.ts';
 
 /** Turns the lines of a script into the stops of a scene. They are derived when it is shown, and never stored. */
@@ -18,7 +18,7 @@ import { type DescribedLine, type DescribedScript, describeRemark } from './scri
 /** The texts of a stop are keyed by language, with English as the fallback. These are in the reader's language. */
 const toText = (text: string) => ({ en: text });
 
-export function listScriptStops(script: DescribedScript, texts: TextTemplates): RunStop[] {
+export function listScriptStops(script: DescribedScript, texts: Texts): RunStop[] {
   const { narration, reachability, names } = script.compiled;
   const hasOnlyLogs = script.lines.length === 0 && reachability !== null;
   const { broken = [], rules } = script.scenario;
@@ -66,7 +66,7 @@ function focusOnElection({ clauses, remarks, answer }: DescribedLine): Pick<RunS
 }
 
 /** Lists the stops of a stored script from one of its lines on, without verdicts: those would be about another run. */
-export function listOutdatedStops(stored: AttachedScript, firstLine: number, texts: TextTemplates): RunStop[] {
+export function listOutdatedStops(stored: AttachedScript, firstLine: number, texts: Texts): RunStop[] {
   const { lines, narration } = splitLines(stored.text);
   const stops: RunStop[] = [];
   let previous = stored.lines.findLast(({ line }) => line < firstLine) ?? { line: 0, lastStep: 0 };
@@ -155,12 +155,7 @@ function capitalize(line: string, names: readonly string[]): string {
   return isOrdinary ? line.charAt(0).toUpperCase() + line.slice(1) : line;
 }
 
-function createLineStop(
-  played: DescribedLine,
-  parts: LineParts,
-  names: readonly string[],
-  texts: TextTemplates,
-): RunStop {
+function createLineStop(played: DescribedLine, parts: LineParts, names: readonly string[], texts: Texts): RunStop {
   const { line, lastStep: afterStep, status, verdict } = played;
   if (status === 'answered') return createQuestionStop(played, parts, texts);
 
@@ -170,7 +165,7 @@ function createLineStop(
 }
 
 /** A refused line and its `say:` state something that has not happened, so neither can be the headline. */
-function describeRefusedLine({ clauses, text }: DescribedLine, names: readonly string[], texts: TextTemplates): string {
+function describeRefusedLine({ clauses, text }: DescribedLine, names: readonly string[], texts: Texts): string {
   const { stops } = texts.scriptTexts;
   const [first, ...rest] = clauses.flatMap(({ instructions }) => instructions);
   // With a term, voters or further steps, the line can fail although the server wins.
@@ -182,7 +177,7 @@ function describeRefusedLine({ clauses, text }: DescribedLine, names: readonly s
     : fillTemplate(stops.notElected, { server });
 }
 
-function createQuestionStop(played: DescribedLine, parts: LineParts, texts: TextTemplates): RunStop {
+function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Texts): RunStop {
   const { said, question, action } = parts;
   const form = createAnswerForm(played, texts);
   // The safe entries are a prefix of the log, so the form takes a single index.
@@ -203,7 +198,7 @@ function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Text
 }
 
 /** Logs alone are a question. */
-function createLogsStop({ compiled, scenario }: DescribedScript, texts: TextTemplates): RunStop {
+function createLogsStop({ compiled, scenario }: DescribedScript, texts: Texts): RunStop {
   const remarks = explainWhoCanWin(compiled.forkDriver());
   const context = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
   const because = remarks.map((remark) => describeRemark(remark, context)).join(texts.betweenSentences);
@@ -231,7 +226,7 @@ type AnswerForm = Pick<RunStop, 'choices' | 'tap' | 'key'>;
 const FATES = ['safe', 'open', 'doomed', 'lost'] as const;
 
 /** A question whose answer is unknown, depends on something or is no choice gets no form, and so no key. */
-function createAnswerForm({ remarks, answer, question }: DescribedLine, texts: TextTemplates): AnswerForm {
+function createAnswerForm({ remarks, answer, question }: DescribedLine, texts: Texts): AnswerForm {
   const { stops } = texts.scriptTexts;
   const offer = (choices: readonly string[], right: number): AnswerForm =>
     right < 0 ? {} : { choices: choices.map(toText), key: { kind: 'choice', right, holding: 1 } };

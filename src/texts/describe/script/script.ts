@@ -12,7 +12,7 @@ import type { ScriptProblem } from '#script/problems.ts';
 import { formatLine } from '#script/writing/format-instructions.ts';
 import { getNamerAt } from '../../host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
-import type { TextTemplates } from '../../texts.ts';
+import type { Texts } from '../../texts.ts';
 import { isDecisionOverruled } from '../events/deviations.ts';
 import { type EventTextContext, formatHostList } from '../events/event-context.ts';
 import { describeEvent } from '../events/events.ts';
@@ -43,12 +43,12 @@ export const VERDICT_MARKS: Record<PlayedLine['status'], string> = {
 };
 
 /** Compiles a script, and puts its verdicts and mistakes into words. */
-export function readScript(text: string, texts: TextTemplates): Result<DescribedScript, readonly ScenarioProblem[]> {
+export function readScript(text: string, texts: Texts): Result<DescribedScript, readonly ScenarioProblem[]> {
   const compiled = compileScript(text);
   return compiled.ok ? ok(describeScript(compiled.value, texts)) : fail(describeScriptProblems(compiled.error, texts));
 }
 
-export function describeScript(compiled: CompiledScript, texts: TextTemplates): DescribedScript {
+export function describeScript(compiled: CompiledScript, texts: Texts): DescribedScript {
   const { scenario, warnings, notes } = compiled;
   const context: Context = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
   const lines = compiled.lines.map((line) => {
@@ -65,7 +65,7 @@ export function describeScript(compiled: CompiledScript, texts: TextTemplates): 
   };
 }
 
-export function describeScriptProblems(problems: readonly ScriptProblem[], texts: TextTemplates): ScenarioProblem[] {
+export function describeScriptProblems(problems: readonly ScriptProblem[], texts: Texts): ScenarioProblem[] {
   return problems.map((problem) => {
     return { path: '', message: describeProblem(problem, texts), line: problem.line, column: problem.column };
   });
@@ -74,7 +74,7 @@ export function describeScriptProblems(problems: readonly ScriptProblem[], texts
 const DEFAULT_CAST = castServers('', ['S1', 'S2', 'S3']);
 const MAX_MATCHING_RULES = 4;
 
-function describeProblem(problem: ScriptProblem, texts: TextTemplates): string {
+function describeProblem(problem: ScriptProblem, texts: Texts): string {
   if (problem.key === 'query') return describeQueryError(problem.problem, texts);
 
   const { scriptTexts } = texts;

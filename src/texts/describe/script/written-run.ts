@@ -2,14 +2,14 @@ import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { WrittenRun } from '#script/transcription/write-run.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
-import type { TextTemplates } from '../../texts.ts';
+import type { Texts } from '../../texts.ts';
 import { formatListWithAnd } from '../events/event-context.ts';
 
 /** Enough for all servers. A run can have any number of commands. */
 const MAX_SUBJECTS = 9;
 
 /** Says in one sentence each what a script has not kept of the run that it was written from. */
-export function describeRunDifferences({ differences, names }: WrittenRun, texts: TextTemplates): string[] {
+export function describeRunDifferences({ differences, names }: WrittenRun, texts: Texts): string[] {
   return differences.map(({ kind, hosts, operations }) => {
     const commands = new Set(operations.map((operation) => formatCommandLabel({ kind: 'client', operation })));
     const subjects = [...hosts.map((host) => names[host - 1] ?? formatAddress(host)), ...commands];

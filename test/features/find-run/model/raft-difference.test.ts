@@ -10,7 +10,7 @@ import {
 import { playCounterexample } from '#features/find-run/model/played-counterexample.ts';
 import { findRaftDifference } from '#features/find-run/model/raft-difference.ts';
 import { compileScript } from '#script/compile.ts';
-import { texts } from '#texts/en/texts.ts';
+import { en as texts } from '#texts/en/index.ts';
 
 const toText = (lines: string): string => lines.replaceAll(' / ', '\n');
 

@@ -7,7 +7,7 @@ import { getFirstStep, listStoryRows } from '#story/rows.ts';
 import { describeFact } from '#texts/describe/story/facts.ts';
 import { describeHeadline } from '#texts/describe/story/headline.ts';
 import { en } from '#texts/en/index.ts';
-import { messages as zhHans } from '#texts/zh-Hans/index.ts';
+import { texts as zhHans } from '#texts/zh-Hans/index.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 
 const timeline = runTimeline({ raftlight: 1, servers: 3, timers: { scriptMs: { S2: [10] } } }, { steps: 1 });

@@ -188,7 +188,7 @@ describe('in random runs with random settings and rules', () => {
         .flatMap((step) => {
           const { sentence } = describeSituation(
             { timeline, step },
-            { text: en, name: formatAddress, localize: String },
+            { texts: en, name: formatAddress, localize: String },
           );
           if (seen.has(sentence)) return [];
           seen.add(sentence);
