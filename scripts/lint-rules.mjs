@@ -8,7 +8,7 @@ import { resolveImport } from './lib/imports.mjs';
 const FOLDERS = JSON.parse(readFileSync(new URL('layers.json', import.meta.url), 'utf8'));
 const LAYERS = Object.keys(FOLDERS.src);
 
-/** The entry points wire the tools into the page and the command line, so they may import any layer. */
+/** The entry points wire the features into the page and the command line, so they may import any layer. */
 const ENTRY_POINTS = ['src/page/main.tsx', 'src/package/cli/main.ts'];
 
 /** The plugins and folders of src that may import each npm package. No other package may be imported there. */
@@ -33,7 +33,7 @@ const allowedImporters = {
   '@fontsource-variable': ['page'],
 };
 
-/** Only the command line and the tools' commands run in Node. */
+/** Only the command line and the features' commands run in Node. */
 const mayUseNode = (file) => /^(src\/package\/cli|(src\/features\/[^/]+|plugins\/[^/]+\/src)\/command)/.test(file);
 
 /** A plugin is a feature outside src. */

@@ -1,9 +1,9 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
-import { TOOLS } from '#features/list.ts';
+import { FEATURES } from '#features/list.ts';
 import { narrator } from '#page/scene/narration.ts';
-import { registerTools } from '#page/store/feature.ts';
+import { registerFeatures } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
 import { createViewState } from '#page/store/view/view.ts';
 
@@ -19,7 +19,7 @@ vi.hoisted(() => {
 });
 
 await narrator.load();
-registerTools(TOOLS);
+registerFeatures(FEATURES);
 
 // A generous timeout, because a panel loads when it is first shown and the machine may be busy.
 configure({ asyncUtilTimeout: 120_000 });

@@ -26,7 +26,7 @@ const symbolFonts = {
   'fonts-dejavu-core': '/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf',
   'fonts-noto-color-emoji': '/usr/share/fonts/truetype/noto/NotoColorEmoji.ttf',
 };
-const releaseTools = {
+const releaseFeatures = {
   'firefox-esr': '/usr/bin/firefox-esr',
   gjs: '/usr/bin/gjs',
   'libjavascriptcoregtk-4.0-bin': '/usr/bin/jsc',
@@ -86,7 +86,7 @@ const missing = [
   findChromium() ? [] : ['chromium'],
   listMissing(symbolFonts),
   process.argv.includes('--headless-shell') && !existsSync(headlessShell) ? ['chromium-headless-shell'] : [],
-  process.env.TEST_LEVEL === 'release' ? listMissing(releaseTools) : [],
+  process.env.TEST_LEVEL === 'release' ? listMissing(releaseFeatures) : [],
 ].filter((packages) => packages.length > 0);
 if (canApt && missing.length > 0) aptInstall(missing);
 if (!findChromium()) run(process.execPath, ['node_modules/@playwright/test/cli.js', 'install', 'chromium'], 10);

@@ -21,10 +21,10 @@ const PARTS: { readonly [part: string]: readonly string[] } = {
 const FIRST_SCRIPT = /^assets\/(core|index)-.{8}\.js$/;
 const SCENE_FILE = /^assets\/scenes\/(.+)-(.{8})\.js$/;
 
-/** Returns the chunk of a module, followed by its static imports and their styles. None if its tool has been removed. */
+/** Returns the chunk of a module, followed by its static imports and their styles. None if its feature has been removed. */
 function listFiles(bundle: Rolldown.OutputBundle, module: string): readonly string[] {
-  const tool = /^src\/features\/[^/]+/.exec(module)?.[0];
-  if (tool !== undefined && !existsSync(tool)) return [];
+  const feature = /^src\/features\/[^/]+/.exec(module)?.[0];
+  if (feature !== undefined && !existsSync(feature)) return [];
 
   const chunk = Object.values(bundle).find(
     (file) => file.type === 'chunk' && file.moduleIds.some((id) => id.endsWith(`/${module}`)),

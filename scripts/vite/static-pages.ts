@@ -12,9 +12,9 @@ import { staticPagePolicy } from './policy.ts';
 import { createRasterizer } from './rasterize.ts';
 import { buildThemeScript } from './theme-script.ts';
 
-const TOOL = 'src/features/article';
+const ARTICLE_FOLDER = 'src/features/article';
 
-/** What the tool's `renderPages` returns for each page. Declared here, because the tool can be removed. */
+/** What the feature's `renderPages` returns for each page. Declared here, because the feature can be removed. */
 interface Page {
   readonly path: string;
   readonly title: string;
@@ -100,7 +100,7 @@ function emitPages(base: string | null): Plugin {
         script: files.find((file) => file.type === 'chunk' && file.isEntry)?.fileName ?? '',
         styles: files.find(({ fileName }) => fileName.endsWith('.css'))?.fileName ?? '',
       };
-      const program = pathToFileURL(resolve(await bundleForNode(`${TOOL}/build/pages.ts`))).href;
+      const program = pathToFileURL(resolve(await bundleForNode(`${ARTICLE_FOLDER}/build/pages.ts`))).href;
       const pages = await ((await import(program)) as { renderPages: () => Promise<Page[]> }).renderPages();
       const emit = (fileName: string, source: string | Uint8Array): string =>
         this.emitFile({ type: 'asset', fileName, source });
@@ -121,7 +121,7 @@ function emitPages(base: string | null): Plugin {
 export function staticPagesPlugin(address: string | undefined): Plugin {
   return {
     name: 'static-pages',
-    apply: (_, { command }) => command === 'build' && existsSync(TOOL),
+    apply: (_, { command }) => command === 'build' && existsSync(ARTICLE_FOLDER),
     writeBundle: {
       // After the service worker has listed the app's files: it does not cache these pages.
       order: 'post',
@@ -144,7 +144,7 @@ export function staticPagesPlugin(address: string | undefined): Plugin {
             target: BUILD_TARGET,
             chunkSizeWarningLimit: 1100,
             rolldownOptions: {
-              input: `${TOOL}/live/main.ts`,
+              input: `${ARTICLE_FOLDER}/live/main.ts`,
               checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
             },
           },

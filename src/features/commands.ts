@@ -8,8 +8,8 @@ import { searchCliCommand } from './find-run/command.ts';
 import { practiseTaskLoader } from './practise/command.ts';
 import { whySubcommand } from './why-not/command.ts';
 
-/** The CLI subcommands contributed by tools, in the order in which --help lists them. */
-export const TOOL_CLI_COMMANDS: readonly Subcommand[] = [
+/** The CLI subcommands contributed by features, in the order in which --help lists them. */
+export const FEATURE_CLI_COMMANDS: readonly Subcommand[] = [
   whySubcommand,
   pictureCliCommand,
   experimentCliCommand,
@@ -18,5 +18,5 @@ export const TOOL_CLI_COMMANDS: readonly Subcommand[] = [
   classCliCommand,
 ];
 
-/** Opens links to tasks. A list, so that the tool can be removed like any other. */
-export const TOOL_TASK_LOADERS: readonly TaskLoader[] = [practiseTaskLoader];
+/** Opens links to tasks. A list, so that the feature can be removed like any other. */
+export const FEATURE_TASK_LOADERS: readonly TaskLoader[] = [practiseTaskLoader];

@@ -1,32 +1,32 @@
-import type { ToolPlugin } from '#page/api/state.ts';
-import { classTool } from '../../plugins/class/src/feature.tsx';
-import { diagnoseTool } from '../../plugins/diagnose/src/feature.tsx';
-import { experimentTool } from '../../plugins/experiment/src/feature.tsx';
-import { articleTool } from './article/feature.tsx';
-import { debuggerTool } from './debugger/feature.tsx';
-import { editorTool } from './editor/feature.tsx';
-import { picturesTool } from './export/feature.tsx';
-import { searchTool } from './find-run/feature.tsx';
-import { learnTool } from './learn/feature.tsx';
-import { lectureTool } from './lecture/feature.tsx';
-import { practiseTool } from './practise/feature.tsx';
-import { rulesTool } from './rules/feature.tsx';
-import { whyNotTool } from './why-not/feature.tsx';
+import type { Feature } from '#page/api/state.ts';
+import { classFeature } from '../../plugins/class/src/feature.tsx';
+import { diagnoseFeature } from '../../plugins/diagnose/src/feature.tsx';
+import { experimentFeature } from '../../plugins/experiment/src/feature.tsx';
+import { articleFeature } from './article/feature.tsx';
+import { debuggerFeature } from './debugger/feature.tsx';
+import { editorFeature } from './editor/feature.tsx';
+import { exportFeature } from './export/feature.tsx';
+import { findRunFeature } from './find-run/feature.tsx';
+import { learnFeature } from './learn/feature.tsx';
+import { lectureFeature } from './lecture/feature.tsx';
+import { practiseFeature } from './practise/feature.tsx';
+import { rulesFeature } from './rules/feature.tsx';
+import { whyNotFeature } from './why-not/feature.tsx';
 
-/** All tools, in menu order. To remove one, delete its folder, its tests, and its entries here and in commands.ts. */
-export const TOOLS: readonly ToolPlugin[] = [
-  learnTool,
-  articleTool,
-  practiseTool,
-  diagnoseTool,
-  experimentTool,
-  searchTool,
-  lectureTool,
-  classTool,
+/** All features, in menu order. To remove one, delete its folder, its tests, and its entries here and in commands.ts. */
+export const FEATURES: readonly Feature[] = [
+  learnFeature,
+  articleFeature,
+  practiseFeature,
+  diagnoseFeature,
+  experimentFeature,
+  findRunFeature,
+  lectureFeature,
+  classFeature,
   // After the class, which shows its poll of a prediction before an arrow key reveals the verdict.
-  rulesTool,
-  picturesTool,
-  editorTool,
-  debuggerTool,
-  whyNotTool,
+  rulesFeature,
+  exportFeature,
+  editorFeature,
+  debuggerFeature,
+  whyNotFeature,
 ];

@@ -20,7 +20,7 @@ import {
 import { startFrameLoop } from './shell/frame-loop.ts';
 import { AppShell } from './shell/shell.tsx';
 import { applyPreferencesToDocument, retryFailedStylesheets } from './shell/theme.ts';
-import { registerTools } from './store/feature.ts';
+import { registerFeatures } from './store/feature.ts';
 import { loadWithRetry } from './store/resource-loading.ts';
 import { appStore, isEmbedded } from './store/store.ts';
 import { followUrlRoute, showInLanguage, startOpeningLink } from './store/view/page-actions.ts';
@@ -43,20 +43,20 @@ function startFirstVisit(): void {
 }
 
 /**
- * Loads what the first render does not need: the tools, shortcuts, link and file handling, the console API, the
+ * Loads what the first render does not need: the features, shortcuts, link and file handling, the console API, the
  * story and the remaining texts. `hash` is the URL's hash at the time of that render.
  */
 async function loadDeferredModules(isHome: boolean, hash: string): Promise<void> {
   // Read from the URL, because a link that fails to open loses its view settings and the host page must still be told.
   const isFrame = location.hash.includes('m=embed');
   if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
-  const [deferred, { TOOLS }] = await Promise.all([
+  const [deferred, { FEATURES }] = await Promise.all([
     loadWithRetry('rest', () => import('./shell/deferred.ts')),
     loadWithRetry('rest', () => import('#features/list.ts')),
     loadWithRetry('rest', narrator.load),
   ]);
 
-  registerTools(TOOLS);
+  registerFeatures(FEATURES);
   deferred.installKeyboardShortcuts();
   deferred.listenToFileDrops();
   deferred.installConsoleApi();

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { extendTexts, selectByLanguage } from '#texts/feature-texts.ts';
 import { getTexts, loadTexts } from '#texts/index.ts';
 
-it('falls back to English for a language into which a tool is not translated', () => {
+it('falls back to English for a language into which a feature is not translated', () => {
   expect(selectByLanguage({ './en/labels.ts': 'Open' })('zh-Hans')).toBe('Open');
 });
 
-it("adds the page's messages to a tool's, and returns the same object each time", async () => {
+it("adds the page's messages to a feature's, and returns the same object each time", async () => {
   const getOwnTexts = extendTexts({
     './en/index.ts': { greeting: 'Hello' },
     './zh-Hans/index.ts': { greeting: '你好' },

@@ -82,39 +82,43 @@ const EXTRA_SPACE = /\p{Script=Han} \p{Script=Han}/u;
 const hasBadTypography = (text: string): boolean =>
   MISSING_SPACE.test(text) || HALF_WIDTH.test(text) || EXTRA_SPACE.test(text);
 
-const TOOL_MODULES = import.meta.glob<Table>(
+const FEATURE_MODULES = import.meta.glob<Table>(
   ['../../src/features/*/texts/*/{index,labels}.ts', '../../plugins/*/src/texts/*/{index,labels}.ts'],
   { eager: true },
 );
-const listToolFiles = (language: Language): readonly string[] =>
-  Object.keys(TOOL_MODULES).filter((path) => path.includes(`/texts/${language}/`));
+const listFeatureFiles = (language: Language): readonly string[] =>
+  Object.keys(FEATURE_MODULES).filter((path) => path.includes(`/texts/${language}/`));
 
-/** Returns the texts of the page and of all tools. */
+/** Returns the texts of the page and of all features. */
 function flattenLanguage(language: Language): ReadonlyMap<string, string> {
-  const toolTexts = listToolFiles(language).flatMap((path) => {
-    const { messages = {}, labels = {} } = TOOL_MODULES[path] ?? {};
+  const featureTexts = listFeatureFiles(language).flatMap((path) => {
+    const { messages = {}, labels = {} } = FEATURE_MODULES[path] ?? {};
     return [
       ...flattenTexts(messages as Table),
       ...flattenTexts(labels as Table, `${/(?:features|plugins)\/(\w+)/.exec(path)?.[1]}.labels`),
     ];
   });
-  return new Map([...flattenTexts(getTexts(language)), ...toolTexts, ...flattenTexts(readHtmlTexts(language), 'html')]);
+  return new Map([
+    ...flattenTexts(getTexts(language)),
+    ...featureTexts,
+    ...flattenTexts(readHtmlTexts(language), 'html'),
+  ]);
 }
 
 const english = flattenLanguage('en');
 const TRANSLATIONS = listLanguages().filter((language) => language !== 'en');
 
-it('no tool shadows a message table of the page', () => {
-  const names = listToolFiles('en').flatMap((path) => Object.keys(TOOL_MODULES[path]?.['messages'] ?? {}));
+it('no feature shadows a message table of the page', () => {
+  const names = listFeatureFiles('en').flatMap((path) => Object.keys(FEATURE_MODULES[path]?.['messages'] ?? {}));
   expect(names.filter((name) => name in en)).toEqual([]);
 });
 
 describe.each(TRANSLATIONS)('the texts in %s', (language) => {
   const texts = flattenLanguage(language);
 
-  it('cover every tool', () => {
-    const expected = listToolFiles('en').map((path) => path.replace('/en/', `/${language}/`));
-    expect(listToolFiles(language)).toEqual(expected);
+  it('cover every feature', () => {
+    const expected = listFeatureFiles('en').map((path) => path.replace('/en/', `/${language}/`));
+    expect(listFeatureFiles(language)).toEqual(expected);
   });
 
   it('cover the static HTML', () => {

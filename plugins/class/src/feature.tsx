@@ -1,15 +1,15 @@
 import { useEffect } from 'react';
 import {
   createCommand,
+  type Feature,
+  type FeatureSlotProps,
   isAudienceWindow,
   openDialog,
-  type ToolPlugin,
-  type ToolSlotProps,
   useAppState,
-  useToolTexts,
+  useFeatureTexts,
 } from '#page/api/state.ts';
 import { Button, lazyComponent, RouteCard } from '#page/api/ui.ts';
-import { beginClass, classToolHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
+import { beginClass, classFeatureHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
 import { getClassLabels } from './texts/labels.ts';
 
 declare module '#page/api/state.ts' {
@@ -26,13 +26,13 @@ const ClassNotes = lazyComponent(async () => ({ default: (await loadComponents()
 
 const openClassDialog = (): void => openDialog({ kind: 'class' });
 
-/** The class tool: students answer questions with cards or phones, and play the servers in groups. */
-export const classTool: ToolPlugin = {
-  windows: {
+/** The class feature: students answer questions with cards or phones, and play the servers in groups. */
+export const classFeature: Feature = {
+  dialogs: {
     class: lazyComponent(() => import('./view/class-dialog.tsx'), 'window'),
     cards: lazyComponent(() => import('./view/cards.tsx'), 'window'),
   },
-  parts: { head: Head, answers: Answers, speakerNotes: Notes, forLecturers: ClassItem },
+  slots: { head: Head, answers: Answers, speakerNotes: Notes, forLecturers: ClassItem },
   commands: ({ kind }, { store }) =>
     kind === 'cluster'
       ? [
@@ -42,8 +42,8 @@ export const classTool: ToolPlugin = {
           }),
         ]
       : [],
-  headline: (state, headline) => classToolHooks.hooks.headline?.(state, headline) ?? null,
-  onArrowKey: (direction) => classToolHooks.hooks.onArrowKey?.(direction) ?? false,
+  headline: (state, headline) => classFeatureHooks.hooks.headline?.(state, headline) ?? null,
+  onArrowKey: (direction) => classFeatureHooks.hooks.onArrowKey?.(direction) ?? false,
   openLink: ({ panels }) => {
     if (panels?.includes('cards') === true) openDialog({ kind: 'cards' });
     if (panels?.includes('class') === true) {
@@ -63,12 +63,12 @@ function Head() {
   return useIsClassRunning() && <ClassHead />;
 }
 
-function Answers({ children }: ToolSlotProps['answers']) {
+function Answers({ children }: FeatureSlotProps['answers']) {
   return useIsClassRunning() ? <ClassAnswers>{children}</ClassAnswers> : children;
 }
 
 function ClassItem() {
-  const labels = useToolTexts(getClassLabels);
+  const labels = useFeatureTexts(getClassLabels);
   return (
     <RouteCard title={labels.polls} about={labels.aboutPolls}>
       <Button className="place-link" onClick={openClassDialog}>
@@ -79,7 +79,7 @@ function ClassItem() {
 }
 
 function Notes() {
-  const labels = useToolTexts(getClassLabels);
+  const labels = useFeatureTexts(getClassLabels);
   return (
     <>
       {useIsClassRunning() && <ClassNotes />}

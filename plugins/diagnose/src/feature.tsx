@@ -1,4 +1,4 @@
-import { appStore, closeDialog, createRouteCommand, openRoute, type ToolPlugin, useAppState } from '#page/api/state.ts';
+import { appStore, closeDialog, createRouteCommand, type Feature, openRoute, useAppState } from '#page/api/state.ts';
 import { lazyComponent, lazyModule } from '#page/api/ui.ts';
 
 declare module '#page/api/state.ts' {
@@ -15,9 +15,9 @@ function lazyTraceComponent(name: 'TraceCard' | 'PlayOn' | 'ClusterChoice' | 'Sh
   return () => useAppState(({ source }) => source.kind === 'trace') && <Component />;
 }
 
-/** The diagnose tool, which explains what happened to a real cluster from its logs. */
-export const diagnoseTool: ToolPlugin = {
-  parts: {
+/** The diagnose feature, which explains what happened to a real cluster from its logs. */
+export const diagnoseFeature: Feature = {
+  slots: {
     diagnose: lazyComponent(() => import('./view/diagnose-page.tsx')),
     card: lazyTraceComponent('TraceCard'),
     event: lazyTraceComponent('PlayOn'),

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { TOOL_CLI_COMMANDS } from '#features/commands.ts';
+import { FEATURE_CLI_COMMANDS } from '#features/commands.ts';
 import { runCommandLine } from '#package/cli/command.ts';
 import type { CliIo } from '#package/cli/io.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -33,7 +33,11 @@ async function logs(line: string, files: Readonly<Record<string, string>> = {}) 
     },
     open: () => ({ write: () => undefined, close: () => undefined }),
   };
-  const exit = await runCommandLine(['logs', ...line.split(' ').filter((word) => word !== '')], io, TOOL_CLI_COMMANDS);
+  const exit = await runCommandLine(
+    ['logs', ...line.split(' ').filter((word) => word !== '')],
+    io,
+    FEATURE_CLI_COMMANDS,
+  );
   return { exit, output, errors };
 }
 

@@ -1,11 +1,11 @@
 import './links.css';
-import { createCommand, type ToolPlugin, useAppState, useToolTexts } from '#page/api/state.ts';
+import { createCommand, type Feature, useAppState, useFeatureTexts } from '#page/api/state.ts';
 import { getSiteUrl, toScenePageUrl } from './address.ts';
 import { getArticleLabels } from './texts/labels.ts';
 
-/** The article tool: the build writes the article and a page for each scene, and the app links to them. */
-export const articleTool: ToolPlugin = {
-  parts: { title: FirstVisitLink },
+/** The article feature: the build writes the article and a page for each scene, and the app links to them. */
+export const articleFeature: Feature = {
+  slots: { title: FirstVisitLink },
   commands: ({ kind }, { store }) => {
     const site = getSiteUrl();
     if (kind !== 'cluster' || site === null) return [];
@@ -24,7 +24,7 @@ export const articleTool: ToolPlugin = {
 };
 
 function FirstVisitLink() {
-  const { invitation } = useToolTexts(getArticleLabels);
+  const { invitation } = useFeatureTexts(getArticleLabels);
   const site = getSiteUrl();
   return (
     useAppState((state) => state.firstVisit) &&

@@ -1,8 +1,8 @@
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
-import type { ToolPlugin } from '#page/store/feature.ts';
+import type { Feature } from '#page/store/feature.ts';
 
 /** The debugger: the story, the details of events and servers, breakpoints, watches and what-ifs. */
-export const debuggerTool: ToolPlugin = {
+export const debuggerFeature: Feature = {
   panes: {
     story: preload(lazyComponent(() => import('./story/story-pane.tsx'))),
     details: preload(lazyComponent(() => import('./inspector/inspector.tsx'))),
@@ -12,7 +12,7 @@ export const debuggerTool: ToolPlugin = {
     'list-watches': lazyComponent(() => import('./breakpoints/watches-pane.tsx')),
     'list-whatIfs': lazyComponent(() => import('./what-ifs/what-ifs-pane.tsx')),
   },
-  windows: {
+  dialogs: {
     edit: lazyComponent(() => import('./inspector/edit-form.tsx'), 'window'),
     branches: lazyComponent(() => import('./what-ifs/branches-dialog.tsx'), 'window'),
   },

@@ -1,6 +1,6 @@
 import { LoadingPlaceholder } from '#page/loading/error-boundary.tsx';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import type { ToolPlugin } from '#page/store/feature.ts';
+import type { Feature } from '#page/store/feature.ts';
 
 function ScriptPlaceholder() {
   return (
@@ -11,7 +11,7 @@ function ScriptPlaceholder() {
 }
 
 /** The script editor, and the table that answers typed logs. src/page/script keeps the text and its run in step. */
-export const editorTool: ToolPlugin = {
+export const editorFeature: Feature = {
   panes: {
     script: lazyComponent(() => import('./script-pane.tsx'), 'part', ScriptPlaceholder),
     logAnswer: lazyComponent(() => import('./log-answer.tsx')),

@@ -8,7 +8,7 @@ import './script.css';
 import { useEffect, useLayoutEffect, useMemo, useReducer, useState } from 'react';
 import { runToCompletion } from '#base/work.ts';
 import { Button } from '#page/controls/button.tsx';
-import { ToolSlot } from '#page/loading/feature-slot.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { startPresenting } from '#page/scene/presenting.ts';
 import { editScript, getExample, moveToLine, openText } from '#page/script/editing.ts';
 import { findInsertion, getMoment, insertAtCurrentLine } from '#page/script/inserting.ts';
@@ -130,7 +130,7 @@ function CompiledPane({ text }: { readonly text: string }) {
       )}
       {!isExercise && (
         <>
-          <ToolSlot at="scriptEnd" text={text} asksForOutcome={text === textWithOutcome} edit={editScript} />
+          <FeatureSlot at="scriptEnd" text={text} asksForOutcome={text === textWithOutcome} edit={editScript} />
           {!isPresenting && <PossibleLines text={text} currentLine={currentLine ?? Infinity} />}
         </>
       )}

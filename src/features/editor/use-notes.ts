@@ -121,7 +121,7 @@ interface Override {
   readonly changed: ChangedScript;
 }
 
-/** If nothing follows the line that a broken rule lets happen, a tool may show what comes of it. */
+/** If nothing follows the line that a broken rule lets happen, a feature may show what comes of it. */
 function applyOverride({ label, changed }: Override, onOutcomeAsked: OutcomeListener): void {
   editScript(changed);
   if (label !== 'whatIf' || splitLines(changed.text).lines.at(-1)?.line !== changed.line) return;

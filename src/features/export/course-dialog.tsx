@@ -22,8 +22,8 @@ import {
   getHostNamer,
   loadWithRetry,
   type TextContext,
+  useFeatureTexts,
   useTextContext,
-  useToolTexts,
 } from '#page/api/state.ts';
 import { Button, ModalDialog, SandboxWarning } from '#page/api/ui.ts';
 import { formatSceneRef, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
@@ -51,7 +51,7 @@ const getQuizItems = ({ stops }: PlannedScene) => stops.flatMap(({ item }) => it
 /** Exports course material for one or more scenes: a schedule, a link, embed code, quiz questions and handouts. */
 export default function CourseExportDialog({ request }: { readonly request: CourseRequest }) {
   const { list } = request;
-  const texts = useToolTexts(getPicturesTexts);
+  const texts = useFeatureTexts(getPicturesTexts);
   const { course, handout } = texts.figures;
   const { quiz, embed } = texts;
   const getTitle = useSceneTitle();
@@ -140,7 +140,7 @@ function SchedulePlan({
   readonly scenes: readonly PlannedScene[];
   readonly isCounted: boolean;
 }) {
-  const { columns } = useToolTexts(getPicturesTexts).figures.course;
+  const { columns } = useFeatureTexts(getPicturesTexts).figures.course;
   return (
     <table className="course-plan">
       <thead>
@@ -170,7 +170,7 @@ function CopyField(props: {
   readonly rows: number;
   readonly children?: ReactNode;
 }) {
-  const { figures, dialogs } = useToolTexts(getPicturesTexts);
+  const { figures, dialogs } = useFeatureTexts(getPicturesTexts);
   const field = useRef<HTMLTextAreaElement>(null);
   const [status, setStatus] = useState('');
 

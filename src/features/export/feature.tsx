@@ -1,11 +1,11 @@
 import {
+  type Feature,
+  type FeatureSlotProps,
   getCurrentRun,
   openDialog,
-  type ToolPlugin,
-  type ToolSlotProps,
   useAppState,
+  useFeatureTexts,
   useTexts,
-  useToolTexts,
 } from '#page/api/state.ts';
 import { Button, lazyComponent } from '#page/api/ui.ts';
 import { getPicturesLabels } from './texts/labels.ts';
@@ -14,26 +14,26 @@ declare module '#page/api/state.ts' {
   interface DialogParams {
     picture: object;
     students: object;
-    course: ToolSlotProps['scenes'];
+    course: FeatureSlotProps['scenes'];
   }
 }
 
 const openPictureDialog = (): void => openDialog({ kind: 'picture' });
 
-/** The pictures tool, which exports pictures, recordings, handouts and course material. */
-export const picturesTool: ToolPlugin = {
-  windows: {
+/** The pictures feature, which exports pictures, recordings, handouts and course material. */
+export const exportFeature: Feature = {
+  dialogs: {
     picture: lazyComponent(() => import('./picture-dialog.tsx'), 'window'),
     students: lazyComponent(() => import('./students-dialog.tsx'), 'window'),
     course: lazyComponent(() => import('./course-dialog.tsx'), 'window'),
   },
-  parts: { share: PictureExportSection, scenes: CourseExportButton },
+  slots: { share: PictureExportSection, scenes: CourseExportButton },
   commands: ({ kind }, { item }) => (kind === 'cluster' ? [item('picture', openPictureDialog)] : []),
 };
 
-function CourseExportButton({ name, list }: ToolSlotProps['scenes']) {
+function CourseExportButton({ name, list }: FeatureSlotProps['scenes']) {
   const { common } = useTexts();
-  const labels = useToolTexts(getPicturesLabels);
+  const labels = useFeatureTexts(getPicturesLabels);
   return (
     <Button
       className="place-link"
@@ -46,7 +46,7 @@ function CourseExportButton({ name, list }: ToolSlotProps['scenes']) {
 }
 
 function PictureExportSection() {
-  const labels = useToolTexts(getPicturesLabels);
+  const labels = useFeatureTexts(getPicturesLabels);
   const hasMaterial = useAppState((state) => {
     const { kind, base, original } = getCurrentRun(state);
     return (base === 'scene' || base === 'script') && (kind !== 'whatIf' || original !== null);

@@ -5,9 +5,9 @@ import {
   appStore,
   sceneHasQuestions,
   useAppState,
+  useFeatureTexts,
   useScenarioTitle,
   useTextContext,
-  useToolTexts,
 } from '#page/api/state.ts';
 import { Button, openPrintDialog, PrintOnlyContent, SelectField } from '#page/api/ui.ts';
 import { formatSceneLink } from '#scenario/links/scene-link.ts';
@@ -38,7 +38,7 @@ export type PrintJob =
 export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob) => void }) {
   const words = useTextContext();
   const title = useScenarioTitle();
-  const { handout } = useToolTexts(getPicturesTexts).figures;
+  const { handout } = useFeatureTexts(getPicturesTexts).figures;
   const [view, setView] = useState<FigureName | null>(null);
   const kinds = useAppState(sceneHasQuestions) ? (['handout', 'key', 'strip'] as const) : (['strip'] as const);
   const names = getFigureDisplayNames(words.texts, words.name.isLesson === true);
@@ -114,7 +114,7 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
 
 /** The page header: the title, a line for the student's name, and a link to the scenes. */
 function PrintHeader({ kind, title, hash }: Exclude<PrintJob, { readonly kind: 'slide' }>) {
-  const { quiz, embed, figures, common } = useToolTexts(getPicturesTexts);
+  const { quiz, embed, figures, common } = useFeatureTexts(getPicturesTexts);
   const { url } = getPageBaseUrl();
   // Nobody types a link that is too long for a QR code, such as that of a playlist with own scenes.
   const link = isLocalUrl(url) || hash === null || !fitsInQrCode(url + hash) ? null : url + hash;
@@ -152,7 +152,7 @@ function Pictures({ pictures }: Pick<PrintedStop, 'pictures'>) {
 }
 
 function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
-  const { spacetime } = useToolTexts(getPicturesTexts);
+  const { spacetime } = useFeatureTexts(getPicturesTexts);
   return (
     <ol className="printed-stops">
       {stops.map(({ stopIndex, time, text, pictures }, nth) => (
@@ -175,7 +175,7 @@ interface QuestionSheetProps {
 }
 
 function QuestionSheet({ questions, nth, hasOwnPage }: QuestionSheetProps) {
-  const { figures } = useToolTexts(getPicturesTexts);
+  const { figures } = useFeatureTexts(getPicturesTexts);
   return (
     <section className="printed-part" data-own-page={hasOwnPage}>
       {nth > 0 && <h2>{figures.handout.part(nth + 1, nth)}</h2>}
@@ -191,7 +191,7 @@ function QuestionSheet({ questions, nth, hasOwnPage }: QuestionSheetProps) {
 }
 
 function SceneStory({ title, story: parts }: PrintedScene) {
-  const { story, common } = useToolTexts(getPicturesTexts);
+  const { story, common } = useFeatureTexts(getPicturesTexts);
   return parts.map((svg, nth) => (
     <section key={svg} className="printed-story">
       {nth === 0 && <h2>{story.name + common.signs.colon + title}</h2>}

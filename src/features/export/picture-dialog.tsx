@@ -1,7 +1,7 @@
 import './pictures.css';
 import { useState } from 'react';
 import { downloadFile } from '#page/api/sharing.ts';
-import { appStore, useToolTexts } from '#page/api/state.ts';
+import { appStore, useFeatureTexts } from '#page/api/state.ts';
 import { Button, ModalDialog, SandboxWarning, SelectField, ValidationErrorList } from '#page/api/ui.ts';
 import { svgTextToPng } from '#picture/svg/svg-file.ts';
 import { getStops } from '#scenario/types.ts';
@@ -19,7 +19,7 @@ import { getPicturesTexts } from './texts/index.ts';
 
 /** The dialog for exporting a run as pictures, recordings or printed handouts. */
 export default function PictureExportDialog() {
-  const { figures } = useToolTexts(getPicturesTexts);
+  const { figures } = useFeatureTexts(getPicturesTexts);
   // Pause playback, so that the export matches the preview.
   const [{ scenario, cursor }] = useState(() => {
     appStore.getState().pause();
@@ -74,7 +74,7 @@ function StillPictureSection({
   readonly onPrint: (paper: PrintJob) => void;
   readonly onProblem: (text: string | null) => void;
 }) {
-  const { picture } = useToolTexts(getPicturesTexts).figures;
+  const { picture } = useFeatureTexts(getPicturesTexts).figures;
   const [width, setWidth] = useState(1920);
   const { source, theme } = settings;
   const isFigure = typeof source === 'string';

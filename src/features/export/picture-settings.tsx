@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { getHiddenValues, getSceneDiagram, getTimestampMode, getTopic } from '#page/api/scene.ts';
-import { appStore, currentTimeline, useToolTexts } from '#page/api/state.ts';
+import { appStore, currentTimeline, useFeatureTexts } from '#page/api/state.ts';
 import { SelectField } from '#page/api/ui.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import type { FigureTheme } from '#picture/marks/mark.ts';
@@ -39,7 +39,7 @@ const SPANS_US = [100_000, DEFAULT_FIGURE_SPAN_US, 2_000_000, 10_000_000, 60_000
 
 /** Returns the settings shared by all pictures and recordings, and the form fields that edit them. */
 export function usePictureExportSettings() {
-  const texts = useToolTexts(getPicturesTexts);
+  const texts = useFeatureTexts(getPicturesTexts);
   const { picture } = texts.figures;
   const [choices] = useState(() => listExportSources(texts));
   const [selectedIndex, setSelectedIndex] = useState(0);

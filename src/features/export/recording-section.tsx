@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { downloadFile } from '#page/api/sharing.ts';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { Button, SelectField } from '#page/api/ui.ts';
 import type { FigureName } from './formats/picture.ts';
 import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
@@ -25,7 +25,7 @@ interface Props {
 
 /** The dialog section for exporting the time up to the current moment as an animation. */
 export function AnimationExportSection({ settings, view, onProblem }: Props) {
-  const { recording, picture } = useToolTexts(getPicturesTexts).figures;
+  const { recording, picture } = useFeatureTexts(getPicturesTexts).figures;
   const [chosen, setPace] = useState<number | null>(null);
   /** The format being recorded and the fraction done, or null when idle. */
   const [progress, setProgress] = useState<{ readonly kind: AnimationFormat; readonly share: number } | null>(null);

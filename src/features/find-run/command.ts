@@ -27,7 +27,7 @@ import { findUnusedInput } from '#scenario/checks/unused-input.ts';
 import { parseClaim } from '#scenario/conditions/compile.ts';
 import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '#scenario/conditions/goal.ts';
 import { formatScenario } from '#scenario/format.ts';
-import type { LinkToolRequest } from '#scenario/links/handwritten-link.ts';
+import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '#scenario/types.ts';
 import { startJob } from '#scheduler/background-job.ts';
@@ -160,7 +160,7 @@ export const searchCliCommand: Subcommand = {
 /** Applies what a `#/search` link asks for. Prints an error and returns null if its goal is not understood. */
 function withLinkRequest(
   args: SearchArguments,
-  { find, hasCluster }: Extract<LinkToolRequest, { readonly kind: 'search' }>,
+  { find, hasCluster }: Extract<LinkFeatureRequest, { readonly kind: 'search' }>,
   scenario: Scenario,
   io: CliIo,
 ): SearchArguments | null {

@@ -2,11 +2,11 @@ import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/bro
 import {
   type CommandContext,
   createCommand,
+  type Feature,
+  type FeatureSlotProps,
   type MenuTarget,
   openRoute,
   replayBlockedReason,
-  type ToolPlugin,
-  type ToolSlotProps,
   toDemonstrationRoute,
   type UiCommand,
   useAppState,
@@ -29,7 +29,7 @@ const ShowFoundEventButton = lazyComponent(
 );
 
 /** Every headline has this slot, so it loads nothing until a search has found a run. */
-function FoundEventSlot(props: ToolSlotProps['event']) {
+function FoundEventSlot(props: FeatureSlotProps['event']) {
   const hasFoundEvent = useAppState((state) => state.foundEvent !== undefined);
   return hasFoundEvent ? <ShowFoundEventButton {...props} /> : null;
 }
@@ -38,15 +38,15 @@ const SearchPage = lazyComponent(() => import('./view/search-page.tsx'));
 const DemonstrationPage = lazyComponent(() => import('./view/demonstration-page.tsx'));
 
 /** A demonstration is a stored run, so its link opens without the code of the search. */
-function ExperimentSlot({ part }: ToolSlotProps['experiment']) {
+function ExperimentSlot({ part }: FeatureSlotProps['experiment']) {
   const rule = BROKEN_RULE_NAMES.find((name) => toDemonstrationRoute(name).part === part);
   if (rule === undefined) return <SearchPage part={part} />;
   return <DemonstrationPage rule={rule} onSearch={() => requestSearch({ aim: { kind: 'anyRule' }, breaking: rule })} />;
 }
 
-/** The search tool, which finds counterexample runs and minimises them. */
-export const searchTool: ToolPlugin = {
-  parts: {
+/** The search feature, which finds counterexample runs and minimises them. */
+export const findRunFeature: Feature = {
+  slots: {
     experiment: ExperimentSlot,
     event: FoundEventSlot,
     scriptEnd: ScriptSearchSlot,

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { PopoverMenu } from '#page/api/ui.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { getLearnTexts } from './texts/index.ts';
 
 /** Holds all actions of a card but its main one. */
 export function CardMenu({ name, children }: { readonly name: string; readonly children: ReactNode }) {
-  const label = useToolTexts(getLearnTexts).playlistCards.moreFor(name);
+  const label = useFeatureTexts(getLearnTexts).playlistCards.moreFor(name);
   const button = { className: 'place-more', 'aria-label': label, title: label, children: <Icon name="more" /> };
   return (
     <PopoverMenu label={label} button={button}>

@@ -1,7 +1,7 @@
 import './course.css';
 import { useSyncExternalStore } from 'react';
 import { useSceneTitle } from '#page/api/scene.ts';
-import { startTypingLogs, useToolTexts } from '#page/api/state.ts';
+import { startTypingLogs, useFeatureTexts } from '#page/api/state.ts';
 import { Button, LazySceneThumbnail, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
 import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { SYMPTOMS_PART } from '#scenario/library/demonstrations.ts';
@@ -26,8 +26,8 @@ const getProgressSnapshot = (): string => JSON.stringify([listCourseSteps().map(
 
 /** The chapters of the course with the user's progress, and the ways to everything else that there is to learn. */
 export function CoursePage() {
-  const { course, learn, symptoms, topbar } = useToolTexts(getLearnTexts);
-  const { toRecap, typeLogs } = useToolTexts(getLearnLabels);
+  const { course, learn, symptoms, topbar } = useFeatureTexts(getLearnTexts);
+  const { toRecap, typeLogs } = useFeatureTexts(getLearnLabels);
   useSyncExternalStore(subscribeToCourseProgress, getProgressSnapshot);
 
   const steps = listCourseSteps();
@@ -93,7 +93,7 @@ interface ChapterCardProps {
 }
 
 function ChapterCard({ steps, next }: ChapterCardProps) {
-  const { course } = useToolTexts(getLearnTexts);
+  const { course } = useFeatureTexts(getLearnTexts);
   const current = steps.find(({ chapter, kind }) => chapter === next?.chapter && kind === next.kind);
   const entry = current ?? steps[0];
   if (entry === undefined) return null;
@@ -118,7 +118,7 @@ function ChapterCard({ steps, next }: ChapterCardProps) {
 }
 
 function StepButton({ step, isNext }: { readonly step: CourseStep; readonly isNext: boolean }) {
-  const { course } = useToolTexts(getLearnTexts);
+  const { course } = useFeatureTexts(getLearnTexts);
   const getTitle = useSceneTitle();
 
   const labels: Partial<Record<CourseStep['kind'], string>> = {

@@ -1,5 +1,5 @@
 import { activatePlaylist, isCourseActive, openSceneByRef, persistedAnswers } from '#page/api/scene.ts';
-import { type AppState, appStore, getTools, openRoute, persistedValue, type ToolPlugin } from '#page/api/state.ts';
+import { type AppState, appStore, type Feature, getFeatures, openRoute, persistedValue } from '#page/api/state.ts';
 import {
   COURSE_CHAPTERS,
   COURSE_PARTS,
@@ -23,7 +23,7 @@ export interface CourseStep {
   readonly name: string;
 }
 
-/** The steps that the user has left by going on, solved or not. What is solved is stored by the tool that judges it. */
+/** The steps that the user has left by going on, solved or not. What is solved is stored by the feature that judges it. */
 const passedSteps = persistedValue<readonly string[]>(
   'course',
   (text) => [...(JSON.parse(text ?? '[]') as unknown[])].filter((key) => typeof key === 'string'),
@@ -37,13 +37,13 @@ function markPassed(step: CourseStep): void {
   passedSteps.update((keys) => [...new Set([...keys, toKey(step)])]);
 }
 
-const listProviders = () => getTools().flatMap(({ getCourseSteps }) => getCourseSteps?.() ?? []);
+const listProviders = () => getFeatures().flatMap(({ getCourseSteps }) => getCourseSteps?.() ?? []);
 const findProvider = (kind: CourseStepKind) => listProviders().find((provider) => provider.kind === kind);
 
 /** A sequel opens as a scene, and is listed with the scenes. */
 export const getBaseKind = (kind: CourseStepKind) => (kind === 'sequel' ? 'scene' : kind);
 
-/** Returns the steps in order, without those that no tool can open, such as the article in the single file. */
+/** Returns the steps in order, without those that no feature can open, such as the article in the single file. */
 export function listCourseSteps(): readonly CourseStep[] {
   const kinds = COURSE_STEP_KINDS.filter((kind) => getBaseKind(kind) === 'scene' || findProvider(kind) !== undefined);
   const listChapterSteps = (part: CoursePart, chapter: CourseChapter): CourseStep[] =>
@@ -131,7 +131,7 @@ interface RepeatedQuestion {
 /** The scenes that were opened only to ask a missed question again. */
 export const repeatedQuestions = new WeakMap<AppState['source'], RepeatedQuestion>();
 
-export const getCourseFollowUp: NonNullable<ToolPlugin['followUp']> = (state) => {
+export const getCourseFollowUp: NonNullable<Feature['followUp']> = (state) => {
   const { toSequel, toTask, toRule, toChapter, toRecap } = getLearnLabels(state.language);
   const repeated = repeatedQuestions.get(state.source);
   if (repeated !== undefined)
@@ -150,7 +150,7 @@ export const getCourseFollowUp: NonNullable<ToolPlugin['followUp']> = (state) =>
 };
 
 /** The first scene begins by explaining the status line, which is on every screen of the course. */
-export const getCourseHeadline: NonNullable<ToolPlugin['headline']> = (state) => {
+export const getCourseHeadline: NonNullable<Feature['headline']> = (state) => {
   const [current] = state.cursor.atUs === 0 && !state.playing ? getCurrentAndNextStep(state) : [];
   const isFirstScene = current?.kind === 'scene' && current.chapterNumber === 1;
   return isFirstScene ? { below: getLearnLabels(state.language).aboutSafetyRules } : null;

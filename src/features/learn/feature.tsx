@@ -1,9 +1,9 @@
 import {
   createCommand,
   createRouteCommand,
+  type Feature,
   openRoute,
   startTypingLogs,
-  type ToolPlugin,
   useAppState,
 } from '#page/api/state.ts';
 import { lazyComponent, preload } from '#page/api/ui.ts';
@@ -12,9 +12,9 @@ import { getLearnLabels } from './texts/labels.ts';
 
 const ListPosition = lazyComponent(() => import('./playlists.tsx'), 'rest');
 
-/** The learn tool: the course, the scene library, and the Teach page with its playlists. */
-export const learnTool: ToolPlugin = {
-  parts: {
+/** The learn feature: the course, the scene library, and the Teach page with its playlists. */
+export const learnFeature: Feature = {
+  slots: {
     learn: preload(lazyComponent(() => import('./learn-page.tsx'))),
     teach: lazyComponent(() => import('./teach-page.tsx')),
     cause: lazyComponent(() => import('./causes/code-check.tsx'), 'rest'),

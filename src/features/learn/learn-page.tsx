@@ -1,4 +1,4 @@
-import type { ToolSlotProps } from '#page/api/state.ts';
+import type { FeatureSlotProps } from '#page/api/state.ts';
 import { RECAP_PART } from './course.ts';
 import { CoursePage } from './course-page.tsx';
 import { Library } from './library.tsx';
@@ -6,7 +6,7 @@ import { Recap } from './recap.tsx';
 import TeachPage from './teach-page.tsx';
 
 /** The course, and the pages one level below it. */
-export default function LearnPage({ part }: ToolSlotProps['learn']) {
+export default function LearnPage({ part }: FeatureSlotProps['learn']) {
   if (part === '') return <CoursePage />;
   // Published links name this address.
   if (part === 'playlists') return <TeachPage part="" />;

@@ -3,7 +3,7 @@ import { CHAPTERS, LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
 import { useEffect, useRef } from 'react';
 import { openSceneByRef, useLibrarySearch } from '#page/api/scene.ts';
 import { titleToFileName, UnknownPageNotice } from '#page/api/sharing.ts';
-import { setRouteQuery, useRoute, useSceneTextLocalizer, useToolTexts } from '#page/api/state.ts';
+import { setRouteQuery, useFeatureTexts, useRoute, useSceneTextLocalizer } from '#page/api/state.ts';
 import { Button, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
 import { SYMPTOMS_PART } from '#scenario/library/demonstrations.ts';
 import { SymptomsPage } from './causes/symptoms-page.tsx';
@@ -39,7 +39,7 @@ export function Library({ route, part }: LibraryProps) {
 
 /** The scene library. It shows all scenes, those of one subject, or the results of a search. */
 function SceneLibrary({ route, part }: LibraryProps) {
-  const { learn: messages, symptoms, palette } = useToolTexts(getLearnTexts);
+  const { learn: messages, symptoms, palette } = useFeatureTexts(getLearnTexts);
   const query = useRoute()?.query ?? '';
   const subjects = useSubjects();
 
@@ -104,7 +104,7 @@ function SceneLibrary({ route, part }: LibraryProps) {
 
 /** Returns the subjects by URL segment. The part of a chapter title after the colon is its description. */
 function useSubjects(): ReadonlyMap<string, Subject> {
-  const { learn: messages } = useToolTexts(getLearnTexts);
+  const { learn: messages } = useFeatureTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();
   const subjects = new Map<string, Subject>();
   for (const chapter of CHAPTERS.filter(({ scenes }) => scenes.some(isRaft))) {
@@ -125,7 +125,7 @@ interface SubjectScenesProps extends Subject {
 
 /** Near-duplicates are listed on the card of the best one. */
 function SubjectScenes({ scenes, myths = [], isForLecturer }: SubjectScenesProps) {
-  const { learn: messages } = useToolTexts(getLearnTexts);
+  const { learn: messages } = useFeatureTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();
   const grouped = scenes.filter(({ listedUnder }) => listedUnder !== undefined);
   const cards = scenes.filter((scene) => !grouped.includes(scene));

@@ -10,8 +10,8 @@ import {
   useSceneTitle,
 } from '#page/api/scene.ts';
 import { buildPlaylistHash, downloadFile, getPageBaseUrl, OpenFileButton } from '#page/api/sharing.ts';
-import { appStore, openDialog, useAppState, useToolTexts } from '#page/api/state.ts';
-import { Button, copyLinkToClipboard, LazySceneThumbnail, RouteLink, ToolSlot } from '#page/api/ui.ts';
+import { appStore, openDialog, useAppState, useFeatureTexts } from '#page/api/state.ts';
+import { Button, copyLinkToClipboard, FeatureSlot, LazySceneThumbnail, RouteLink } from '#page/api/ui.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { isCoursePlaylist } from '#scenario/library/course.ts';
 import {
@@ -37,7 +37,7 @@ interface CardProps {
 
 /** Shows the prepared lectures, a playlist that came as a link or file, and the user's own. */
 export function PlaylistCards() {
-  const { playlistCards: messages } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
   const active = useAppState(getActivePlaylist);
   const { lecture, 'short-lecture': shortLecture, 'short-lecture-2': secondLecture } = NAMED_PLAYLISTS;
@@ -84,7 +84,7 @@ async function copyPlaylistLink(list: Playlist): Promise<void> {
 }
 
 function PresentButton({ name, list }: CardProps) {
-  const { playlistCards: messages } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
   const present = () => openPlaylist(list).then(() => openDialog({ kind: 'present' }));
   return (
     <Button className="button primary" aria-label={messages.presentList(name)} onClick={() => void present()}>
@@ -94,7 +94,7 @@ function PresentButton({ name, list }: CardProps) {
 }
 
 function PlaylistButtons({ name, list, children }: CardProps & { readonly children: ReactNode }) {
-  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages, playlists } = useFeatureTexts(getLearnTexts);
   const isOpen = useAppState(({ view }) => view.list === formatPlaylist(list));
 
   const actions = [
@@ -110,7 +110,7 @@ function PlaylistButtons({ name, list, children }: CardProps & { readonly childr
         </Button>
       ))}
       {children}
-      <ToolSlot at="scenes" name={name} list={list} />
+      <FeatureSlot at="scenes" name={name} list={list} />
       {isOpen && (
         <Button className="place-link" onClick={leavePlaylist}>
           {playlists.leave}
@@ -121,13 +121,13 @@ function PlaylistButtons({ name, list, children }: CardProps & { readonly childr
 }
 
 function PlaylistSummary({ list }: { readonly list: Playlist }) {
-  const { playlistCards: messages } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
   return <p>{messages.about(list.length, buildPlaylistSchedule(list).at(-1)?.to ?? 0)}</p>;
 }
 
 /** `picture` is the id of the scene that illustrates the list. */
 function FixedPlaylistCard({ name, list, picture }: CardProps & { readonly picture: string | undefined }) {
-  const { playlistCards: messages } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
   const [showsPlan, setShowsPlan] = useState(false);
   const copy = (): void =>
     editWithUndo(() => list, persistedUserPlaylist.get().length === 0 ? messages.copied : messages.replaced);
@@ -156,7 +156,7 @@ function FixedPlaylistCard({ name, list, picture }: CardProps & { readonly pictu
 }
 
 function PlaylistPlan({ list }: Pick<CardProps, 'list'>) {
-  const { playlists } = useToolTexts(getLearnTexts);
+  const { playlists } = useFeatureTexts(getLearnTexts);
   const getTitle = useSceneTitle();
 
   return (
@@ -174,7 +174,7 @@ function PlaylistPlan({ list }: Pick<CardProps, 'list'>) {
 }
 
 function OwnPlaylistCard({ name, list }: CardProps) {
-  const { playlistCards: messages } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
   const save = (): void => downloadFile('playlist.raftlight.json', formatPlaylistFile(list), 'application/json');
   const isEmpty = list.length === 0;
   const pick = (
@@ -192,7 +192,7 @@ function OwnPlaylistCard({ name, list }: CardProps) {
         {isEmpty ? pick : <PresentButton name={name} list={list} />}
         <CardMenu name={name}>
           {!isEmpty && pick}
-          <ToolSlot at="ownPlaylist" list={list} index={null} />
+          <FeatureSlot at="ownPlaylist" list={list} index={null} />
           <OpenFileButton
             className="place-link"
             onProblem={(text) => appStore.getState().setNotice({ kind: 'problem', text })}
@@ -228,7 +228,7 @@ function moveScene(scene: SceneRef, to: number): void {
 }
 
 function EditableRows({ list }: { readonly list: Playlist }) {
-  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages, playlists } = useFeatureTexts(getLearnTexts);
   const getTitle = useSceneTitle();
   const rows = useRef<HTMLOListElement>(null);
   const [announcement, setAnnouncement] = useState('');
@@ -271,7 +271,7 @@ function EditableRows({ list }: { readonly list: Playlist }) {
                 {ref.own !== undefined && <small>{messages.yours}</small>}
               </span>
               <small>{playlists.from(from)}</small>
-              <ToolSlot at="ownPlaylist" list={list} index={index} />
+              <FeatureSlot at="ownPlaylist" list={list} index={index} />
               {buttons.map(({ icon, label, to }) => (
                 <Button
                   key={icon}

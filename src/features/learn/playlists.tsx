@@ -7,7 +7,7 @@ import {
   updateUserPlaylist,
   useSceneTitle,
 } from '#page/api/scene.ts';
-import { useAppState, useToolTexts } from '#page/api/state.ts';
+import { useAppState, useFeatureTexts } from '#page/api/state.ts';
 import { Button, RouteLink } from '#page/api/ui.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
@@ -21,7 +21,7 @@ function findSceneIndex(list: Playlist, scene: SceneRef): number {
 
 /** A button that appends a scene to the user's own playlist. */
 export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef; readonly title: string }) {
-  const { playlistCards: messages, common } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages, common } = useFeatureTexts(getLearnTexts);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
   const isIn = findSceneIndex(own, scene) >= 0;
   const isFull = own.length >= MAX_PLAYLIST_LENGTH;
@@ -44,7 +44,7 @@ export default function ListPosition() {
 }
 
 function CoursePosition() {
-  const { course } = useToolTexts(getLearnTexts);
+  const { course } = useFeatureTexts(getLearnTexts);
   const number = useAppState((state) => getCurrentAndNextStep(state)[0]?.chapterNumber);
   return (
     number !== undefined && (
@@ -57,7 +57,7 @@ function CoursePosition() {
 
 /** Has buttons for the previous and next scene. */
 function PlaylistNavigation() {
-  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages, playlists } = useFeatureTexts(getLearnTexts);
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
   const here = getPlaylistPosition({ view, source });
@@ -75,7 +75,7 @@ function PlaylistNavigation() {
 }
 
 function AdjacentSceneButton(props: { readonly list: Playlist; readonly to: number; readonly isNext: boolean }) {
-  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
+  const { playlistCards: messages, playlists } = useFeatureTexts(getLearnTexts);
   const getTitle = useSceneTitle();
   const ref = props.list[props.to];
   const label =

@@ -1,7 +1,7 @@
 import './recap.css';
 import { CLAUSES, type ClauseId } from '#engine/cluster/clauses.ts';
 import { openSceneByRef, seekToStop, useSceneTitle } from '#page/api/scene.ts';
-import { openRoute, useToolTexts } from '#page/api/state.ts';
+import { openRoute, useFeatureTexts } from '#page/api/state.ts';
 import { Button, RoutePageHeader } from '#page/api/ui.ts';
 import { COURSE_PARTS, type CoursePart } from '#scenario/library/course.ts';
 import { findNextOpenStep, getBaseKind, isStepDone, listCourseSteps, openCourseStep } from './course.ts';
@@ -12,7 +12,7 @@ import { getLearnTexts } from './texts/index.ts';
 
 /** The page at the end of each part of the course. Lists the rules, each linked to the scene stop that motivates it. */
 export function Recap() {
-  const { learn, course } = useToolTexts(getLearnTexts);
+  const { learn, course } = useFeatureTexts(getLearnTexts);
   // The part that has just ended comes first.
   const [partOne, partTwo] = COURSE_PARTS;
   const hasFinished = findNextOpenStep(partTwo) === undefined;
@@ -38,7 +38,7 @@ export function Recap() {
 
 /** Missed questions come first. After part one, the way into part two stands beside them. */
 function RecapActions() {
-  const { learn, course } = useToolTexts(getLearnTexts);
+  const { learn, course } = useFeatureTexts(getLearnTexts);
   const missed = listMissedQuestions();
   const next = findNextOpenStep();
 
@@ -64,7 +64,7 @@ function RecapActions() {
 
 /** Says how a part of the course went, once none of its steps is left. */
 function PartScore({ part }: { readonly part: CoursePart }) {
-  const { course, betweenSentences } = useToolTexts(getLearnTexts);
+  const { course, betweenSentences } = useFeatureTexts(getLearnTexts);
   if (findNextOpenStep(part) !== undefined) return null;
 
   const steps = listCourseSteps().filter((step) => step.part === part);
@@ -84,7 +84,7 @@ function PartScore({ part }: { readonly part: CoursePart }) {
 }
 
 function RecapRules({ moments }: { readonly moments: RecapMoments }) {
-  const { learn, summary } = useToolTexts(getLearnTexts);
+  const { learn, summary } = useFeatureTexts(getLearnTexts);
   const rules = Object.entries(moments) as [ClauseId, RecapMoment][];
   const boxes = [...new Set(rules.map(([id]) => CLAUSES[id].box))];
 
@@ -108,7 +108,7 @@ function RecapRules({ moments }: { readonly moments: RecapMoments }) {
 }
 
 function RecapRule({ id, moment }: { readonly id: ClauseId; readonly moment: RecapMoment }) {
-  const { summary } = useToolTexts(getLearnTexts);
+  const { summary } = useFeatureTexts(getLearnTexts);
   const getTitle = useSceneTitle();
   const [sceneId, stop, variant = null] = moment;
   const scene = { id: sceneId, variant };

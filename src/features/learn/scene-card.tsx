@@ -1,8 +1,8 @@
 import type { ListedScene } from 'virtual:library';
 import { openSceneByRef, useSceneTitle } from '#page/api/scene.ts';
 import { getPageBaseUrl } from '#page/api/sharing.ts';
-import { openDialog, useSceneTextLocalizer, useToolTexts } from '#page/api/state.ts';
-import { Button, LazySceneThumbnail, ToolSlot } from '#page/api/ui.ts';
+import { openDialog, useFeatureTexts, useSceneTextLocalizer } from '#page/api/state.ts';
+import { Button, FeatureSlot, LazySceneThumbnail } from '#page/api/ui.ts';
 import { CardMenu } from './card-menu.tsx';
 import { AddToPlaylistButton } from './playlists.tsx';
 import { getLearnTexts } from './texts/index.ts';
@@ -17,7 +17,7 @@ interface Props {
 
 /** A scene of the library. Its variants and similar scenes are folded away. */
 export function SceneCard({ scene, similar, isForLecturer, isUnfolded }: Props) {
-  const { learn } = useToolTexts(getLearnTexts);
+  const { learn } = useFeatureTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();
   const { id, title, goal, minutes, slide, variants } = scene;
   const relatedCount = similar.reduce((sum, other) => sum + 1 + other.variants.length, variants.length);
@@ -70,7 +70,7 @@ function VariantLinks({ id, variants }: ListedScene) {
 }
 
 function LecturerLinks({ id }: ListedScene) {
-  const { embed } = useToolTexts(getLearnTexts);
+  const { embed } = useFeatureTexts(getLearnTexts);
   const getTitle = useSceneTitle();
 
   const { url, isPublic } = getPageBaseUrl();
@@ -82,7 +82,7 @@ function LecturerLinks({ id }: ListedScene) {
     <div className="place-actions">
       <AddToPlaylistButton scene={scene} title={title} />
       <CardMenu name={title}>
-        <ToolSlot at="scenes" name={title} list={[scene]} />
+        <FeatureSlot at="scenes" name={title} list={[scene]} />
         {isPublic && (
           <Button className="place-link" aria-label={embed.qrOf(title)} onClick={showCode}>
             {embed.qr}

@@ -1,5 +1,5 @@
 import { LIBRARY } from 'virtual:library';
-import { type SearchEntry, useAppState, useToolTexts } from '#page/api/state.ts';
+import { type SearchEntry, useAppState, useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { CauseList, listFoundCauses } from './causes/cause-list.tsx';
 import { SceneCard } from './scene-card.tsx';
@@ -11,7 +11,7 @@ interface Props {
 }
 
 export function SearchResultList({ entries, isForLecturer }: Props) {
-  const { learn, symptoms } = useToolTexts(getLearnTexts);
+  const { learn, symptoms } = useFeatureTexts(getLearnTexts);
   const language = useAppState((state) => state.language);
   const beliefs = entries.filter(({ kind }) => kind === 'belief');
   const causes = listFoundCauses(entries);
@@ -49,7 +49,7 @@ export function SearchResultList({ entries, isForLecturer }: Props) {
 }
 
 function ArticleCard({ getLabel, excerpt, open }: SearchEntry) {
-  const { palette } = useToolTexts(getLearnTexts);
+  const { palette } = useFeatureTexts(getLearnTexts);
   return (
     <li className="place-tile">
       <Button className="scene-title" lang="en" onClick={open}>

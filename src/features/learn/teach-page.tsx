@@ -1,5 +1,5 @@
-import { startScriptFromLogs, type ToolSlotProps, useToolTexts } from '#page/api/state.ts';
-import { Button, PopoverMenu, RouteCard, RoutePageHeader, ToolSlot } from '#page/api/ui.ts';
+import { type FeatureSlotProps, startScriptFromLogs, useFeatureTexts } from '#page/api/state.ts';
+import { Button, FeatureSlot, PopoverMenu, RouteCard, RoutePageHeader } from '#page/api/ui.ts';
 import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { Library } from './library.tsx';
@@ -7,8 +7,8 @@ import { PlaylistCards } from './playlist-cards.tsx';
 import { getLearnTexts } from './texts/index.ts';
 
 /** What a lecturer needs: the lectures, their own playlist, the class, and material for a course. */
-export default function TeachPage({ part }: ToolSlotProps['teach']) {
-  const { teach } = useToolTexts(getLearnTexts);
+export default function TeachPage({ part }: FeatureSlotProps['teach']) {
+  const { teach } = useFeatureTexts(getLearnTexts);
   if (part !== '') return <Library route="teach" part={part} />;
 
   return (
@@ -21,13 +21,13 @@ export default function TeachPage({ part }: ToolSlotProps['teach']) {
             {teach.writeScript}
           </Button>
         </RouteCard>
-        <ToolSlot at="forLecturers" />
+        <FeatureSlot at="forLecturers" />
         <RouteCard title={teach.homework} about={teach.aboutHomework}>
           <PopoverMenu label={teach.homework} button={{ className: 'place-link', children: teach.choosePart }}>
             {COURSE_PARTS.map(({ playlist }) => (
               <span key={playlist}>
                 {teach.parts[playlist]}
-                <ToolSlot at="scenes" name={teach.courses[playlist]} list={NAMED_PLAYLISTS[playlist]} />
+                <FeatureSlot at="scenes" name={teach.courses[playlist]} list={NAMED_PLAYLISTS[playlist]} />
               </span>
             ))}
           </PopoverMenu>

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useId, useState } from 'react';
 import { omit } from '#base/omit.ts';
 import { computeCorrectAnswer } from '#page/api/scene.ts';
-import { appStore, useCurrentTimeline, useHostNamer, useTexts, useToolTexts } from '#page/api/state.ts';
+import { appStore, useCurrentTimeline, useFeatureTexts, useHostNamer, useTexts } from '#page/api/state.ts';
 import { Button, SelectField } from '#page/api/ui.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { parseQuestionQuery } from '#scenario/question.ts';
@@ -62,7 +62,7 @@ export function QuestionAnswerEditor(props: {
   readonly index: number;
   readonly onChange: (stop: StopJson) => void;
 }) {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const { stop } = props;
   const { choices, answer, tap } = stop;
   const mode = getAnswerMode(stop);
@@ -90,7 +90,7 @@ export function QuestionAnswerEditor(props: {
 
 /** Shows what the formula comes to in this run. */
 function AnswerKey({ stop, index }: { readonly stop: StopJson; readonly index: number }) {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const context = { texts: useTexts(), name: useHostNamer(), localize: ({ en }: { readonly en: string }) => en };
   // The answer is read from the store, so subscribe to the run that it depends on.
   useCurrentTimeline();
@@ -108,7 +108,7 @@ function ChoiceListEditor(props: {
   readonly answer: number | undefined;
   readonly onChange: (answers: Answers) => void;
 }) {
-  const { author, presentation } = useToolTexts(getLectureTexts);
+  const { author, presentation } = useFeatureTexts(getLectureTexts);
   const { choices, answer } = props;
   const group = useId();
   const hasFormulas = choices.some(isClaimChoice);
@@ -184,7 +184,7 @@ function ClaimFields(props: {
   readonly claim: ClaimChoiceJson;
   readonly onChange: (claim: ClaimChoiceJson) => void;
 }) {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const { letter, claim, onChange } = props;
 
   return (
@@ -207,7 +207,7 @@ function ClaimFields(props: {
 
 /** Edits the correct answer for a question answered in the diagram, and the replies to specific wrong answers. */
 function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (tap: Tap) => void }) {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const isIndex = 'index' in tap;
   const replies: readonly Reply[] = tap.replies ?? [];
 
@@ -258,7 +258,7 @@ function WrongAnswerField(props: {
   readonly isIndex: boolean;
   readonly onChange: (reply: Reply) => void;
 }) {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const { reply, isIndex } = props;
   const [written, setWritten] = useState(() => (Array.isArray(reply.to) ? reply.to.join(', ') : String(reply.to)));
 
@@ -299,7 +299,7 @@ interface ConditionFieldProps {
 
 /** An input for an expression about the run, with live validation. */
 function ConditionField({ label, value, example, kind, isPerServer, onChange }: ConditionFieldProps) {
-  const texts = useToolTexts(getLectureTexts);
+  const texts = useFeatureTexts(getLectureTexts);
   const { servers } = useCurrentTimeline().spec;
   const [written, setWritten] = useState(value);
 

@@ -1,12 +1,12 @@
 import { useSceneTitle } from '#page/api/scene.ts';
-import { loadWithRetry, type ToolSlotProps, useToolTexts } from '#page/api/state.ts';
+import { type FeatureSlotProps, loadWithRetry, useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { findUnsavedEdit } from './unsaved-edits.ts';
 import { withEditor } from './with-editor.ts';
 
-export default function EditPlaylistButton({ list, index }: ToolSlotProps['ownPlaylist']) {
-  const labels = useToolTexts(getLectureLabels);
+export default function EditPlaylistButton({ list, index }: FeatureSlotProps['ownPlaylist']) {
+  const labels = useFeatureTexts(getLectureLabels);
   const getTitle = useSceneTitle();
   const scene = index === null ? undefined : list[index];
   if (index === null || scene === undefined)

@@ -126,7 +126,7 @@ function editTimedScene(unsaved: string | null, onRestored: () => void): void {
   if (parsed?.ok) onRestored();
 }
 
-/** Begins a new scene with the user's current run. A prepared scene or a tool's run gives way to a new cluster. */
+/** Begins a new scene with the user's current run. A prepared scene or a feature's run gives way to a new cluster. */
 export function startOwnRun(): void {
   const state = appStore.getState();
   const { kind, base } = getCurrentRun(state);

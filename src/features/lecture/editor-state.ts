@@ -1,4 +1,4 @@
-import { appStore, closeScriptEditor, createToolFieldAction } from '#page/api/state.ts';
+import { appStore, closeScriptEditor, createFeatureFieldAction } from '#page/api/state.ts';
 
 interface SceneEditorState {
   /** The index of the stop whose fields are shown. */
@@ -10,12 +10,12 @@ interface SceneEditorState {
 
 declare module '#page/api/state.ts' {
   interface ViewState {
-    /** The open scene editor. It has a file of its own, because the tool reads it before the editor has loaded. */
+    /** The open scene editor. It has a file of its own, because the feature reads it before the editor has loaded. */
     readonly sceneEditor?: SceneEditorState | undefined;
   }
 }
 
-const setSceneEditor = createToolFieldAction('sceneEditor', { isKept: true });
+const setSceneEditor = createFeatureFieldAction('sceneEditor', { isKept: true });
 
 /** Opens the editor if it is closed, and changes its state. */
 export function updateSceneEditor(change: Partial<SceneEditorState> = {}): void {

@@ -10,17 +10,17 @@ import {
 import {
   type AppState,
   appStore,
+  type Feature,
+  type FeatureSlotProps,
   getCurrentRun,
   isEmbedded,
   isPresentationMode,
   loadWithRetry,
   replayBlockedReason,
-  type ToolPlugin,
-  type ToolSlotProps,
   useAppState,
+  useFeatureTexts,
   useLayout,
   useTexts,
-  useToolTexts,
 } from '#page/api/state.ts';
 import { Button, lazyComponent } from '#page/api/ui.ts';
 import { isSelfStudyPlaylist } from '#scenario/library/playlist.ts';
@@ -41,9 +41,9 @@ function askHere(): void {
   withEditor((editing) => editing.addStopAtCursor(true));
 }
 
-/** The lecture tool: the speaker's window and the scene editor. */
-export const lectureTool: ToolPlugin = {
-  parts: {
+/** The lecture feature: the speaker's window and the scene editor. */
+export const lectureFeature: Feature = {
+  slots: {
     speaker: lazyComponent(() => import('./speaker-shell.tsx')),
     side: SceneEditorSlot,
     event: AskHereButton,
@@ -94,7 +94,7 @@ function AskHereButton() {
 }
 
 function AddScriptButton() {
-  const labels = useToolTexts(getLectureLabels);
+  const labels = useFeatureTexts(getLectureLabels);
   const isOffered = useAppState((state) => getCurrentRun(state).kind === 'script' && !isPresentationMode(state));
   const isSaved = useAppState(({ source }) => source.kind === 'own');
   const isEdited = useAppState(({ source }) => source.kind === 'custom' && source.editOf !== undefined);
@@ -119,12 +119,12 @@ function AddScriptButton() {
   );
 }
 
-function AddCounterexampleButton({ className, getScenario }: ToolSlotProps['counterexample']) {
+function AddCounterexampleButton({ className, getScenario }: FeatureSlotProps['counterexample']) {
   const add = (): void =>
     void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.addToPlaylist(getScenario()));
   return (
     <Button className={className} onClick={add}>
-      {useToolTexts(getLectureLabels).addScript}
+      {useFeatureTexts(getLectureLabels).addScript}
     </Button>
   );
 }

@@ -4,7 +4,7 @@ import './author.css';
 import { useState, useSyncExternalStore } from 'react';
 import { persistedUserPlaylist, seekToStop } from '#page/api/scene.ts';
 import { downloadScenario } from '#page/api/sharing.ts';
-import { appStore, getScenarioTitle, useAppState, useSceneTextLocalizer, useToolTexts } from '#page/api/state.ts';
+import { appStore, getScenarioTitle, useAppState, useFeatureTexts, useSceneTextLocalizer } from '#page/api/state.ts';
 import { Button, CheckboxField, ValidationErrorList } from '#page/api/ui.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { getStops, type Scenario, type StopJson } from '#scenario/types.ts';
@@ -15,7 +15,7 @@ import { getLectureTexts } from './texts/index.ts';
 
 /** The scene editor, beside the picture. Stops are added at the current position of the run. */
 export default function SceneEditorPane() {
-  const { author, dialogs } = useToolTexts(getLectureTexts);
+  const { author, dialogs } = useFeatureTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const scenario = useAppState((state) => state.scenario);
   const title = useAppState(getScenarioTitle) ?? '';
@@ -55,7 +55,7 @@ export default function SceneEditorPane() {
 }
 
 function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const formatPosition = usePositionFormatter();
   const openStop = useAppState((state) => state.sceneEditor?.openStop);
@@ -103,7 +103,7 @@ function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
 }
 
 function Footer() {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const problems = useAppState((state) => state.sceneEditor?.problems) ?? [];
   const scenario = useAppState((state) => state.scenario);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);

@@ -27,13 +27,13 @@ import {
   toggleAnnotationTool,
   updateOverlay,
   useAppState,
+  useFeatureTexts,
   useScenarioTitle,
   useSceneTextLocalizer,
   useTextContext,
-  useToolTexts,
   useWorldAtCursor,
 } from '#page/api/state.ts';
-import { Button, PresentationPicture, ToolSlot } from '#page/api/ui.ts';
+import { Button, FeatureSlot, PresentationPicture } from '#page/api/ui.ts';
 import { formatSceneRef } from '#scenario/library/playlist.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
@@ -42,7 +42,7 @@ import { getLectureTexts } from './texts/index.ts';
 
 /** The speaker's window: a preview of the audience's display, notes, the expected answer, the next stop and a clock. */
 export default function SpeakerView() {
-  const { presentation, speaker } = useToolTexts(getLectureTexts);
+  const { presentation, speaker } = useFeatureTexts(getLectureTexts);
   const isHeld = useAppState((state) => state.overlay.frozen);
   const [status, setStatus] = useState('');
   const index = useAppState(() => findStopAtOrBeforeCursor()?.stopIndex ?? -1);
@@ -70,7 +70,7 @@ export default function SpeakerView() {
         </div>
         <Controls isHeld={isHeld} />
         <div className="speaker-what-if">
-          <ToolSlot at="speakerTools" />
+          <FeatureSlot at="speakerTools" />
           {stops[index] !== undefined && <SuggestedActions stop={stops[index]} />}
         </div>
         <StopList stops={stops} index={index} />
@@ -84,7 +84,7 @@ export default function SpeakerView() {
 }
 
 function OpenAudienceWindowButton({ onStatus }: { readonly onStatus: (status: string) => void }) {
-  const { speaker, present } = useToolTexts(getLectureTexts);
+  const { speaker, present } = useFeatureTexts(getLectureTexts);
   return (
     <Button
       className="quiet speaker-open"
@@ -96,7 +96,7 @@ function OpenAudienceWindowButton({ onStatus }: { readonly onStatus: (status: st
 }
 
 function Controls({ isHeld }: { readonly isHeld: boolean }) {
-  const { speaker } = useToolTexts(getLectureTexts);
+  const { speaker } = useFeatureTexts(getLectureTexts);
   const isBlank = useAppState((state) => state.overlay.blank);
   const hand = useAppState((state) => state.overlay.hand);
 
@@ -136,7 +136,7 @@ interface StopProps {
 
 /** Lists all stops, each as a button that jumps to it. */
 function StopList({ stops, index: current }: StopProps) {
-  const { speaker } = useToolTexts(getLectureTexts);
+  const { speaker } = useFeatureTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const list = useRef<HTMLElement>(null);
 
@@ -179,7 +179,7 @@ function loadOrInitStartTime(): number {
 
 /** Shows the time of day and the elapsed lecture time. */
 function SpeakerClock() {
-  const { speaker } = useToolTexts(getLectureTexts);
+  const { speaker } = useFeatureTexts(getLectureTexts);
   const [start, setStart] = useState(loadOrInitStartTime);
   const [now, setNow] = useState(() => Date.now());
 
@@ -220,7 +220,7 @@ function SpeakerClock() {
 
 /** Shows the scene's position and planned time in the lecture, with a choice of all other scenes. */
 function SpeakerPlaylist() {
-  const { playlists: messages, speaker } = useToolTexts(getLectureTexts);
+  const { playlists: messages, speaker } = useFeatureTexts(getLectureTexts);
   const getTitle = useSceneTitle();
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
@@ -266,7 +266,7 @@ function forwardClickerKeys(event: KeyboardEvent): void {
 
 /** Shows the speaker-only information for the current stop: the notes, the expected answer and what comes next. */
 function SpeakerNotes({ stops, index }: StopProps) {
-  const { speaker } = useToolTexts(getLectureTexts);
+  const { speaker } = useFeatureTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const isOnBranch = useAppState((state) => getCurrentRun(state).kind === 'whatIf');
 
@@ -289,7 +289,7 @@ function SpeakerNotes({ stops, index }: StopProps) {
         ) : (
           <ExpectedAnswer stopIndex={index} json={stop} />
         )}
-        <ToolSlot at="speakerNotes" />
+        <FeatureSlot at="speakerNotes" />
       </ScrollingSection>
       <ScrollingSection label={speaker.nextUp}>
         <p className="speaker-next">
@@ -352,7 +352,7 @@ function SuggestedActions({ stop }: { readonly stop: StopJson }) {
 
 /** Returns the text for what follows the scene's last stop. */
 function useAfterLastStopText(): string {
-  const { speaker, playlists } = useToolTexts(getLectureTexts);
+  const { speaker, playlists } = useFeatureTexts(getLectureTexts);
   const getTitle = useSceneTitle();
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
@@ -362,7 +362,7 @@ function useAfterLastStopText(): string {
 
 /** Shows the correct answer to a stop's question, as determined by the run. */
 function ExpectedAnswer({ stopIndex, json }: { readonly stopIndex: number; readonly json: StopJson }) {
-  const { quiz } = useToolTexts(getLectureTexts);
+  const { quiz } = useFeatureTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const words = useTextContext();
   const branch = useAppState((state) => state.branchId);

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { omit } from '#base/omit.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
-import { appStore, findStopByIndex, getStopFinder, useAppState, useToolTexts } from '#page/api/state.ts';
+import { appStore, findStopByIndex, getStopFinder, useAppState, useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import type { StopJson, TriggerJson } from '#scenario/types.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
@@ -17,7 +17,7 @@ interface Props {
 
 /** Edits a stop. Changes apply immediately, so the picture beside it is the preview. */
 export function StopEditor({ stop, index, onChange }: Props & { readonly index: number }) {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const first = useRef<HTMLTextAreaElement>(null);
   const focusRequests = useAppState((state) => state.sceneEditor?.focusRequests ?? 0);
   const isAtAnyStop = useAppState((state) => getStopFinder(state).at(state.cursor) !== null);
@@ -75,7 +75,7 @@ export function StopEditor({ stop, index, onChange }: Props & { readonly index: 
 
 /** Sets the moment up to which the run plays before it shows the answer. That moment must come after the question. */
 function RevealField({ stop: stopJson, index, onChange }: Props & { readonly index: number }) {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const formatPosition = usePositionFormatter();
   const isLater = useAppState((state) => {
     const stop = findStopByIndex(getStopFinder(state), toRunStopIndex(state, index));
@@ -103,7 +103,7 @@ function RevealField({ stop: stopJson, index, onChange }: Props & { readonly ind
 
 /** A button that makes the stop highlight whatever is currently selected in the diagram. */
 function HighlightField({ stop, onChange }: Props) {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
 
   const highlightSelection = (): void => {
     const { selection } = appStore.getState();
@@ -131,7 +131,7 @@ function HighlightField({ stop, onChange }: Props) {
 
 /** Returns a function that formats a stop's position. */
 export function usePositionFormatter(): (position: TriggerJson) => string {
-  const { author } = useToolTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   return ({ at, afterStep, when }) => {
     if (at !== undefined) return author.at(Math.round(at));
     if (afterStep !== undefined) return author.after(afterStep);

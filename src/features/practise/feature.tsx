@@ -3,16 +3,16 @@ import {
   type CommandContext,
   createCommand,
   createRouteCommand,
+  type Feature,
   getCurrentRun,
   type MenuTarget,
   openRoute,
   type ScenarioOrigin,
   sceneHasQuestions,
   startScriptFromLogs,
-  type ToolPlugin,
   type UiCommand,
   useAppState,
-  useToolTexts,
+  useFeatureTexts,
 } from '#page/api/state.ts';
 import { lazyComponent, lazyModule, preload, RouteCard, RouteLink } from '#page/api/ui.ts';
 import type { LabOutcome } from './model/lab.ts';
@@ -44,9 +44,9 @@ const importQuizSession = () => import('./state/quiz-session.ts');
  */
 const isQuizQuestion = (source: ScenarioOrigin): boolean => source.kind === 'random' || 'isPractised' in source;
 
-/** The practise tool: tasks, quiz questions, and a lab in which the user identifies a broken rule. */
-export const practiseTool: ToolPlugin = {
-  parts: {
+/** The practise feature: tasks, quiz questions, and a lab in which the user identifies a broken rule. */
+export const practiseFeature: Feature = {
+  slots: {
     practise: preload(lazyComponent(() => import('./view/practise-page.tsx'))),
     card: PractiseCard,
     nextQuestion: NextQuestionSlot,
@@ -91,7 +91,7 @@ function NextQuestionSlot() {
 }
 
 function QuestionSheetsItem() {
-  const labels = useToolTexts(getPractiseLabels);
+  const labels = useFeatureTexts(getPractiseLabels);
   return (
     <RouteCard title={labels.questions} about={labels.aboutSheets}>
       <RouteLink route="practise" part="questions" className="place-link">

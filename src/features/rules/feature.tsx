@@ -5,10 +5,10 @@ import { buildScenarioLinkHash } from '#page/api/sharing.ts';
 import {
   appStore,
   createCommand,
-  type ToolPlugin,
-  type ToolSlotProps,
+  type Feature,
+  type FeatureSlotProps,
   useAppState,
-  useToolTexts,
+  useFeatureTexts,
 } from '#page/api/state.ts';
 import { Button, lazyComponent, lazyModule } from '#page/api/ui.ts';
 import { getRuleEditor } from './state/editor-store.ts';
@@ -44,9 +44,9 @@ function writeRule(): void {
   void openExercise();
 }
 
-/** The rules tool: the user writes one of Raft's rules, and the search looks for a run in which it fails. */
-export const rulesTool: ToolPlugin = {
-  parts: {
+/** The rules feature: the user writes one of Raft's rules, and the search looks for a run in which it fails. */
+export const rulesFeature: Feature = {
+  slots: {
     side: RulePaneSlot,
     speakerTools: RulePaneSlot,
     exercises: lazyComponent(() => import('./view/exercise-card.tsx')),
@@ -91,11 +91,11 @@ function RulePaneSlot() {
   return isOpen ? <RulePane /> : isSpeaker && <LectureButtons onChange={changeRule} />;
 }
 
-function ClauseSlot({ rules }: ToolSlotProps['clause']) {
+function ClauseSlot({ rules }: FeatureSlotProps['clause']) {
   const name = CUSTOM_RULE_NAMES.find((ruleName) => rules.includes(CUSTOM_RULES[ruleName].decides));
   return name !== undefined && <ChangeRuleButton name={name} />;
 }
 
 function ChangeRuleButton({ name }: { readonly name: CustomRuleName }) {
-  return <Button onClick={() => changeRule(name)}>{useToolTexts(getRuleLabels).change}</Button>;
+  return <Button onClick={() => changeRule(name)}>{useFeatureTexts(getRuleLabels).change}</Button>;
 }

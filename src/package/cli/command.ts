@@ -24,14 +24,14 @@ stands in for --at, and run plays at least that far. FILE can also be a script (
 "S1 becomes leader"; run, story and picture then end at its last line.`;
 
 /** Returns the text that --help prints. */
-function buildHelpText(toolSubcommands: readonly Subcommand[]): string {
+function buildHelpText(featureSubcommands: readonly Subcommand[]): string {
   return `Raftlight simulates Raft clusters, in your browser or on the command line.
 
 raftlight [FILE]                       opens the page, with this scenario if one is given
     --port N         serves the page on this local port
     --no-open        prints the URL without opening a browser
 
-${listSubcommands(toolSubcommands)
+${listSubcommands(featureSubcommands)
   .map(({ help }) => help)
   .join('\n\n')}
 
@@ -51,9 +51,9 @@ function buildVerbHelpText({ help }: Subcommand): string {
   return /FILE(?!\.{3})/.test(help.split('\n', 1).join('')) ? `${help}\n\n${FILE_HELP}` : help;
 }
 
-/** Returns the built-in subcommands followed by those of the tools. */
-function listSubcommands(toolSubcommands: readonly Subcommand[]): readonly Subcommand[] {
-  return [runSubcommand, checkSubcommand, storySubcommand, ...toolSubcommands];
+/** Returns the built-in subcommands followed by those of the features. */
+function listSubcommands(featureSubcommands: readonly Subcommand[]): readonly Subcommand[] {
+  return [runSubcommand, checkSubcommand, storySubcommand, ...featureSubcommands];
 }
 
 /**
@@ -63,14 +63,14 @@ function listSubcommands(toolSubcommands: readonly Subcommand[]): readonly Subco
 export async function runCommandLine(
   argv: readonly string[],
   io: CliIo,
-  toolSubcommands: readonly Subcommand[],
+  featureSubcommands: readonly Subcommand[],
   loadTask?: TaskLoader,
 ): Promise<ExitCode> {
-  const subcommands = listSubcommands(toolSubcommands);
+  const subcommands = listSubcommands(featureSubcommands);
   if (argv.includes('--help') || argv.includes('-h') || argv[0] === 'help') {
     const topic = argv[0] === 'help' ? argv[1] : argv[0];
     const verb = subcommands.find(({ name }) => name === topic);
-    io.out(`${verb === undefined ? buildHelpText(toolSubcommands) : buildVerbHelpText(verb)}\n`);
+    io.out(`${verb === undefined ? buildHelpText(featureSubcommands) : buildVerbHelpText(verb)}\n`);
     return ExitCode.ok;
   }
   if (argv.includes('--version')) {

@@ -5,7 +5,7 @@ import { findRuleWarnings } from '#scenario/checks/check-rules.ts';
 import { findUnusedLinkInput } from '#scenario/checks/unused-input.ts';
 import { scheduledActionToJson, triggerFromJson } from '#scenario/json/action-json.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
-import type { LinkMoment, LinkParamWarning, LinkToolRequest } from '#scenario/links/handwritten-link.ts';
+import type { LinkFeatureRequest, LinkMoment, LinkParamWarning } from '#scenario/links/handwritten-link.ts';
 import { type PageLink, parseLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch, type LinkScreen } from '#scenario/links/link-screen.ts';
 import type { LinkPosition, LinkViewOptions } from '#scenario/links/scene-link.ts';
@@ -53,7 +53,7 @@ export interface LinkArgument {
   /** Null if it names none, or if the command line does not use it. */
   readonly moment: RunLimit | null;
   readonly view: LinkViewOptions;
-  readonly request: LinkToolRequest | null;
+  readonly request: LinkFeatureRequest | null;
   readonly question: NonNullable<LinkScreen['whyNot']> | null;
   readonly task: LinkedTask | null;
 }
@@ -67,7 +67,7 @@ interface LinkedTask {
   readonly check: (moment: RunLimit | null, json: boolean, io: CliIo) => ExitCode;
 }
 
-/** Provided by the tool that knows the tasks. `moves` are written in link syntax, or are the actions of a scenario. */
+/** Provided by the feature that knows the tasks. `moves` are written in link syntax, or are the actions of a scenario. */
 export type TaskLoader = (name: string, moves: string | Scenario) => Result<LinkedTask, string>;
 
 /** A loaded FILE argument. With `--strict`, warnings are errors. */

@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { createGunzip } from 'node:zlib';
-import { TOOL_CLI_COMMANDS, TOOL_TASK_LOADERS } from '#features/commands.ts';
+import { FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS } from '#features/commands.ts';
 import { runCommandLine } from './command.ts';
 import { type CliIo, MAX_FILE_BYTES, type OutputSink } from './io.ts';
 import { servePage } from './page.ts';
@@ -116,9 +116,11 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 if (parentPort === null) {
-  process.exitCode = await runCommandLine(process.argv.slice(2), io, TOOL_CLI_COMMANDS, TOOL_TASK_LOADERS[0]);
+  process.exitCode = await runCommandLine(process.argv.slice(2), io, FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS[0]);
   terminal.clearProgress();
 } else {
   const { verb, task } = workerData as { readonly verb: string; readonly task: unknown };
-  TOOL_CLI_COMMANDS.find(({ name }) => name === verb)?.runInWorker?.(task, (update) => parentPort?.postMessage(update));
+  FEATURE_CLI_COMMANDS.find(({ name }) => name === verb)?.runInWorker?.(task, (update) =>
+    parentPort?.postMessage(update),
+  );
 }

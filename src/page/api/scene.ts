@@ -1,4 +1,4 @@
-/** What tools may import from the page. Scenes, their stops and questions, playlists and presenting. */
+/** What features may import from the page. Scenes, their stops and questions, playlists and presenting. */
 
 export { navigateByArrowKey, returnToOriginal } from '../commands/arrow-keys.ts';
 export { hasSceneMovedOn } from '../headline/headline-content.ts';

@@ -1,4 +1,4 @@
-/** What tools may import from the page. Links, files and QR codes. */
+/** What features may import from the page. Links, files and QR codes. */
 
 export { OpenFileButton } from '../sharing/open-file-button.tsx';
 export { PrintedAnswer, PrintedQuestion } from '../sharing/printed-question.tsx';

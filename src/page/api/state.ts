@@ -1,4 +1,4 @@
-/** What tools may import from the page. The store, the layout, commands and the plugin interface. */
+/** What features may import from the page. The store, the layout, commands and the plugin interface. */
 
 export { getHostNamer } from '#texts/host-namer.ts';
 export { performActions } from '../commands/action-command.ts';
@@ -17,7 +17,7 @@ export {
   type UiCommand,
 } from '../store/command.ts';
 export { getCurrentRun, hasStops, isOwnRun } from '../store/current-run.ts';
-export { getTools, notifyToolsChanged, type ToolPlugin, type ToolSlotProps } from '../store/feature.ts';
+export { type Feature, type FeatureSlotProps, getFeatures, notifyFeaturesChanged } from '../store/feature.ts';
 export { getWorldAtCursor, useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 export { beginNavigation } from '../store/navigation.ts';
 export { getStorageKey, persistedValue } from '../store/persisted.ts';
@@ -52,21 +52,27 @@ export {
   createSceneTextLocalizer,
   getScenarioTitle,
   type TextContext,
+  useFeatureTexts,
   useHostNamer,
   useScenarioTitle,
   useSceneTextLocalizer,
   useTextContext,
   useTexts,
-  useToolTexts,
 } from '../store/texts.ts';
-/** @public Tools add their kinds of run to `ScenarioOriginParams`. */
+/** @public Features add their kinds of run to `ScenarioOriginParams`. */
 export type { AppState, RunCursor, ScenarioOrigin, ScenarioOriginParams } from '../store/types.ts';
 export { closeDialog, openDialog } from '../store/view/open-dialog.ts';
 export { endFirstVisit } from '../store/view/page-actions.ts';
 export { clearPenStrokes, toggleAnnotationTool, updateOverlay } from '../store/view/presentation-overlay.ts';
 export { closeRoute, openRoute, setRouteQuery, toDemonstrationRoute, useRoute } from '../store/view/route.ts';
-/** @public Tools add their own view fields. */
+/** @public Features add their own view fields. */
 export type { ViewState } from '../store/view/view.ts';
-export { createToolFieldAction } from '../store/view/view-actions.ts';
-/** @public Tools add their dialogs to `DialogParams`, and what both windows of a lecture show to `OverlayState`. */
-export type { DialogParams, DialogRequest, MenuTarget, OverlayState, ToolQuestion } from '../store/view/view-types.ts';
+export { createFeatureFieldAction } from '../store/view/view-actions.ts';
+/** @public Features add their dialogs to `DialogParams`, and what both windows of a lecture show to `OverlayState`. */
+export type {
+  DialogParams,
+  DialogRequest,
+  FeatureQuestion,
+  MenuTarget,
+  OverlayState,
+} from '../store/view/view-types.ts';

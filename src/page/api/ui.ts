@@ -1,4 +1,4 @@
-/** What tools may import from the page. Components and hooks for a tool's dialogs, panes and pages. */
+/** What features may import from the page. Components and hooks for a feature's dialogs, panes and pages. */
 
 export { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '../commands/settings-form.ts';
 export { Button } from '../controls/button.tsx';
@@ -12,7 +12,7 @@ export { useDisplayedStep } from '../hooks/displayed-step.ts';
 export { type TimeZoomController, watchTimeZoom } from '../hooks/time-window.ts';
 export { useElementSize } from '../hooks/use-size.ts';
 export { ariaRoleProps } from '../input/pointing.ts';
-export { ToolSlot } from '../loading/feature-slot.tsx';
+export { FeatureSlot } from '../loading/feature-slot.tsx';
 export { lazyComponent, preload } from '../loading/lazy-component.ts';
 export { lazyModule } from '../loading/lazy-module.ts';
 export { PresentationPicture } from '../shell/presentation-view.tsx';

@@ -6,14 +6,14 @@ import { withScriptRuntime } from '../script/open.ts';
 import type { CommandOptions } from '../store/command.ts';
 import { type CommandContext, createCommand, createCommandContext, type UiCommand } from '../store/command.ts';
 import { findOriginalSceneBranch, getRunRules } from '../store/current-run.ts';
-import { getTools } from '../store/feature.ts';
+import { getFeatures } from '../store/feature.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 
 /** Returns why the current task does not allow one of the actions, or null if all are allowed. */
 export function findActionRefusal(context: CommandContext, actions: readonly ClusterAction[]): string | null {
   if (getRunRules(context.store).action !== 'move') return null;
-  const reasons = getTools().flatMap(({ refuseAction }) => actions.map((action) => refuseAction?.(action, context)));
+  const reasons = getFeatures().flatMap(({ refuseAction }) => actions.map((action) => refuseAction?.(action, context)));
   return reasons.find((reason) => typeof reason === 'string') ?? null;
 }
 
@@ -59,7 +59,7 @@ export function performActions(...actions: readonly ClusterAction[]): void {
   }
 }
 
-/** Creates a command that applies actions at the cursor. It is disabled if a tool refuses one of them. */
+/** Creates a command that applies actions at the cursor. It is disabled if a feature refuses one of them. */
 export function createActionCommand(
   context: CommandContext,
   id: string,

@@ -3,7 +3,7 @@ import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findStopAtOrBeforeCursor, stepByStop } from '../scene/presenting.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
-import { getTools } from '../store/feature.ts';
+import { getFeatures } from '../store/feature.ts';
 import { getSteppedLine } from '../store/script/script.ts';
 import { appStore, seekToCursor } from '../store/store.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
@@ -34,7 +34,7 @@ function getArrowUnit(): 'rows' | 'lines' | 'stops' {
 
 export function navigateByArrowKey(direction: 1 | -1): void {
   if (appStore.getState().overlay.blank) return updateOverlay({ blank: false });
-  if (getTools().some((tool) => tool.onArrowKey?.(direction))) return;
+  if (getFeatures().some((feature) => feature.onArrowKey?.(direction))) return;
 
   const unit = getArrowUnit();
   if (unit === 'lines') withScriptRuntime(({ stepByLine }) => stepByLine(direction));

@@ -10,7 +10,7 @@ import { askWhyNot, openPane } from '../layout/panes.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { scriptRuntime } from '../script/open.ts';
 import { type CommandContext, createCommand, isEnabled, type UiCommand, withOptions } from '../store/command.ts';
-import { getTools } from '../store/feature.ts';
+import { getFeatures } from '../store/feature.ts';
 import { formatPlaybackSpeed, getFixedSpeed, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
 import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
@@ -37,7 +37,7 @@ export function listCommands(target: MenuTarget, context: CommandContext): reado
   const questions = whyNotCommands(target, context);
   const commands = [
     ...targetCommands(target, context),
-    ...getTools().flatMap((tool) => tool.commands?.(target, context) ?? []),
+    ...getFeatures().flatMap((feature) => feature.commands?.(target, context) ?? []),
   ];
   // An event has a question only if it is a refusal, and then the question matters most.
   const others = target.kind === 'event' ? [...questions, ...commands] : [...commands, ...questions];

@@ -32,7 +32,7 @@ import {
   withOptions,
 } from '../store/command.ts';
 import { hasStops } from '../store/current-run.ts';
-import { getTools } from '../store/feature.ts';
+import { getFeatures } from '../store/feature.ts';
 import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
@@ -57,7 +57,7 @@ import { askWhyNotAboutSelection } from './why-not.ts';
 
 /** The commands that concern the page or the whole cluster. A new one is one more record in this file. */
 
-/** Returns these commands and those of the tools. One that has keys must always be listed, so that the help has it. */
+/** Returns these commands and those of the features. One that has keys must always be listed, so that the help has it. */
 export function listPageCommands(context: CommandContext): readonly UiCommand[] {
   return [
     ...withOptions({ keySection: 'time', palette: 'hidden' }, playbackCommands(context)),
@@ -72,7 +72,7 @@ export function listPageCommands(context: CommandContext): readonly UiCommand[] 
     ...withOptions({ keySection: 'presentation', palette: 'hidden' }, presentationCommands(context)),
     ...languageCommands(context),
     ...scriptCommands(context),
-    ...getTools().flatMap(({ commands }) => commands?.({ kind: 'cluster' }, context) ?? []),
+    ...getFeatures().flatMap(({ commands }) => commands?.({ kind: 'cluster' }, context) ?? []),
   ];
 }
 

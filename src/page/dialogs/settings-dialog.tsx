@@ -15,7 +15,7 @@ import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from '../c
 import { CheckboxField, FormFields, SelectField } from '../controls/fields.tsx';
 import { parseFormInput, type RawFormInput, toRawFormInput } from '../controls/form.ts';
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
-import { ToolSlot } from '../loading/feature-slot.tsx';
+import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useSceneTextLocalizer, useTexts } from '../store/texts.ts';
@@ -233,7 +233,7 @@ function BrokenGroup({ group, broken, onChange }: BrokenProps & { readonly group
               onChange(BROKEN_RULE_NAMES.filter((other) => (other === name ? checked : broken.includes(other))))
             }
           />
-          <ToolSlot at="rule" goal={{ kind: 'anyRule' }} breaking={name} what={texts.brokenRules[name]} />
+          <FeatureSlot at="rule" goal={{ kind: 'anyRule' }} breaking={name} what={texts.brokenRules[name]} />
         </div>
       ))}
     </details>

@@ -4,7 +4,7 @@ import { returnToOriginal } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { askWhyNot, openPane } from '../layout/panes.ts';
-import { ToolPane, ToolSlot } from '../loading/feature-slot.tsx';
+import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { compareWith, getBesideBranch } from '../store/branches/comparison.ts';
@@ -50,8 +50,8 @@ export function HeadlineActions() {
   return (
     <div className="ways headline-ways">
       {isScene && <NextButton />}
-      <ToolSlot at="nextQuestion" />
-      <ToolSlot at="event" timeline={timeline} step={step} />
+      <FeatureSlot at="nextQuestion" />
+      <FeatureSlot at="event" timeline={timeline} step={step} />
       {broken !== null && (
         <Button className="quiet" onClick={() => showBroken(broken.step)}>
           {narration.goThere}
@@ -108,7 +108,7 @@ export function WhatIfActions() {
 
   return (
     <>
-      {stallKey !== null && <ToolPane key={stallKey} id="repairs" />}
+      {stallKey !== null && <FeaturePane key={stallKey} id="repairs" />}
       <div className="ways what-if">
         <Button className="way primary" aria-keyshortcuts="R" onClick={returnToOriginal}>
           {base === 'scene' ? scenePlayback.toScene : scenePlayback.toRecord}{' '}

@@ -26,7 +26,7 @@ import {
   REVEALED_WITHOUT_GUESS,
 } from '../scene/quiz.ts';
 import { findOriginalSceneBranch, findReceivedOriginal, getCurrentRun, getRunRules } from '../store/current-run.ts';
-import { getTools } from '../store/feature.ts';
+import { getFeatures } from '../store/feature.ts';
 import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { getRunningLineStop, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene/scene-stops.ts';
@@ -68,9 +68,9 @@ export interface HeadlineContent {
   readonly offer?: Offer;
 }
 
-/** Builds the headline and lets tools modify it. `paced` is a throttled step that changes slowly enough to read. */
+/** Builds the headline and lets features modify it. `paced` is a throttled step that changes slowly enough to read. */
 export function buildHeadline(state: AppStore, textContext: TextContext, paced: TimelineStep): HeadlineContent {
-  return getTools().reduce(
+  return getFeatures().reduce(
     (content, { headline }) => replaceTexts(content, headline?.(state, content)),
     buildBaseHeadline(state, textContext, paced),
   );

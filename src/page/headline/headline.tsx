@@ -12,7 +12,7 @@ import { lazyComponent } from '../loading/lazy-component.ts';
 import { isLeaderBetOpen } from '../scene/bet.ts';
 import { computeCorrectAnswer, getDisplayedQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
 import { findReceivedOriginal, hasStops } from '../store/current-run.ts';
-import { useTools } from '../store/feature.ts';
+import { useFeatures } from '../store/feature.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
 import { appStore } from '../store/store.ts';
@@ -32,8 +32,8 @@ const ReceivedChanges = lazyComponent(() => import('./received-changes.tsx'));
 export function Headline() {
   const textContext = useTextContext();
   const paced = useDisplayedStep();
-  // Re-render when the loaded tools change, because they can modify the headline.
-  useTools();
+  // Re-render when the loaded features change, because they can modify the headline.
+  useFeatures();
   const content = useAppStateShallow((state) => buildHeadline(getNarratedState(state), textContext, paced));
   const { kind, tag = '', above = '', main, offer } = content;
   const { large, small, isLong } = splitMainText(main);

@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { INVARIANTS, type InvariantName, type Violation } from '#engine/safety/invariants.ts';
 import { Button } from '../controls/button.tsx';
-import { ToolSlot } from '../loading/feature-slot.tsx';
+import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
@@ -59,8 +59,8 @@ export function InvariantStatus() {
             {narration.event(step)}
           </Button>
         )}
-        {/* A tool loads its code when its slot is rendered. */}
-        {isOpen && <ToolSlot at="rule" goal={{ kind: 'rule', rule }} what={title} isShort />}
+        {/* A feature loads its code when its slot is rendered. */}
+        {isOpen && <FeatureSlot at="rule" goal={{ kind: 'rule', rule }} what={title} isShort />}
       </li>
     );
   };

@@ -8,7 +8,7 @@ import { getChoiceText } from '#scenario/types.ts';
 import { narrator } from '../scene/narration.ts';
 import { REVEALED_WITHOUT_GUESS } from '../scene/quiz.ts';
 import { type SceneSurvey, withoutWhatIf } from '../scene/survey.ts';
-import { useTools } from '../store/feature.ts';
+import { useFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore, currentBranch } from '../store/store.ts';
 import { type TextContext, useTextContext } from '../store/texts.ts';
@@ -78,8 +78,8 @@ function listMoments({ stops, positions }: SceneSurvey): Moment[] {
 
 export const HeadlineSpacer = memo(function HeadlineSpacer({ survey }: Props) {
   const textContext = useTextContext();
-  // Tools and the narrator add to the headlines once they have loaded.
-  useTools();
+  // Features and the narrator add to the headlines once they have loaded.
+  useFeatures();
   useAppState(narrator.peek);
 
   const { run: timeline } = survey;

@@ -20,12 +20,12 @@ export interface SceneFacts {
   readonly asksForTap: boolean;
   /** What the displayed question rests on. Null without a question about Raft. */
   readonly premises: { readonly hasLogs: boolean; readonly hasCuts: boolean } | null;
-  /** Whether the run has no stops and belongs to no tool, so that no answers or cards need space. */
+  /** Whether the run has no stops and belongs to no feature, so that no answers or cards need space. */
   readonly isFreePlay: boolean;
   readonly isFirstVisit: boolean;
   readonly isComparing: boolean;
   readonly isScriptOpen: boolean;
-  /** Whether the headline has more to say than the story: a stop's text, or that of a tool. */
+  /** Whether the headline has more to say than the story: a stop's text, or that of a feature. */
   readonly hasOwnHeadline: boolean;
   /** Null if the run has no stops. */
   readonly needs: StageNeeds | null;
@@ -233,7 +233,7 @@ function hasStoryBesideScript({ scene, screen, choice, isPresenting }: Inputs): 
   return scene.isScriptOpen && isLarge && !isPresenting && !choice.sidePanes.includes('details');
 }
 
-/** A story says what the headline would, unless a scene or a tool has something else to say. */
+/** A story says what the headline would, unless a scene or a feature has something else to say. */
 function needsHeadline(hasDebugger: boolean, { view, scene, isPresenting, isSmall }: Inputs): boolean {
   if (scene.isScriptOpen && isSmall && !isPresenting) return scene.hasOwnHeadline;
   const hasStory = hasDebugger || (isPresenting && view.overlay.showsStory);

@@ -13,7 +13,7 @@ import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getSceneSurvey, type SceneSurvey } from '../scene/survey.ts';
 import { getBesideBranch } from '../store/branches/comparison.ts';
 import { hasStops, isOwnRun } from '../store/current-run.ts';
-import { getTools } from '../store/feature.ts';
+import { getFeatures } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { isScriptPresented } from '../store/script/script.ts';
 import { appStore } from '../store/store.ts';
@@ -90,7 +90,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     isScriptOpen: state.scriptDraft !== null,
     isComparing: getBesideBranch(state) !== null,
     hasOwnHeadline:
-      hasStops(state) || getTools().some(({ headline }) => (headline?.(state, { main: '' }) ?? null) !== null),
+      hasStops(state) || getFeatures().some(({ headline }) => (headline?.(state, { main: '' }) ?? null) !== null),
   };
 }
 

@@ -16,7 +16,7 @@ import { setLegendOpen } from '../store/view/view-actions.ts';
 /** How often the list may change while the picture does, in ms. */
 const REFRESH_MS = 400;
 
-/** A run that a tool covers stays in the document, hidden. */
+/** A run that a feature covers stays in the document, hidden. */
 function listShownMarks(): DrawnMark[] {
   return [...document.querySelectorAll(PICTURE_SELECTOR)]
     .filter((picture) => getComputedStyle(picture).visibility !== 'hidden')

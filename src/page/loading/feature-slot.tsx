@@ -1,24 +1,27 @@
 import type { ComponentType } from 'react';
 import type { PaneProps } from '../store/feature.ts';
-import { type ToolSlotProps, useTools } from '../store/feature.ts';
+import { type FeatureSlotProps, useFeatures } from '../store/feature.ts';
 import { LoadingPlaceholder } from './error-boundary.tsx';
 
-/** Renders the components that the tools contribute to the slot named by `at`. */
-export function ToolSlot<P extends keyof ToolSlotProps>({ at, ...slotProps }: { readonly at: P } & ToolSlotProps[P]) {
-  return useTools().map(({ parts }, index) => {
-    // `ToolSlotProps` pairs each slot with its props, but TypeScript cannot correlate the two through the type
+/** Renders the components that the features contribute to the slot named by `at`. */
+export function FeatureSlot<P extends keyof FeatureSlotProps>({
+  at,
+  ...slotProps
+}: { readonly at: P } & FeatureSlotProps[P]) {
+  return useFeatures().map(({ slots }, index) => {
+    // `FeatureSlotProps` pairs each slot with its props, but TypeScript cannot correlate the two through the type
     // parameter.
-    const Component = parts?.[at] as ComponentType<object> | undefined;
-    // biome-ignore lint/suspicious/noArrayIndexKey: the list of tools never changes
+    const Component = slots?.[at] as ComponentType<object> | undefined;
+    // biome-ignore lint/suspicious/noArrayIndexKey: the list of features never changes
     return Component && <Component key={index} {...slotProps} />;
   });
 }
 
-/** Renders the pane `id` of the tool that owns it, and a placeholder until the tools have loaded. */
-export function ToolPane<P extends keyof PaneProps>({ id, ...paneProps }: { readonly id: P } & PaneProps[P]) {
-  const tools = useTools();
-  if (tools.length === 0) return <LoadingPlaceholder />;
+/** Renders the pane `id` of the feature that owns it, and a placeholder until the features have loaded. */
+export function FeaturePane<P extends keyof PaneProps>({ id, ...paneProps }: { readonly id: P } & PaneProps[P]) {
+  const features = useFeatures();
+  if (features.length === 0) return <LoadingPlaceholder />;
 
-  const Pane = tools.find(({ panes }) => panes?.[id])?.panes?.[id] as ComponentType<object> | undefined;
+  const Pane = features.find(({ panes }) => panes?.[id])?.panes?.[id] as ComponentType<object> | undefined;
   return Pane && <Pane {...paneProps} />;
 }

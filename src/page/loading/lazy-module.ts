@@ -7,7 +7,7 @@ interface LazyModule<Module> {
   readonly peek: () => Module | null;
 }
 
-/** A module that store selectors read synchronously, such as a tool's headline. They run again once it has loaded. */
+/** A module that store selectors read synchronously, such as a feature's headline. They run again once it has loaded. */
 export function lazyModule<Module>(importModule: () => Promise<Module>): LazyModule<Module> {
   let loaded: Module | null = null;
   return {

@@ -72,7 +72,7 @@ export function ActionBar() {
 function useCommandContext(): CommandContext {
   const { world } = useDisplayedStep('controls');
   useAppState((state) => state.selection);
-  // A tool announces that it restricts other actions by a new revision.
+  // A feature announces that it restricts other actions by a new revision.
   useAppState((state) => (state.playing ? null : state.revision));
   return createCommandContext(world, appStore.getState());
 }

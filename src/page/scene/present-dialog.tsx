@@ -2,7 +2,7 @@ import { useId } from 'react';
 import { Button } from '../controls/button.tsx';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { getCurrentRun } from '../store/current-run.ts';
-import { useTools } from '../store/feature.ts';
+import { useFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
@@ -13,7 +13,7 @@ import { startPresenting } from './presenting.ts';
 /** Starts a presentation, on one screen or with the speaker's window. */
 export default function PresentDialog() {
   const { present, menus } = useTexts();
-  const hasSpeakerView = useTools().some(({ parts }) => parts?.speaker !== undefined);
+  const hasSpeakerView = useFeatures().some(({ slots }) => slots?.speaker !== undefined);
   // The audience window replays the scenario, which a recorded run does not have.
   const isRecorded = useAppState((state) => getCurrentRun(state).base === 'recording');
 

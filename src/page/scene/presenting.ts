@@ -34,7 +34,7 @@ async function openOnce(ref: SceneRef): Promise<void> {
   await openSceneByRef(ref, showPicture).finally(() => (isLoadingScene = false));
 }
 
-/** If a tool generated the current scene, opens the next one that it generates. */
+/** If a feature generated the current scene, opens the next one that it generates. */
 async function openNextGeneratedScene(): Promise<void> {
   const make = findNextSceneGenerator(appStore.getState().source);
   if (make === null || isLoadingScene) return;

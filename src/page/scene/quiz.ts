@@ -8,7 +8,7 @@ import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
-import { findNextSceneGenerator, getTools } from '../store/feature.ts';
+import { findNextSceneGenerator, getFeatures } from '../store/feature.ts';
 import { schedulePause, storeGuess, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { findStopList } from '../store/scene/stop-list.ts';
@@ -183,7 +183,8 @@ function recordGuess(stopIndex: number, guessed: GuessesByStop[number], answer: 
   if (source.kind === 'scene' && answer !== null && !isEmbedded(state)) {
     saveAnswerResult(source.id, source.variant, stopIndex, isGuessCorrect(answer, guessed));
   }
-  if (answer !== null) for (const { onAnswered } of getTools()) onAnswered?.(source, isGuessCorrect(answer, guessed));
+  if (answer !== null)
+    for (const { onAnswered } of getFeatures()) onAnswered?.(source, isGuessCorrect(answer, guessed));
   storeGuess(stopIndex, guessed);
 }
 

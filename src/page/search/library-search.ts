@@ -2,7 +2,7 @@ import { LIBRARY } from 'virtual:library';
 import type { Work } from '#base/work.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { type Language, loadTexts } from '#texts/index.ts';
-import type { ToolPlugin } from '../store/feature.ts';
+import type { Feature } from '../store/feature.ts';
 import type { SearchEntry } from '../store/search-entry.ts';
 import { listBeliefEntries, loadSceneEntries, toSceneEntry } from './scene-entries.ts';
 import { compareMatches, EXACTNESS, type Match, SearchIndex } from './search-index.ts';
@@ -27,20 +27,20 @@ const MIN_SCORE_SHARE = 0.3;
 /** A result that lacks some words also needs this share of the first score, so that a group can be empty. */
 const MIN_OVERALL_SHARE = 0.05;
 
-/** Indexes the scenes and the tools' entries, in English and in `language`. */
-export async function loadLibrarySearch(language: Language, tools: readonly ToolPlugin[]): Promise<LibrarySearch> {
+/** Indexes the scenes and the features' entries, in English and in `language`. */
+export async function loadLibrarySearch(language: Language, features: readonly Feature[]): Promise<LibrarySearch> {
   const messages = await Promise.allSettled([loadTexts('en'), loadTexts(language)]);
   const [scenes, ...others] = await Promise.allSettled([
     loadSceneEntries(language),
-    ...tools.flatMap(({ loadSearchEntries }) => loadSearchEntries?.(language) ?? []),
+    ...features.flatMap(({ loadSearchEntries }) => loadSearchEntries?.(language) ?? []),
   ]);
 
   // Without their texts, the scenes can still be found by title and keyword.
   const sceneEntries =
     scenes.status === 'fulfilled' ? scenes.value : LIBRARY.map((scene) => toSceneEntry(scene, language));
-  const toolEntries = others.filter((result) => result.status === 'fulfilled').flatMap(({ value }) => value);
+  const featureEntries = others.filter((result) => result.status === 'fulfilled').flatMap(({ value }) => value);
 
-  const entries: SearchEntry[] = [...sceneEntries, ...listBeliefEntries(language), ...toolEntries];
+  const entries: SearchEntry[] = [...sceneEntries, ...listBeliefEntries(language), ...featureEntries];
   const index = await runWork(buildIndex(entries));
 
   return {

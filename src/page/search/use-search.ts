@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Language } from '#texts/index.ts';
-import { getTools, useHasStarted } from '../store/feature.ts';
+import { getFeatures, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
 import type { SearchEntry } from '../store/search-entry.ts';
@@ -10,7 +10,7 @@ const searches = new Map<Language, Promise<LibrarySearch>>();
 
 async function createSearch(language: Language): Promise<LibrarySearch> {
   const { loadLibrarySearch } = await loadWithRetry('rest', () => import('./library-search.ts'));
-  const search = await loadLibrarySearch(language, getTools());
+  const search = await loadLibrarySearch(language, getFeatures());
   // The next search tries the missing texts again.
   if (search.isPartial) searches.delete(language);
   return search;

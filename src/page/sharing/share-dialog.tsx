@@ -10,8 +10,8 @@ import { formatScriptAsMarkdown } from '#texts/describe/script/script-draft.ts';
 import { Button } from '../controls/button.tsx';
 import { CheckboxField, SelectField } from '../controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '../controls/modal-dialog.tsx';
-import { ToolSlot } from '../loading/feature-slot.tsx';
-import { getTools } from '../store/feature.ts';
+import { FeatureSlot } from '../loading/feature-slot.tsx';
+import { getFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useScenarioTitle, useTexts } from '../store/texts.ts';
@@ -83,7 +83,7 @@ function RunOptions({ url, hasScenario, onProblem }: RunOptionsProps) {
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
   return (
     <>
-      <ToolSlot at="share" />
+      <FeatureSlot at="share" />
       {hasScenario && getPageBaseUrl().isPublic && <EmbedSection onProblem={onProblem} />}
       <ShareOption title={hasScript ? labels.fileOrText : labels.file}>
         <SandboxWarning />
@@ -112,7 +112,7 @@ function ShareOption({ title, children }: { readonly title: string; readonly chi
 
 /** Frames and QR codes need no link preview, so they keep the plain link. */
 function getBestAddress(link: string): string {
-  return getTools().reduce((best, { toShareUrl }) => toShareUrl?.(link) ?? best, link);
+  return getFeatures().reduce((best, { toShareUrl }) => toShareUrl?.(link) ?? best, link);
 }
 
 type ProblemHandler = (problem: string) => void;
@@ -229,7 +229,7 @@ function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
   const runTitle = useScenarioTitle();
   const url = withoutLinkOriginal(shareUrl.url);
   const enlarge = (): void => {
-    // A page's heading comes from its tool.
+    // A page's heading comes from its feature.
     const pageTitle = document.querySelector('.place h1')?.textContent;
     openDialog({ kind: 'code', url, title: pageTitle ?? runTitle });
   };

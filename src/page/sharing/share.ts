@@ -9,9 +9,9 @@ import { isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-fi
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type {
   HandwrittenLink,
+  LinkFeatureRequest,
   LinkMoment,
   LinkParamWarning,
-  LinkToolRequest,
 } from '#scenario/links/handwritten-link.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import {
@@ -47,7 +47,7 @@ import { getBranchScenario } from '../store/branches/branching.ts';
 import { getComparedBranches } from '../store/branches/comparison.ts';
 import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, getCurrentRun, isSceneDraft } from '../store/current-run.ts';
-import { getTools } from '../store/feature.ts';
+import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
@@ -74,7 +74,11 @@ export type OpenLinkResult =
   /** The what-if is open, but without the run that it has left. */
   | { readonly kind: 'badOriginal' }
   /** A handwritten link was opened, ignoring the parts listed in `slips`. */
-  | { readonly kind: 'written'; readonly slips: readonly LinkParamWarning[]; readonly request: LinkToolRequest | null }
+  | {
+      readonly kind: 'written';
+      readonly slips: readonly LinkParamWarning[];
+      readonly request: LinkFeatureRequest | null;
+    }
   /** This version of the engine computes a different state at this step than the version that created the link. */
   | { readonly kind: 'differs'; readonly step: number };
 
@@ -84,9 +88,9 @@ function getDefaultLinkView(state: AppState): LinkViewOptions {
   return { ...(languageOfLink && { language }), ...getPlaylistLinkView(state) };
 }
 
-/** Builds the URL hash that opens the current moment with the given view options. Tools can supply their own. */
+/** Builds the URL hash that opens the current moment with the given view options. Features can supply their own. */
 export async function buildLinkHash(view: LinkViewOptions = getDefaultLinkView(appStore.getState())): Promise<string> {
-  for (const { getLinkHash } of getTools()) {
+  for (const { getLinkHash } of getFeatures()) {
     const hash = getLinkHash?.(view) ?? null;
     if (hash !== null) return hash;
   }
@@ -98,7 +102,7 @@ export async function buildLinkHash(view: LinkViewOptions = getDefaultLinkView(a
   return buildScenarioLinkHash(view);
 }
 
-/** Builds the hash of the current moment as a scene or run link, ignoring any tool-specific link format. */
+/** Builds the hash of the current moment as a scene or run link, ignoring any feature-specific link format. */
 export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<string> {
   const state = appStore.getState();
   const cursor = appStore.playhead.position();

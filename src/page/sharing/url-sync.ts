@@ -11,7 +11,7 @@ import { FIRST_MOMENT_US, isFirstRunUnchanged } from '../scene/first-run.ts';
 import { getPlaylistLinkView } from '../scene/playlist.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../store/breakpoints/debug-queries.ts';
 import { isShownToOthers } from '../store/current-run.ts';
-import { getTools } from '../store/feature.ts';
+import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../store/resource-loading.ts';
@@ -21,7 +21,7 @@ import type { AppState } from '../store/types.ts';
 import { finishOpeningLink, followUrlRoute } from '../store/view/page-actions.ts';
 import { closeRoute, parseRouteHash } from '../store/view/route.ts';
 import { isTransientField } from '../store/view/view.ts';
-import { getKeptToolFields, type KeptToolFields, restoreToolFields } from '../store/view/view-actions.ts';
+import { getKeptFeatureFields, type KeptFeatureFields, restoreFeatureFields } from '../store/view/view-actions.ts';
 import type { RouteLocation } from '../store/view/view-types.ts';
 import { getScreen, showScreen } from './link-screen.ts';
 import { reloadIfOutdated } from './offline.ts';
@@ -43,8 +43,8 @@ interface EntryState {
   readonly questions?: SerializedDebugQueries | undefined;
   /** The panes, the selection and the open "why not" answer. */
   readonly screen?: LinkScreen;
-  /** The open forms and results of tools. */
-  readonly tools?: KeptToolFields;
+  /** The open forms and results of features. */
+  readonly tools?: KeptFeatureFields;
 }
 
 /** A link or history entry that is being opened. */
@@ -116,7 +116,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     followUrlRoute(route);
     if (!isSameRun) return void open(location.hash, state);
     appStore.getState().pause();
-    if (state !== null) restoreToolFields(state.tools);
+    if (state !== null) restoreFeatureFields(state.tools);
   });
   // The address bar takes the focus when the user is about to copy the address.
   addEventListener('blur', () => {
@@ -278,7 +278,7 @@ function getEntryState(): EntryState {
   const raftlight = serializeSession(appStore.getState(), appStore.playhead.position());
   // The session has the script's line.
   const { scriptLine: _, ...screen } = getScreen();
-  return { raftlight, screen, tools: getKeptToolFields(), ...(languageOfLink && { language }) };
+  return { raftlight, screen, tools: getKeptFeatureFields(), ...(languageOfLink && { language }) };
 }
 
 function getUnloadState(): EntryState {
@@ -306,7 +306,7 @@ async function openEntry(
   await applyLinkLanguage(state?.language);
   if (navigation.isSuperseded()) return;
   appStore.getState().openSession(restored);
-  restoreToolFields(state?.tools);
+  restoreFeatureFields(state?.tools);
   const screen = state?.screen;
   if (screen !== undefined) void waitForSeekToFinish().then(() => showScreen(screen));
 }
@@ -418,7 +418,7 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   const request = outcome.kind === 'written' ? outcome.request : null;
   if (isOpen)
     notices.push(summarizeUnusedInput(withoutSecrets(findUnusedLinkInput(scenario, view, request), scenario), texts));
-  for (const { openLink } of getTools()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
+  for (const { openLink } of getFeatures()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
 
   const text = notices.filter(Boolean).join(' ');
   if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });

@@ -1,13 +1,13 @@
 import type { Layout } from '../layout/layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
-import { ToolPane } from '../loading/feature-slot.tsx';
+import { FeaturePane } from '../loading/feature-slot.tsx';
 import { ActionBar } from '../menus/action-bar.tsx';
 import { createFixedSlot, DebuggerButton, DebuggerPanes, PaneRegion } from './panels.tsx';
 
 /** Takes the place of the live picture while two what-ifs are compared. */
 export default function ComparisonPicture({ layout }: { readonly layout: Layout }) {
   const { screen, debugger: areas } = layout;
-  const comparison = <ToolPane id="comparison" />;
+  const comparison = <FeaturePane id="comparison" />;
 
   return (
     <div className={`live live-${screen} live-comparison${areas === null ? '' : ' live-workbench'}`}>

@@ -37,7 +37,7 @@ interface Props {
   readonly event: ReactNode;
   /** If not null, Now and the event are the tabs of this slot. */
   readonly side: PaneSlot | null;
-  /** The answers to a question, and the cards of tools. They take their space from the story. */
+  /** The answers to a question, and the cards of features. They take their space from the story. */
   readonly asks: ReactNode;
 }
 

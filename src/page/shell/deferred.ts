@@ -1,7 +1,7 @@
 import { getTexts } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { openScenarioFile } from '../sharing/share.ts';
-import { getTools } from '../store/feature.ts';
+import { getFeatures } from '../store/feature.ts';
 import { type LoadableResource, loadWithRetry, ResourceLoadError } from '../store/resource-loading.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
 import { reloadStoredView, showInLanguage } from '../store/view/page-actions.ts';
@@ -36,7 +36,7 @@ function getFailedResource(reason: unknown, failed: WeakSet<Error>): LoadableRes
   return reason instanceof Error && failed.has(reason) ? 'file' : null;
 }
 
-/** Opens files dropped anywhere on the page, as a scenario or with a tool that recognizes them. */
+/** Opens files dropped anywhere on the page, as a scenario or with a feature that recognizes them. */
 export function listenToFileDrops(): void {
   const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
   document.addEventListener('dragover', (event) => {
@@ -51,14 +51,14 @@ export function listenToFileDrops(): void {
 }
 
 /**
- * Tries a single file as a scenario first, then offers the files to the tools. Shows a notice if that file is
+ * Tries a single file as a scenario first, then offers the files to the features. Shows a notice if that file is
  * unreadable.
  */
 async function openDroppedFiles(files: readonly File[]): Promise<void> {
   const [file, ...more] = files;
   const outcome = file === undefined || more.length > 0 ? null : await openScenarioFile(file);
   if (outcome !== null && outcome.kind !== 'problem') return;
-  for (const { openFiles } of getTools()) if ((await openFiles?.(files)) === true) return;
+  for (const { openFiles } of getFeatures()) if ((await openFiles?.(files)) === true) return;
   if (file === undefined || outcome === null) return;
   appStore.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
 }

@@ -1,6 +1,6 @@
 import { type ComponentType, useEffect } from 'react';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
-import { getTools, type ToolPlugin } from '../store/feature.ts';
+import { type Feature, getFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import type { DialogParams, DialogRequest } from '../store/view/view-types.ts';
@@ -8,7 +8,7 @@ import type { DialogParams, DialogRequest } from '../store/view/view-types.ts';
 const lazyDialog = <P extends object>(load: Parameters<typeof lazyComponent<P>>[0]) => lazyComponent(load, 'window');
 
 /** The built-in dialogs. Each is loaded on first use. */
-const windows: ToolPlugin['windows'] = {
+const dialogs: Feature['dialogs'] = {
   command: lazyDialog(() => import('../dialogs/command-dialog.tsx')),
   link: lazyDialog(() => import('../dialogs/network-dialogs.tsx')),
   delay: lazyDialog(async () => ({ default: (await import('../dialogs/network-dialogs.tsx')).DelayMessageDialog })),
@@ -50,13 +50,13 @@ function usePauseWhileOpen(kind: keyof DialogParams | undefined): void {
   }, [shouldPause]);
 }
 
-/** Renders the dialog requested with `openDialog`, whether built in or from a tool. Mounted once per page. */
+/** Renders the dialog requested with `openDialog`, whether built in or from a feature. Mounted once per page. */
 export function DialogHost() {
   const request = useAppState((state) => state.dialog);
   usePauseWhileOpen(request?.kind);
   if (request === null) return null;
-  const owner = [{ windows }, ...getTools()].find((provider) => provider.windows?.[request.kind] !== undefined);
+  const owner = [{ dialogs }, ...getFeatures()].find((provider) => provider.dialogs?.[request.kind] !== undefined);
   // The table pairs each kind with its dialog, but TypeScript cannot correlate the two through the union.
-  const Dialog = owner?.windows?.[request.kind] as ComponentType<{ readonly request: DialogRequest }> | undefined;
+  const Dialog = owner?.dialogs?.[request.kind] as ComponentType<{ readonly request: DialogRequest }> | undefined;
   return Dialog && <Dialog request={request} />;
 }

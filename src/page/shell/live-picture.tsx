@@ -14,13 +14,13 @@ import type { Layout } from '../layout/layout.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { LegendButton } from '../legend/legend-button.tsx';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
-import { ToolPane, ToolSlot } from '../loading/feature-slot.tsx';
+import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { ActionBar } from '../menus/action-bar.tsx';
 import { getSceneSurvey } from '../scene/survey.ts';
 import { scriptRuntime } from '../script/open.ts';
 import { hasStops } from '../store/current-run.ts';
-import { useTools } from '../store/feature.ts';
+import { useFeatures } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
@@ -74,7 +74,7 @@ function LogAnswerArea({ layout, asks }: { readonly layout: Layout; readonly ask
   return (
     <>
       {hasRingWithVerdicts && <PaneRegion slot={main} isMain />}
-      <ToolPane id="logAnswer" note={!hasRingWithVerdicts && <PremiseNote />} />
+      <FeaturePane id="logAnswer" note={!hasRingWithVerdicts && <PremiseNote />} />
       {isScene && asks}
     </>
   );
@@ -117,7 +117,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
         <ErrorBoundary>
           <Headline />
           {headlineActions === 'head' && <HeadlineActions />}
-          <ToolSlot at="head" />
+          <FeatureSlot at="head" />
         </ErrorBoundary>
       </div>
       {isReplaced && <LogAnswerArea layout={layout} asks={asks} />}
@@ -156,14 +156,14 @@ function UnfoldTableButton() {
   );
 }
 
-/** The answers and the cards of tools. On small screens, the headline's buttons go here too. */
+/** The answers and the cards of features. On small screens, the headline's buttons go here too. */
 function Asks({ hasActions }: { readonly hasActions: boolean }) {
   return (
     <div className="live-asks">
       <ErrorBoundary>
-        <AnswersOrTool />
+        <AnswersOrFeature />
         <WhatIfActions />
-        <ToolSlot at="card" />
+        <FeatureSlot at="card" />
         {hasActions && (
           <div className="live-more">
             <InvariantStatus />
@@ -175,8 +175,8 @@ function Asks({ hasActions }: { readonly hasActions: boolean }) {
   );
 }
 
-function AnswersOrTool() {
-  const Wrapper = useTools().find(({ parts }) => parts?.answers)?.parts?.answers ?? Fragment;
+function AnswersOrFeature() {
+  const Wrapper = useFeatures().find(({ slots }) => slots?.answers)?.slots?.answers ?? Fragment;
   return (
     <Wrapper>
       <QuestionAnswers />

@@ -10,7 +10,7 @@ import { bringTabToFront, closePane, toggleDebugger } from '../layout/panes.ts';
 import { getLessonPanes } from '../layout/protocol-panes.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
-import { ToolPane } from '../loading/feature-slot.tsx';
+import { FeaturePane } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { LogsView } from '../logs/logs-view.tsx';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
@@ -52,7 +52,7 @@ function PaneContent({ id }: { readonly id: PaneId }) {
     case 'spaceTime':
       return <SpaceTimeView />;
     default:
-      return <ToolPane id={id} />;
+      return <FeaturePane id={id} />;
   }
 }
 

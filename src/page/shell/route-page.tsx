@@ -4,7 +4,7 @@ import '../styles/dialogs.css';
 import './places.css';
 import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react';
 import { getTexts } from '#texts/index.ts';
-import { ToolSlot } from '../loading/feature-slot.tsx';
+import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
@@ -13,7 +13,7 @@ import { getPageBaseUrl } from '../store/view/page-url.ts';
 import { formatRouteHash, useRoute } from '../store/view/route.ts';
 import type { RouteLocation } from '../store/view/view-types.ts';
 
-/** Renders the open route, whose content comes from the tools, in place of the picture and the timeline. */
+/** Renders the open route, whose content comes from the features, in place of the picture and the timeline. */
 export default function RoutePage() {
   const opened = useRoute();
   const language = useAppState((state) => state.language);
@@ -29,7 +29,7 @@ function Page({ place, part }: RouteLocation) {
   }, []);
   return (
     <main ref={page} className={`place place-${place}`} aria-label={places[place]} tabIndex={-1}>
-      <ToolSlot at={place} part={part} />
+      <FeatureSlot at={place} part={part} />
     </main>
   );
 }

@@ -3,7 +3,7 @@ import type { MouseEvent } from 'react';
 import { Button } from '../controls/button.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, NOTICE_AREA_ID } from '../loading/error-boundary.tsx';
-import { ToolSlot } from '../loading/feature-slot.tsx';
+import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -54,7 +54,7 @@ export function AppShell() {
       {kind === 'opening' && <LoadingPlaceholder />}
       {kind === 'place' && <RoutePage />}
       {kind === 'presentation' && <PresentationView />}
-      {kind === 'speaker' && <ToolSlot at="speaker" />}
+      {kind === 'speaker' && <FeatureSlot at="speaker" />}
       {(kind === 'app' || kind === 'embed') && (
         <>
           <main className="work">

@@ -4,11 +4,11 @@ import { Icon, Logo } from '#picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { LegendButton } from '../legend/legend-button.tsx';
-import { ToolSlot } from '../loading/feature-slot.tsx';
+import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { reopenBet } from '../scene/bet.ts';
 import { openFirstVisitRun } from '../scene/first-run.ts';
 import { getActivePlaylist } from '../scene/playlist.ts';
-import { useTools } from '../store/feature.ts';
+import { useFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useScenarioTitle, useTexts } from '../store/texts.ts';
@@ -56,17 +56,17 @@ function needsIntroduction({ source, scenario, view }: AppState): boolean {
     : getActivePlaylist({ view }).length === 1;
 }
 
-/** Shows the current title, the navigation links, the menu of tools, the share button and the main menu. */
+/** Shows the current title, the navigation links, the menu of features, the share button and the main menu. */
 export function TopBar({ children }: { readonly children?: ReactNode }) {
   const { topbar } = useTexts();
   const title = useScenarioTitle();
   const isFirstVisit = useAppState((state) => state.firstVisit);
   const subtitle = useAppState(needsIntroduction) ? topbar.subtitle : undefined;
   const currentRoute = useRoute()?.place;
-  const tools = useTools();
+  const features = useFeatures();
   const isPhone = useLayout().screen === 'phone';
-  // Show all routes until the tools have loaded, to avoid a layout shift.
-  const routes = LINKED_ROUTES.filter((route) => tools.length === 0 || tools.some(({ parts }) => parts?.[route]));
+  // Show all routes until the features have loaded, to avoid a layout shift.
+  const routes = LINKED_ROUTES.filter((route) => features.length === 0 || features.some(({ slots }) => slots?.[route]));
 
   const hasBackButton = currentRoute !== undefined && !isFirstVisit;
   // A phone has space for the product name or the Back button, but not for both.
@@ -90,7 +90,7 @@ export function TopBar({ children }: { readonly children?: ReactNode }) {
           </h1>
           <NotRaftWarning />
           {children}
-          <ToolSlot at="title" />
+          <FeatureSlot at="title" />
         </>
       )}
       {hasBackButton && (

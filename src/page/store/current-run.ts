@@ -30,7 +30,7 @@ export function listLineage(state: RunState): readonly Branch[] {
   return lineage;
 }
 
-/** Returns whether the run is the user's own, and not one of the library or of a tool. */
+/** Returns whether the run is the user's own, and not one of the library or of a feature. */
 export function isOwnRun({ source }: Pick<RunState, 'source'>): boolean {
   return ['first', 'link', 'file', 'custom'].includes(source.kind);
 }
@@ -57,7 +57,7 @@ export function getCurrentRun(state: RunState): CurrentRun {
     return root === undefined ? plain('script') : whatIf('script', root);
   }
 
-  // The runs of tools have their own ways back.
+  // The runs of features have their own ways back.
   const [parent] = ancestors;
   return parent !== undefined && isOwnRun(state) ? whatIf('free', parent) : plain('free');
 }
@@ -86,7 +86,7 @@ interface RunRules {
   readonly action: 'join' | 'line' | 'whatIf' | 'move';
   /** What the arrow keys go through. With `whatIfRows`, → returns to the original after the last row. */
   readonly arrows: 'rows' | 'lines' | 'stops' | 'whatIfRows';
-  /** A task's goal comes from its tool, above the story. */
+  /** A task's goal comes from its feature, above the story. */
   readonly headline: 'story' | 'stop' | 'event';
 }
 

@@ -7,7 +7,7 @@ import type { RuleName } from '#raft/rules/catalog.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import type { CourseStepKind } from '#scenario/library/course.ts';
 import type { Playlist } from '#scenario/library/playlist.ts';
-import type { LinkToolRequest } from '#scenario/links/handwritten-link.ts';
+import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { Language } from '#texts/index.ts';
@@ -21,20 +21,20 @@ import type { PaneId } from './view/pane-choice.ts';
 import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view/view-types.ts';
 
 /**
- * The extension points through which a tool plugs into the page. The page knows tools only through this interface, so
+ * The extension points through which a feature plugs into the page. The page knows features only through this interface, so
  * removing one means deleting its folder and its line in src/features/list.ts. Heavy code is loaded on demand.
  */
-export interface ToolPlugin {
-  readonly windows?: { readonly [K in keyof DialogParams]?: ComponentType<{ readonly request: RequestFor<K> }> };
+export interface Feature {
+  readonly dialogs?: { readonly [K in keyof DialogParams]?: ComponentType<{ readonly request: RequestFor<K> }> };
   /** The content of panes. The page decides when and where each is shown. */
   readonly panes?: { readonly [P in keyof PaneProps]?: ComponentType<PaneProps[P]> };
-  /** The components that the tool renders in the page's slots. */
-  readonly parts?: { readonly [P in keyof ToolSlotProps]?: ComponentType<ToolSlotProps[P]> };
-  /** Returns the tool's commands for a target. Those for the whole page have the target `cluster`. */
+  /** The components that the feature renders in the page's slots. */
+  readonly slots?: { readonly [P in keyof FeatureSlotProps]?: ComponentType<FeatureSlotProps[P]> };
+  /** Returns the feature's commands for a target. Those for the whole page have the target `cluster`. */
   readonly commands?: (target: MenuTarget, context: CommandContext) => readonly UiCommand[];
-  /** Returns why the tool's task does not allow an action, or null if it does. */
+  /** Returns why the feature's task does not allow an action, or null if it does. */
   readonly refuseAction?: (action: ClusterAction, context: CommandContext) => string | null;
-  /** Opens files that are not scenarios. Resolves to false if the tool does not recognize them. */
+  /** Opens files that are not scenarios. Resolves to false if the feature does not recognize them. */
   readonly openFiles?: (files: readonly File[]) => Promise<boolean>;
   /** Returns overrides for parts of the headline, or null. */
   readonly headline?: (
@@ -46,21 +46,21 @@ export interface ToolPlugin {
         readonly verdict?: 'right' | 'wrong';
       })
     | null;
-  /** Called on an arrow key press. Returns true if the tool handled it, in which case the cursor does not move. */
+  /** Called on an arrow key press. Returns true if the feature handled it, in which case the cursor does not move. */
   readonly onArrowKey?: (direction: 1 | -1) => boolean;
-  /** Called after a link was opened. Resolves to a message about anything that the tool did not understand, or null. */
-  readonly openLink?: (view: LinkViewOptions, request: LinkToolRequest | null) => Promise<string | null> | undefined;
-  /** Returns the link hash of the current moment if the tool created the run and has its own link format, else null. */
+  /** Called after a link was opened. Resolves to a message about anything that the feature did not understand, or null. */
+  readonly openLink?: (view: LinkViewOptions, request: LinkFeatureRequest | null) => Promise<string | null> | undefined;
+  /** Returns the link hash of the current moment if the feature created the run and has its own link format, else null. */
   readonly getLinkHash?: (view: LinkViewOptions) => Promise<string> | null;
-  /** Returns a better address under which to share a link, or null if the tool has none. */
+  /** Returns a better address under which to share a link, or null if the feature has none. */
   readonly toShareUrl?: (link: string) => string | null;
-  /** Returns a function that opens the next scene if this tool generated the given one, else null. */
+  /** Returns a function that opens the next scene if this feature generated the given one, else null. */
   readonly next?: (source: ScenarioOrigin) => (() => Promise<void>) | null;
   /** Returns where the current scene, task or exercise leads, in place of the next one of its kind. */
   readonly followUp?: (state: Pick<AppState, 'source' | 'scenario' | 'view' | 'language'>) => FollowUp | null;
-  /** Returns the steps that the tool contributes to the course, or null if it cannot open them here. */
+  /** Returns the steps that the feature contributes to the course, or null if it cannot open them here. */
   readonly getCourseSteps?: () => CourseStepProvider | null;
-  /** Loads what the tool adds to the library's search, with texts in English and in `language`. */
+  /** Loads what the feature adds to the library's search, with texts in English and in `language`. */
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
   /** Called when the user answers a question of the current scene. */
   readonly onAnswered?: (source: ScenarioOrigin, isRight: boolean) => void;
@@ -82,7 +82,7 @@ export interface FollowUp {
 
 type RequestFor<K extends keyof DialogParams> = Extract<DialogRequest, { readonly kind: K }>;
 
-/** The panes that tools fill, with the props of each. Unlike a slot, a pane has exactly one owner. */
+/** The panes that features fill, with the props of each. Unlike a slot, a pane has exactly one owner. */
 export interface PaneProps extends Record<Exclude<PaneId, 'cluster' | 'picture' | 'logs' | 'spaceTime'>, object> {
   /** Two what-ifs side by side. */
   comparison: object;
@@ -93,8 +93,8 @@ export interface PaneProps extends Record<Exclude<PaneId, 'cluster' | 'picture' 
   repairs: object;
 }
 
-/** The slots in which tools can render, with the props of each. Every route is a slot too, and receives its subpage. */
-export interface ToolSlotProps extends Record<RouteName, { readonly part: string }> {
+/** The slots in which features can render, with the props of each. Every route is a slot too, and receives its subpage. */
+export interface FeatureSlotProps extends Record<RouteName, { readonly part: string }> {
   /** At the top of the page, after the title. */
   title: object;
   /** In the column beside the cluster. */
@@ -108,7 +108,7 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   /** Beside the headline. */
   head: object;
   /**
-   * Replaces the answer options of a question. `children` are the default options, which the tool may render instead.
+   * Replaces the answer options of a question. `children` are the default options, which the feature may render instead.
    */
   answers: { readonly children: ReactNode };
   /** `speaker` replaces the page in the speaker's window; `speakerNotes` appears there above the notes. */
@@ -130,7 +130,7 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
     readonly what: string;
     readonly isShort?: boolean;
   };
-  /** Below a question that the tool generated, for the score so far and a button to the next question. */
+  /** Below a question that the feature generated, for the score so far and a button to the next question. */
   nextQuestion: object;
   /** On the Teach page, an item in the list of what else a lecturer needs. */
   forLecturers: object;
@@ -153,34 +153,34 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   share: object;
 }
 
-/** Empty until the tools are loaded, after the first render. */
-const toolStore = createStore<readonly ToolPlugin[]>()(() => []);
+/** Empty until the features are loaded, after the first render. */
+const featureStore = createStore<readonly Feature[]>()(() => []);
 
-export function registerTools(all: readonly ToolPlugin[]): void {
-  toolStore.setState(all, true);
+export function registerFeatures(all: readonly Feature[]): void {
+  featureStore.setState(all, true);
 }
 
-/** Forces a re-render when a tool's headline changes although the cursor has not moved. */
-export function notifyToolsChanged(): void {
-  registerTools([...getTools()]);
+/** Forces a re-render when a feature's headline changes although the cursor has not moved. */
+export function notifyFeaturesChanged(): void {
+  registerFeatures([...getFeatures()]);
 }
 
-export function getTools(): readonly ToolPlugin[] {
-  return toolStore.getState();
+export function getFeatures(): readonly Feature[] {
+  return featureStore.getState();
 }
 
-export function useTools(): readonly ToolPlugin[] {
-  return useStore(toolStore);
+export function useFeatures(): readonly Feature[] {
+  return useStore(featureStore);
 }
 
-/** The tools load last at startup. Optional downloads wait for this, so that they do not compete with them. */
+/** The features load last at startup. Optional downloads wait for this, so that they do not compete with them. */
 export function useHasStarted(): boolean {
-  return useStore(toolStore, (tools) => tools.length > 0);
+  return useStore(featureStore, (features) => features.length > 0);
 }
 
-/** Returns the function that opens the next scene if a tool generated the current one, else null. */
+/** Returns the function that opens the next scene if a feature generated the current one, else null. */
 export function findNextSceneGenerator(source: ScenarioOrigin): (() => Promise<void>) | null {
-  for (const { next } of getTools()) {
+  for (const { next } of getFeatures()) {
     const generator = next?.(source) ?? null;
     if (generator !== null) return generator;
   }

@@ -16,8 +16,8 @@ export function useTexts(): Texts {
   return getTexts(useAppState((state) => state.language));
 }
 
-/** Returns a tool's texts in the user's language. `getTexts` comes from the tool's `texts` folder. */
-export function useToolTexts<T>(getTexts: (language: Language) => T): T {
+/** Returns a feature's texts in the user's language. `getTexts` comes from the feature's `texts` folder. */
+export function useFeatureTexts<T>(getTexts: (language: Language) => T): T {
   return getTexts(useAppState((state) => state.language));
 }
 

@@ -37,7 +37,7 @@ export interface Branch {
 
 /**
  * Maps each origin of a scenario to its parameters. The origin determines the title, the link and what "start again"
- * does. Tools add their own origins by augmenting this interface.
+ * does. Features add their own origins by augmenting this interface.
  * @public
  */
 export interface ScenarioOriginParams {
@@ -46,7 +46,7 @@ export interface ScenarioOriginParams {
   /** An own scene of the active playlist. */
   own: { readonly id: string };
   link: object;
-  /** A practice task. It is declared here, not in the tool that opens it, because playback checks for it. */
+  /** A practice task. It is declared here, not in the feature that opens it, because playback checks for it. */
   task: { readonly name: string };
   file: { readonly name: string };
   /** `editOf` is the scene that the user is editing. It keeps its place in the playlist. */

@@ -1,7 +1,7 @@
 import { findClosestName } from '#base/closest-name.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { Switches } from '#raft/switches.ts';
-import type { LinkToolRequest } from '../links/handwritten-link.ts';
+import type { LinkFeatureRequest } from '../links/handwritten-link.ts';
 import type { LinkViewOptions } from '../links/scene-link.ts';
 import type { Scenario } from '../types.ts';
 import { MEMBERSHIP_ACTION_NAMES } from './references.ts';
@@ -219,7 +219,7 @@ export function findUnusedInput(scenario: Scenario, purpose: Purpose = 'play'): 
 export function findUnusedLinkInput(
   scenario: Scenario,
   { panels }: LinkViewOptions,
-  request: LinkToolRequest | null,
+  request: LinkFeatureRequest | null,
 ): UnusedInput[] {
   const isPlayed = request === null || (request.kind === 'search' && request.hasCluster);
   const purpose = request === null ? 'play' : 'search';

@@ -43,8 +43,8 @@ export type LinkParamWarning = {
 /** Where to open a run: at a time, after an event, or at a stop of a scene (counted from 1). */
 export type LinkMoment = { readonly atMs: number } | { readonly event: number } | { readonly stop: number };
 
-/** A request that the link passes on to a tool, since only the tool knows its tasks or search goals. */
-export type LinkToolRequest =
+/** A request that the link passes on to a feature, since only the feature knows its tasks or search goals. */
+export type LinkFeatureRequest =
   | { readonly kind: 'task'; readonly name: string; readonly acts: string; readonly moment: LinkMoment | null }
   /** `hasCluster` is true if the link specifies more about the cluster than its broken rules. */
   | { readonly kind: 'search'; readonly find: string; readonly hasCluster: boolean };
@@ -59,7 +59,7 @@ export interface HandwrittenLink {
   readonly version?: number | undefined;
   readonly moment: LinkMoment | null;
   readonly view: LinkViewOptions;
-  readonly request: LinkToolRequest | null;
+  readonly request: LinkFeatureRequest | null;
   readonly slips: readonly LinkParamWarning[];
 }
 

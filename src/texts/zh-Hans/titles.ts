@@ -1,6 +1,6 @@
 /**
  * Titles that are not in the scene library: those of presets, of the default scenario, and of generated scenarios, which
- * a link can open without the tool that made them.
+ * a link can open without the feature that made them.
  */
 export const titles: Readonly<Record<string, string>> = {
   'Five servers': '五台服务器',

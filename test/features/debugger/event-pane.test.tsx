@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { isClient } from '#engine/simulation/types.ts';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
 import { toggleDebugger } from '#page/layout/panes.ts';
-import { getTools, registerTools, type ToolPlugin } from '#page/store/feature.ts';
+import { type Feature, getFeatures, registerFeatures } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
 import { withoutIdleMessages } from '#picture/space-time/idle-messages.ts';
 import { en } from '#texts/en/index.ts';
@@ -18,10 +18,10 @@ const { workbench } = en;
 const checks = () => within(screen.getByRole('list', { name: workbench.checks })).getAllByRole('listitem');
 const press = (name: string | RegExp) => userEvent.click(screen.getByRole('button', { name }));
 
-function addTool(tool: ToolPlugin): void {
-  const before = getTools();
-  registerTools([...before, tool]);
-  onTestFinished(() => act(() => registerTools(before)));
+function addFeature(feature: Feature): void {
+  const before = getFeatures();
+  registerFeatures([...before, feature]);
+  onTestFinished(() => act(() => registerFeatures(before)));
 }
 
 function showFirstVote(): number {
@@ -155,8 +155,8 @@ it('neither marks the check nor names the broken rule in a lab', async () => {
   expect(document.body).not.toHaveTextContent(en.brokenRules.commitOldTerm);
 });
 
-it('shows what a tool puts beside a decision', () => {
-  addTool({ parts: { decision: ({ decision }) => <i>rule {decision.custom?.name}</i> } });
+it('shows what a feature puts beside a decision', () => {
+  addFeature({ slots: { decision: ({ decision }) => <i>rule {decision.custom?.name}</i> } });
   showFirstVote();
   expect(checks()[1]).toHaveTextContent('rule vote');
 });

@@ -14,7 +14,7 @@ import { persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { currentBranch } from '#page/store/store.ts';
-import { getKeptToolFields, restoreToolFields } from '#page/store/view/view-actions.ts';
+import { getKeptFeatureFields, restoreFeatureFields } from '#page/store/view/view-actions.ts';
 import {
   app,
   getFirstPaletteResult,
@@ -94,12 +94,12 @@ it('still has its result when Back returns from the run that it found', async ()
   act(stopSearch);
   const open = await screen.findByRole('button', { name: en.story.counterexample.openScript });
   const result = screen.getByRole('status').textContent;
-  const entry = getKeptToolFields();
+  const entry = getKeptFeatureFields();
   await userEvent.click(open);
   cleanup();
 
   await renderRoute('experiment', 'search');
-  act(() => restoreToolFields(entry));
+  act(() => restoreFeatureFields(entry));
   expect(screen.getByRole('status')).toHaveTextContent(result);
   expect(screen.queryByRole('progressbar')).toBeNull();
 });

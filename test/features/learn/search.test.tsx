@@ -1,13 +1,13 @@
 import { LIBRARY } from 'virtual:library';
 import { expect, it } from 'vitest';
 import { listArticleEntries } from '#features/article/search-entries.ts';
-import { learnTool } from '#features/learn/feature.tsx';
+import { learnFeature } from '#features/learn/feature.tsx';
 import { loadLibrarySearch } from '#page/search/library-search.ts';
 import { getTexts } from '#texts/index.ts';
 
-const tools = [learnTool, { loadSearchEntries: () => Promise.resolve(listArticleEntries('/')) }];
-const english = await loadLibrarySearch('en', tools);
-const chinese = await loadLibrarySearch('zh-Hans', tools);
+const features = [learnFeature, { loadSearchEntries: () => Promise.resolve(listArticleEntries('/')) }];
+const english = await loadLibrarySearch('en', features);
+const chinese = await loadLibrarySearch('zh-Hans', features);
 
 function findIds(query: string): string[] {
   const { entries } = (/\p{sc=Han}/u.test(query) ? chinese : english).search(query);

@@ -4,7 +4,7 @@ import { at } from '#base/assert.ts';
 import { changeScene, editPlaylistScene, saveScriptToPlaylist, saveToPlaylist } from '#features/lecture/editing.ts';
 import { labels } from '#features/lecture/texts/en/labels.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
-import { ToolSlot } from '#page/loading/feature-slot.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { editScript, openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
@@ -32,7 +32,7 @@ async function changeSavedScript(): Promise<void> {
 it('brings back the unsaved change to a script, which can then replace the saved one', async () => {
   await changeSavedScript();
   openDefaultRun();
-  render(<ToolSlot at="ownPlaylist" list={persistedUserPlaylist.get()} index={0} />);
+  render(<FeatureSlot at="ownPlaylist" list={persistedUserPlaylist.get()} index={0} />);
   expect(screen.getByText(labels.editUnsaved)).toBeVisible();
 
   await act(edit);
@@ -75,7 +75,7 @@ it('brings back the texts and actions of a timed scene', async () => {
 it('offers to add a question to the author of a playlist, and not to those who get its link', async () => {
   openText(SAVED);
   saveScriptToPlaylist('add');
-  render(<ToolSlot at="event" timeline={timeline()} step={0} />);
+  render(<FeatureSlot at="event" timeline={timeline()} step={0} />);
   expect(screen.getByRole('button', { name: en.menus.askHere })).toBeVisible();
 
   const own = await buildPlaylistHash(persistedUserPlaylist.get());

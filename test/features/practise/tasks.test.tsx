@@ -2,7 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { isClient } from '#engine/simulation/types.ts';
-import { practiseTool } from '#features/practise/feature.tsx';
+import { practiseFeature } from '#features/practise/feature.tsx';
 import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '#features/practise/model/judge.ts';
 import {
   createTaskStartScenario,
@@ -122,7 +122,7 @@ describe('the judge', () => {
 async function follow(hash: string): Promise<string | null | undefined> {
   const opening = await act(() => openUrlHash(hash));
   const request = opening.kind === 'written' ? opening.request : null;
-  return act(async () => practiseTool.openLink?.(app().view, request));
+  return act(async () => practiseFeature.openLink?.(app().view, request));
 }
 
 describe('a task on the page', () => {

@@ -3,6 +3,6 @@ import { messages as chinese } from '#features/practise/texts/zh-Hans/index.ts';
 import { en as page } from '#texts/en/index.ts';
 import { texts as chinesePage } from '#texts/zh-Hans/index.ts';
 
-/** The texts of the page and the tool. Imported by path, because Playwright has no `import.meta.glob`. */
+/** The texts of the page and the feature. Imported by path, because Playwright has no `import.meta.glob`. */
 export const en = { ...page, ...messages };
 export const zhHans = { ...chinesePage, ...chinese };

@@ -6,7 +6,7 @@ const listTitles = ({ lab, randomQuestions: { legalLog, followerLog, safeIndex, 
   [lab, legalLog, followerLog, safeIndex, winners].map(({ title }) => title);
 
 it.each(listLanguages())(
-  'the page translates the titles of generated scenarios into %s as the tool does',
+  'the page translates the titles of generated scenarios into %s as the feature does',
   async (language) => {
     await loadTexts(language);
     const { sayings } = getTexts(language);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { TOOL_CLI_COMMANDS } from '#features/commands.ts';
+import { FEATURE_CLI_COMMANDS } from '#features/commands.ts';
 import { launchPage } from '#package/cli/launch-page.ts';
 import { buildScenarioHash } from '#package/cli/page.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -51,7 +51,7 @@ it('keeps a link as text in the page that opens it', () => {
   expect(launchPage('#/run?servers=3&x=</script><b>').match(/<\/script>/g)).toHaveLength(1);
 });
 
-it.each(['run', ...TOOL_CLI_COMMANDS.map(({ name }) => name)])('prints only the help of %s', async (verb) => {
+it.each(['run', ...FEATURE_CLI_COMMANDS.map(({ name }) => name)])('prints only the help of %s', async (verb) => {
   const { out } = await cli([verb, '--help']);
   expect(out.match(/^raftlight \w+/gm)).toEqual([`raftlight ${verb}`]);
 });

@@ -1,4 +1,4 @@
-import { TOOL_CLI_COMMANDS, TOOL_TASK_LOADERS } from '#features/commands.ts';
+import { FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS } from '#features/commands.ts';
 import { runCommandLine } from '#package/cli/command.ts';
 import type { CliIo } from '#package/cli/io.ts';
 import { createTerminal } from '#package/cli/terminal.ts';
@@ -55,8 +55,8 @@ export async function runCliInMemory(
   const exit = await runCommandLine(
     typeof line === 'string' ? line.split(' ').filter((word) => word !== '') : line,
     io,
-    TOOL_CLI_COMMANDS,
-    TOOL_TASK_LOADERS[0],
+    FEATURE_CLI_COMMANDS,
+    FEATURE_TASK_LOADERS[0],
   );
   return { exit, io, output: io.output, errors: io.errors };
 }

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import { practiseTool } from '#features/practise/feature.tsx';
+import { practiseFeature } from '#features/practise/feature.tsx';
 import { listMessageFields } from '#page/cards/message-fields.ts';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
@@ -84,7 +84,7 @@ it('pages through the messages of a crowd, and acts on the one shown', async () 
 
 it('disables what a task forbids, also for the keys, and says why', async () => {
   act(() => changeOrigin({ kind: 'task', name: 'without-drops' }));
-  const refuse = vi.spyOn(practiseTool, 'refuseAction');
+  const refuse = vi.spyOn(practiseFeature, 'refuseAction');
   refuse.mockImplementation((action, { why }) => (action.do === 'drop' ? why.task : null));
   onTestFinished(() => refuse.mockRestore());
   const before = timeline();

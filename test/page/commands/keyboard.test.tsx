@@ -2,13 +2,13 @@ import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
-import { TOOLS } from '#features/list.ts';
+import { FEATURES } from '#features/list.ts';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { installKeyboardShortcuts } from '#page/commands/keyboard-shortcuts.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
 import { buildMenuEntries } from '#page/menus/menu-entries.ts';
 import { createCommand, createCommandContext } from '#page/store/command.ts';
-import { registerTools } from '#page/store/feature.ts';
+import { registerFeatures } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
 import { en } from '#texts/en/index.ts';
@@ -101,8 +101,8 @@ it.each(['panels', 'presentation'] as const)('binds each key once where the keys
 it('gives one record a key, a menu entry, a palette entry and a row in the help', async () => {
   const run = vi.fn();
   const command = createCommand('wave', 'Wave a flag', run, { keys: ['G'], mainMenu: ['app'] });
-  registerTools([...TOOLS, { commands: ({ kind }) => (kind === 'cluster' ? [command] : []) }]);
-  onTestFinished(() => registerTools(TOOLS));
+  registerFeatures([...FEATURES, { commands: ({ kind }) => (kind === 'cluster' ? [command] : []) }]);
+  onTestFinished(() => registerFeatures(FEATURES));
   await userEvent.keyboard('g');
   expect(run).toHaveBeenCalledOnce();
   expect(buildMenuEntries({ kind: 'page' }, createCommandContext(world(), app())).at(-1)).toBe(command);

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
-import { practiseTool } from '#features/practise/feature.tsx';
+import { practiseFeature } from '#features/practise/feature.tsx';
 import { PRACTISE_TASKS } from '#features/practise/model/tasks.ts';
 import { selectAndOpenMenu } from '#page/input/pointing.ts';
 import { ActionBar } from '#page/menus/action-bar.tsx';
@@ -201,7 +201,7 @@ it('offers Send command in a leader’s first menu, and no menu on empty ground'
 
 it('disables what a task forbids, and gives the reason', async () => {
   const name = PRACTISE_TASKS.find(({ without }) => without?.join() === 'cut')?.name ?? '';
-  await practiseTool.openLink?.({}, { kind: 'task', name, acts: '', moment: null });
+  await practiseFeature.openLink?.({}, { kind: 'task', name, acts: '', moment: null });
   renderBar();
   expect(button(en.actionBar.partition)).toHaveAttribute('aria-disabled', 'true');
   expect(button(en.actionBar.send)).toHaveAttribute('aria-disabled', 'false');

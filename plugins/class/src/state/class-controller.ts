@@ -6,13 +6,13 @@ import {
   hasStops,
   isAudienceWindow,
   isPresentationMode,
-  notifyToolsChanged,
+  notifyFeaturesChanged,
   schedulePause,
 } from '#page/api/state.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { getRoundPosition } from '../model/decisions.ts';
 import { getClassTexts } from '../texts/index.ts';
-import { type ClassroomState, classroomStore, classToolHooks, updateClassroomState } from './class-store.ts';
+import { type ClassroomState, classFeatureHooks, classroomStore, updateClassroomState } from './class-store.ts';
 import {
   applyGroupDecisions,
   getDecisionPollId,
@@ -130,8 +130,8 @@ let isControllerRunning = false;
 export function startClassController(): void {
   if (isControllerRunning) return;
   isControllerRunning = true;
-  classToolHooks.hooks = { onArrowKey: handleArrowKey, headline: getClassHeadline };
-  notifyToolsChanged();
+  classFeatureHooks.hooks = { onArrowKey: handleArrowKey, headline: getClassHeadline };
+  notifyFeaturesChanged();
 
   const isOwner = !isAudienceWindow(appStore.getState());
   let isSyncScheduled = false;
@@ -162,10 +162,10 @@ export function startClassController(): void {
       clearInterval(syncTimer);
       stopWatchingRun();
       stopWatchingClass();
-      classToolHooks.hooks = {};
+      classFeatureHooks.hooks = {};
       isControllerRunning = false;
     }
-    if (hasChanged('salt', 'progress', 'decided', 'playsServers')) notifyToolsChanged();
+    if (hasChanged('salt', 'progress', 'decided', 'playsServers')) notifyFeaturesChanged();
     if (hasChanged('key', 'progress', 'deciding', 'isDoorOpen', 'playsServers')) scheduleSync();
     if (isOwner && hasChanged('deciding') && classState.deciding?.isOver === true) void updateDecisionRound();
   });

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { appStore, endFirstVisit, getStorageKey, type RunCursor, type ToolPlugin } from '#page/api/state.ts';
+import { appStore, endFirstVisit, type Feature, getStorageKey, type RunCursor } from '#page/api/state.ts';
 import type { ServerDecision } from '../model/decisions.ts';
 import type { Mistake } from '../model/mistakes.ts';
 import type { AnswerCounts, LecturerResponse } from '../model/protocol.ts';
@@ -109,8 +109,8 @@ export function useClassroomStore<T>(selector: (state: ClassroomState) => T): T 
   return useStore(classroomStore, selector);
 }
 
-/** The class tool's hooks for the headline and the arrow keys. Empty until the class controller has loaded. */
-export const classToolHooks: { hooks: Pick<ToolPlugin, 'headline' | 'onArrowKey'> } = { hooks: {} };
+/** The class feature's hooks for the headline and the arrow keys. Empty until the class controller has loaded. */
+export const classFeatureHooks: { hooks: Pick<Feature, 'headline' | 'onArrowKey'> } = { hooks: {} };
 
 function generateSecret(): string {
   return [...crypto.getRandomValues(new Uint32Array(4))].map((part) => part.toString(16).padStart(8, '0')).join('');

@@ -10,11 +10,11 @@ import {
   continueOnNewBranch,
   currentBranch,
   currentTimeline,
+  type Feature,
   getHostNamer,
   getStopAtCursor,
   getWorldAtCursor,
   replaceBranchTimeline,
-  type ToolPlugin,
 } from '#page/api/state.ts';
 import { entriesOf } from '#raft/log.ts';
 import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
@@ -194,7 +194,7 @@ export function describeViolationCause(state: AppState, { invariant, atUs, step 
 }
 
 /** Says who did what and what came of it, until the scene's next stop. */
-function getViolationHeadline(state: AppState): ReturnType<NonNullable<ToolPlugin['headline']>> {
+function getViolationHeadline(state: AppState): ReturnType<NonNullable<Feature['headline']>> {
   const broken = findLatestViolation(state);
   if (broken === null || hasSceneMovedOn(state, broken)) return null;
   const cause = describeViolationCause(state, broken);
@@ -214,7 +214,7 @@ function getViolationHeadline(state: AppState): ReturnType<NonNullable<ToolPlugi
 export function getGroupDecisionHeadline(
   state: AppState,
   classState: ClassroomState,
-): ReturnType<NonNullable<ToolPlugin['headline']>> {
+): ReturnType<NonNullable<Feature['headline']>> {
   const { theClass: messages, betweenSentences, common } = getClassTexts(state.language);
   const name = getHostNamer(state.scenario);
   const plain = { kind: 'question', tag: '', below: '' } as const;

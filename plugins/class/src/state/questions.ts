@@ -7,10 +7,10 @@ import {
   type AppState,
   createSceneTextLocalizer,
   currentTimeline,
+  type FeatureQuestion,
   findStopByIndex,
   getHostNamer,
   getStopFinder,
-  type ToolQuestion,
 } from '#page/api/state.ts';
 import type { Server } from '#raft/server.ts';
 import { getChoiceText, type StopJson } from '#scenario/types.ts';
@@ -31,7 +31,7 @@ import { type ClassroomState, type PollProgress, updateClassroomState } from './
 
 /** The current question, as presented to the class. */
 export interface ClassPoll extends Pick<DisplayedQuestion, 'stage'>, PollProgress {
-  /** Null for a tool's question. */
+  /** Null for a feature's question. */
   readonly stopIndex: number | null;
   readonly question: string;
   /** The opaque ID of the current round. */
@@ -125,7 +125,7 @@ function getSceneQuestion(state: AppState): AskedQuestion | null {
   return { stage: shown.stage, stopIndex: shown.stopIndex, question: cached.question, view: cached.view };
 }
 
-function fromToolQuestion({ above, question, options, isRevealed }: ToolQuestion): AskedQuestion {
+function fromFeatureQuestion({ above, question, options, isRevealed }: FeatureQuestion): AskedQuestion {
   return {
     stage: isRevealed ? 'resolved' : 'asked',
     stopIndex: null,
@@ -137,7 +137,7 @@ function fromToolQuestion({ above, question, options, isRevealed }: ToolQuestion
 export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }: ClassroomState): ClassPoll | null {
   if (salt === null) return null;
   const shown =
-    state.overlay.question === undefined ? getSceneQuestion(state) : fromToolQuestion(state.overlay.question);
+    state.overlay.question === undefined ? getSceneQuestion(state) : fromFeatureQuestion(state.overlay.question);
   if (shown === null) return null;
   const { question } = shown;
   const { round, hasBars } = progress[question] ?? { round: 1, hasBars: false };

@@ -1,6 +1,6 @@
 import './class.css';
 import { useState } from 'react';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { Button, ModalDialog, PrintOnlyContent } from '#page/api/ui.ts';
 import { getClassTexts } from '../texts/index.ts';
 
@@ -18,14 +18,14 @@ export function PrintableAnswerCards() {
           {letter}
         </b>
       ))}
-      <p>{useToolTexts(getClassTexts).theClass.fold}</p>
+      <p>{useFeatureTexts(getClassTexts).theClass.fold}</p>
     </PrintOnlyContent>
   );
 }
 
 /** Turns a phone into an answer card. It needs no network once loaded. */
 export default function AnswerCardDialog() {
-  const messages = useToolTexts(getClassTexts).theClass;
+  const messages = useFeatureTexts(getClassTexts).theClass;
   const [shown, setShown] = useState('');
   return (
     <ModalDialog title={messages.cardsLink} full>

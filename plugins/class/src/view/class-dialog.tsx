@@ -2,7 +2,7 @@ import './class.css';
 import { useEffect, useState } from 'react';
 import { openSceneByRef, startPresenting } from '#page/api/scene.ts';
 import { getPageBaseUrl, QrCode } from '#page/api/sharing.ts';
-import { closeDialog, isPresentationMode, openDialog, useAppState, useToolTexts } from '#page/api/state.ts';
+import { closeDialog, isPresentationMode, openDialog, useAppState, useFeatureTexts } from '#page/api/state.ts';
 import { Button, CheckboxField, ModalDialog, openPrintDialog, ValidationErrorList } from '#page/api/ui.ts';
 import { beginClass, updateClassroomState, useClassroomStore } from '../state/class-store.ts';
 import { canClassPlayServers, isClassPlayingServers } from '../state/group-decisions.ts';
@@ -12,7 +12,7 @@ import { PrintableAnswerCards } from './cards.tsx';
 
 /** Dialog for starting and ending a class that uses phones or answer cards. */
 export default function ClassDialog() {
-  const { theClass: messages, menus } = useToolTexts(getClassTexts);
+  const { theClass: messages, menus } = useFeatureTexts(getClassTexts);
   const isOn = useClassroomStore(({ salt }) => salt !== null);
   const isPresenting = useAppState(isPresentationMode);
 
@@ -49,7 +49,7 @@ const TROUBLESHOOTING_DELAY_MS = 20_000;
  * Shows the join code, its QR code and the number of connected phones, in the dialog or enlarged in presentation mode.
  */
 export function JoinInstructions() {
-  const { theClass: messages, embed } = useToolTexts(getClassTexts);
+  const { theClass: messages, embed } = useFeatureTexts(getClassTexts);
   const classState = useClassroomStore((all) => all);
   const [hasWaited, setHasWaited] = useState(false);
 
@@ -79,7 +79,7 @@ export function JoinInstructions() {
 }
 
 function PhonesSection() {
-  const messages = useToolTexts(getClassTexts).theClass;
+  const messages = useFeatureTexts(getClassTexts).theClass;
   const classState = useClassroomStore((all) => all);
   const { key, server, problem } = classState;
   const addresses = listJoinUrls(classState);
@@ -124,7 +124,7 @@ function PhonesSection() {
 }
 
 function CardsSection() {
-  const messages = useToolTexts(getClassTexts).theClass;
+  const messages = useFeatureTexts(getClassTexts).theClass;
   const isOn = useClassroomStore(({ salt }) => salt !== null);
   const { url, isPublic } = getPageBaseUrl();
   const link = `${url}#/scene/first-election?p=cards`;
@@ -159,7 +159,7 @@ function CardsSection() {
 }
 
 function ServersSection() {
-  const messages = useToolTexts(getClassTexts).theClass;
+  const messages = useFeatureTexts(getClassTexts).theClass;
   const classState = useClassroomStore((all) => all);
   const isPossible = useAppState(canClassPlayServers);
   const plays = useAppState((state) => isClassPlayingServers(state, classState));

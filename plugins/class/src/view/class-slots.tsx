@@ -4,13 +4,13 @@ import { QrCode } from '#page/api/sharing.ts';
 import {
   type AppState,
   currentTimeline,
+  type FeatureSlotProps,
   isAudienceWindow,
   isPresentationMode,
   openDialog,
-  type ToolSlotProps,
   useAppState,
+  useFeatureTexts,
   useHostNamer,
-  useToolTexts,
 } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import type { ServerDecision } from '../model/decisions.ts';
@@ -40,7 +40,7 @@ import { getClassTexts } from '../texts/index.ts';
 import { JoinInstructions } from './class-dialog.tsx';
 import { PollResults } from './poll-results.tsx';
 
-/** The components that the class tool adds to the main view and to the speaker window. */
+/** The components that the class feature adds to the main view and to the speaker window. */
 
 function useLecture(): { readonly state: AppState; readonly now: ClassroomState; readonly poll: ClassPoll | null } {
   const state = useAppState((all) => all);
@@ -51,7 +51,7 @@ function useLecture(): { readonly state: AppState; readonly now: ClassroomState;
 
 /** Shows the join code and the number of answers next to the headline. */
 export function ClassHead() {
-  const { theClass: messages, embed } = useToolTexts(getClassTexts);
+  const { theClass: messages, embed } = useFeatureTexts(getClassTexts);
   const { state, now: classState, poll } = useLecture();
   useEffect(startClassController, []);
   const { server, problem } = classState;
@@ -87,7 +87,7 @@ export function ClassHead() {
 }
 
 /** Replaces the answer area with poll results or with one row per deciding group. Otherwise renders its children. */
-export function ClassAnswers({ children }: ToolSlotProps['answers']) {
+export function ClassAnswers({ children }: FeatureSlotProps['answers']) {
   const { state, now: classState, poll } = useLecture();
   if (poll !== null) {
     // If there is a speaker window, counts are entered there, so the audience does not see them before the discussion.
@@ -109,7 +109,7 @@ function GroupDecisionList({
   readonly round: readonly ServerDecision[];
   readonly now: ClassroomState;
 }) {
-  const messages = useToolTexts(getClassTexts).theClass;
+  const messages = useFeatureTexts(getClassTexts).theClass;
   const name = useHostNamer();
   const enter = (server: number, answer: boolean): void => {
     if (deciding !== null)
@@ -147,7 +147,7 @@ function Countdown({ endsAtMs }: { readonly endsAtMs: number }) {
   }, []);
   return (
     <p role="timer">
-      {useToolTexts(getClassTexts).theClass.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000)))}
+      {useFeatureTexts(getClassTexts).theClass.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000)))}
     </p>
   );
 }
@@ -157,7 +157,7 @@ const MIN_COUNTED_GROUP_SIZE = 5;
 
 /** Lists what each server does by its group's decision. */
 function VerdictList({ verdicts }: { readonly verdicts: readonly GroupVerdict[] }) {
-  const messages = useToolTexts(getClassTexts).theClass;
+  const messages = useFeatureTexts(getClassTexts).theClass;
   const name = useHostNamer();
   const describeVotes = (yes: number, no: number): string => {
     if (yes === no) return messages.byRaft;
@@ -181,7 +181,7 @@ function VerdictList({ verdicts }: { readonly verdicts: readonly GroupVerdict[] 
  * Speaker-only notes: the answers so far with a recommended next step, and the decisions that violated an invariant.
  */
 export function ClassNotes() {
-  const { theClass: messages, invariants } = useToolTexts(getClassTexts);
+  const { theClass: messages, invariants } = useFeatureTexts(getClassTexts);
   const { state, now: classState, poll } = useLecture();
   const broken = isClassPlayingServers(state, classState)
     ? currentTimeline(state).violations.filter(({ step }) => step <= state.cursor.step)
@@ -211,7 +211,7 @@ function PollNotes({
   readonly now: ClassroomState;
   readonly poll: ClassPoll;
 }) {
-  const messages = useToolTexts(getClassTexts).theClass;
+  const messages = useFeatureTexts(getClassTexts).theClass;
   const evaluation = poll.isOpen ? evaluatePollRound(state, poll) : null;
   const asksAgain = evaluation !== null && evaluation.advice !== 'goOn';
   return (

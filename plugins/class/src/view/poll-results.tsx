@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react';
 import { navigateByArrowKey } from '#page/api/scene.ts';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { answerIncludesOption, countVotesPerOption, hasAnswers } from '../model/poll.ts';
 import { classroomStore, updateClassroomState } from '../state/class-store.ts';
@@ -19,7 +19,7 @@ interface PollResultsProps {
 
 /** Lists the options of a question, with optional result bars and input fields for card counts. */
 export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProps) {
-  const { theClass: messages, presentation } = useToolTexts(getClassTexts);
+  const { theClass: messages, presentation } = useFeatureTexts(getClassTexts);
   const { view, tallies } = poll;
   const rounds = hasBars
     ? tallies.flatMap((tally, nth) => (hasAnswers(tally) ? { nth, bars: countVotesPerOption(view, tally) } : []))
@@ -78,7 +78,7 @@ function CountInput({
   readonly index: number;
   readonly name: string;
 }) {
-  const messages = useToolTexts(getClassTexts).theClass;
+  const messages = useFeatureTexts(getClassTexts).theClass;
   const count = poll.tallies[poll.round - 1]?.typed[index] ?? 0;
   const set = (wanted: number): void => {
     const { typed } = classroomStore.getState();

@@ -1,4 +1,4 @@
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { ariaRoleProps, useElementSize } from '#page/api/ui.ts';
 import { drawServerDisc } from '#picture/cluster/hosts.ts';
 import { SERVER_RADIUS } from '#picture/cluster/ring.ts';
@@ -18,7 +18,7 @@ interface Props {
 
 /** Draws the cluster's members at a given time: the leader or the isolated servers on top, the others below. */
 export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
-  const { cluster, common, logsWindow } = useToolTexts(getDiagnoseTexts);
+  const { cluster, common, logsWindow } = useFeatureTexts(getDiagnoseTexts);
   const [box, size] = useElementSize<HTMLDivElement>();
 
   const laneStates = getLaneStatesAt(lanes, atUs);

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { clamp } from '#base/clamp.ts';
 import { downloadFile } from '#page/api/sharing.ts';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { SvgCanvas } from '#picture/svg/drawing.tsx';
 import { SVG_PATTERN_DEFS } from '#picture/svg/patterns.ts';
@@ -14,7 +14,7 @@ import { computeLogDiagramFrame, type LogDiagramProps, LogDiagramSvg } from './l
 
 /** Copies the report as Markdown, and saves the diagram that it references as a PNG file. */
 export function CopyReportButton(shown: LogDiagramProps) {
-  const texts = useToolTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
   const { logsWindow: messages } = texts;
   const [status, setStatus] = useState('');
 
@@ -99,7 +99,7 @@ async function renderDiagramPng(shown: LogDiagramProps): Promise<Blob> {
 }
 
 function ExportedDiagram(shown: LogDiagramProps) {
-  const { logsWindow } = useToolTexts(getDiagnoseTexts);
+  const { logsWindow } = useFeatureTexts(getDiagnoseTexts);
   const { report, window } = shown;
   const size = { width: INNER_WIDTH, height: 52 + report.servers.length * LANE_HEIGHT };
   const height = HEADER_HEIGHT + size.height + FOOTER_HEIGHT;

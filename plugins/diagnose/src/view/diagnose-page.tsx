@@ -1,6 +1,6 @@
 import './diagnose.css';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { Button, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
 import type { LogAnalysisResult } from '../state/analyze-logs.ts';
 import { closeLogs, type OpenedLogsState, openLogFiles, useOpenedLogs } from '../state/opened-logs.ts';
@@ -11,7 +11,7 @@ import { CopyableCode, TabbedChoice, TraceSetupGuide } from './trace-setup-guide
 
 /** The page that opens a real cluster's logs and shows their diagnosis. */
 export default function DiagnosePage() {
-  const texts = useToolTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
   const { logsWindow: messages } = texts;
   // Deferred, so that React time-slices rendering a report with thousands of outages.
   const logsState = useDeferredValue(useOpenedLogs());
@@ -65,7 +65,7 @@ const LOG_EXPORT_COMMANDS = {
 
 /** Shows the instructions for opening logs, the reading progress, or an error. */
 function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
-  const { logsWindow: messages, common } = useToolTexts(getDiagnoseTexts);
+  const { logsWindow: messages, common } = useFeatureTexts(getDiagnoseTexts);
   const joinNames = (names: readonly string[]): string => names.join(common.signs.name);
   return (
     <>

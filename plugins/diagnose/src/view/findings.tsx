@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import type { LogLineLocation } from '../model/recording.ts';
@@ -20,7 +20,7 @@ const PAGE_SIZE = 200;
 
 /** A paged list of findings, each of which is a button that jumps to its time. */
 export function FindingList<T>({ items, initialCount, describe, chosen, onChoose }: Props<T>) {
-  const { logsWindow } = useToolTexts(getDiagnoseTexts);
+  const { logsWindow } = useFeatureTexts(getDiagnoseTexts);
   const [count, setCount] = useState(initialCount);
   const rows = items.slice(0, count).map((item, key) => ({ thing: item, key, words: describe(item) }));
 
@@ -56,7 +56,7 @@ export function EvidenceLines(props: {
   readonly quoted: LogLineTextByLocation | null;
 }) {
   const { report, lines, quoted } = props;
-  const { logsWindow } = useToolTexts(getDiagnoseTexts);
+  const { logsWindow } = useFeatureTexts(getDiagnoseTexts);
   return (
     <>
       <h2>{logsWindow.lines(lines.length, new Set(lines.map(({ file }) => file)).size)}</h2>

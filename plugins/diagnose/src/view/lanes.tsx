@@ -10,7 +10,7 @@ import {
   useRef,
 } from 'react';
 import { clamp } from '#base/clamp.ts';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { ariaRoleProps, Button, type TimeZoomController, useElementSize, watchTimeZoom } from '#page/api/ui.ts';
 import type { Size } from '#picture/layout/point.ts';
 import { drawLanes } from '#picture/space-time/lanes.ts';
@@ -55,7 +55,7 @@ const ZOOM_STEP = 2;
 
 /** The diagram with one lane per server. Clicking selects a time, the wheel zooms, and dragging pans. */
 export function InteractiveLogDiagram({ report, lanes, window, atUs, outage, onTime, onWindow, children }: Props) {
-  const { logsWindow, spacetime } = useToolTexts(getDiagnoseTexts);
+  const { logsWindow, spacetime } = useFeatureTexts(getDiagnoseTexts);
   const [box, size] = useElementSize<HTMLDivElement>();
   const svg = useRef<SVGSVGElement>(null);
   useSvgPatterns();
@@ -146,7 +146,7 @@ export function LogDiagramSvg({
   lanes,
   frame,
 }: Omit<LogDiagramProps, 'window'> & { readonly frame: SpaceTimeFrame }) {
-  const texts = useToolTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
   const { logsWindow, spacetime } = texts;
   const clip = useId();
   const { endUs } = lanes;

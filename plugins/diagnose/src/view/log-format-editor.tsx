@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { downloadFile } from '#page/api/sharing.ts';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { Button, SelectField, TextField } from '#page/api/ui.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { describeLineRuleError } from '../describe/custom-format.ts';
@@ -31,7 +31,7 @@ export function LogFormatEditor(props: {
   readonly hasReport: boolean;
 }) {
   const { files, hasReport } = props;
-  const messages = useToolTexts(getDiagnoseTexts).logFormat.form;
+  const messages = useFeatureTexts(getDiagnoseTexts).logFormat.form;
   const lines = useFirstLines(files);
   const [known, setKnown] = useState<readonly LogLineRule[]>(() => getLastCustomLogFormat()?.lines ?? []);
   const [timeUnit, setUnit] = useState<LogTimeUnit>(() => getLastCustomLogFormat()?.timeUnit ?? DEFAULT_LOG_TIME_UNIT);
@@ -112,7 +112,7 @@ function LineRuleForm(props: {
   readonly onChange: (draft: LogLineRuleSource) => void;
 }) {
   const { draft, lines, onChange } = props;
-  const texts = useToolTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
   const messages = texts.logFormat.form;
   const input = useRef<HTMLInputElement>(null);
 
@@ -156,7 +156,7 @@ function LineRuleForm(props: {
 
 /** Shows how many lines match the rule, or why the rule is invalid. */
 function MatchCount({ draft, lines }: { readonly draft: LogLineRuleSource; readonly lines: readonly string[] }) {
-  const texts = useToolTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
   const read = compileLogLineRule(draft);
   if (!read.ok) return <p role="status">{describeLineRuleError(read.error, texts)}</p>;
   const count = lines.filter((line) => matchLogLineRule(line, { lines: [read.value] }) !== null).length;
@@ -168,7 +168,7 @@ function RuleList(props: {
   readonly onChange: (known: readonly LogLineRule[]) => void;
 }) {
   const { known, onChange } = props;
-  const messages = useToolTexts(getDiagnoseTexts).logFormat.form;
+  const messages = useFeatureTexts(getDiagnoseTexts).logFormat.form;
   if (known.length === 0) return null;
 
   return (

@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { appStore, closeRoute, useToolTexts } from '#page/api/state.ts';
+import { appStore, closeRoute, useFeatureTexts } from '#page/api/state.ts';
 import { Button, CheckboxField } from '#page/api/ui.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -53,7 +53,7 @@ type ReportSelection = LogFinding | number | null;
  * and the diagram.
  */
 export function LogReportView({ incident, quoted, children }: Props) {
-  const texts = useToolTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
   const { logsWindow: messages } = texts;
   const { lanes } = incident;
   const [isNeutral, setNeutral] = useState(false);
@@ -260,7 +260,7 @@ function OtherFindings(props: {
   readonly onChoose: (chosen: ReportSelection) => void;
 }) {
   const { report, violations, chosen, onChoose } = props;
-  const texts = useToolTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
   const context = createReportFormatContext(report, texts);
 
   const [longest, alarms, rest] = useMemo(() => {

@@ -6,8 +6,8 @@ import {
   currentTimeline,
   showRuleInSummary,
   useAppState,
+  useFeatureTexts,
   useHostNamer,
-  useToolTexts,
 } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { drawEntryCell } from '#picture/logs/entry-cell.ts';
@@ -67,7 +67,7 @@ export function getTraceHeadline(state: AppState) {
 
 /** Shows the traced and the correct outcome of the current step, and lists all deviations in the trace. */
 export function TraceCard() {
-  const texts = useToolTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
   const { ownRaft: messages } = texts;
   const trace = useAppState(getOpenedTrace);
   const location = useAppState(getCurrentLineLocation);
@@ -173,7 +173,7 @@ function Outcome({
   readonly side: 'own' | 'raft';
   readonly title?: string;
 }) {
-  const { ownRaft: messages, roleNames, decisions } = useToolTexts(getDiagnoseTexts);
+  const { ownRaft: messages, roleNames, decisions } = useFeatureTexts(getDiagnoseTexts);
   const name = useHostNamer();
 
   const { role, currentTerm: term, votedFor, commitIndex, log, id } = of[side];
@@ -209,7 +209,7 @@ function Outcome({
 
 /** A button that lets the built-in Raft take over from the traced servers, starting with the current step. */
 export function PlayOn() {
-  const { playOn } = useToolTexts(getDiagnoseTexts).ownRaft;
+  const { playOn } = useFeatureTexts(getDiagnoseTexts).ownRaft;
   const begin = (): void => {
     const state = appStore.getState();
     const afterStep = Math.max(0, state.cursor.step - 1);
@@ -228,7 +228,7 @@ export function PlayOn() {
 }
 
 export function ClusterChoice() {
-  const texts = useToolTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
   const trace = useAppState(getOpenedTrace);
   if (trace === undefined || trace.clusters.length < 2) return null;
 
@@ -251,5 +251,5 @@ export function ClusterChoice() {
 }
 
 export function ShareNote() {
-  return <p className="window-note">{useToolTexts(getDiagnoseTexts).ownRaft.share}</p>;
+  return <p className="window-note">{useFeatureTexts(getDiagnoseTexts).ownRaft.share}</p>;
 }

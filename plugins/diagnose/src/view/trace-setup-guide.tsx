@@ -1,6 +1,6 @@
 import './own-raft.css';
 import { type ReactNode, useState } from 'react';
-import { useRoute, useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts, useRoute } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 
@@ -18,7 +18,7 @@ const LANGUAGES = {
 
 /** Shows the three steps for recording a trace of the user's own Raft implementation. */
 export function TraceSetupGuide() {
-  const { ownRaft: messages } = useToolTexts(getDiagnoseTexts);
+  const { ownRaft: messages } = useFeatureTexts(getDiagnoseTexts);
   return (
     <section className="first-trace">
       <h2>{messages.title}</h2>
@@ -68,7 +68,7 @@ export function TabbedChoice<T>({
 
 /** Shows text with a copy button. If `name` is given, it is displayed instead of the text unless copying fails. */
 export function CopyableCode({ text = '', name }: { readonly text: string | undefined; readonly name?: string }) {
-  const { ownRaft: messages } = useToolTexts(getDiagnoseTexts);
+  const { ownRaft: messages } = useFeatureTexts(getDiagnoseTexts);
   const [copied, setCopied] = useState<string | null>('');
   const copy = async (): Promise<void> => navigator.clipboard.writeText(text).then(() => setCopied(text));
   return (

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { TOOL_CLI_COMMANDS } from '#features/commands.ts';
+import { FEATURE_CLI_COMMANDS } from '#features/commands.ts';
 import { runCommandLine } from '#package/cli/command.ts';
 import { streamInChunks } from './trace-writer.ts';
 
@@ -13,7 +13,7 @@ export async function runLogsCommand(files: Readonly<Record<string, string | Uin
   const exit = await runCommandLine(
     ['logs', ...Object.keys(files), ...flags],
     { out, err: out, read: never, open: never, readChunks: (path) => streamInChunks(files[path] ?? never()) },
-    TOOL_CLI_COMMANDS,
+    FEATURE_CLI_COMMANDS,
   );
   return { exit, output };
 }

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useResultLink } from '#page/api/sharing.ts';
-import { appStore, useAppState, useToolTexts } from '#page/api/state.ts';
+import { appStore, useAppState, useFeatureTexts } from '#page/api/state.ts';
 import { Button, RoutePageHeader, SelectField, TextField, ValidationErrorList } from '#page/api/ui.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { type Scenario, serverCount } from '#scenario/types.ts';
@@ -37,7 +37,7 @@ import { ExperimentResults } from './results.tsx';
  * cluster.
  */
 export default function ExperimentPage() {
-  const texts = useToolTexts(getExperimentTexts);
+  const texts = useFeatureTexts(getExperimentTexts);
   const { experiments: messages } = texts;
   const { now, problem } = useExperimentState();
   const [written, setWritten] = useState<ExperimentFormState>(() =>
@@ -134,7 +134,7 @@ interface Props {
 
 /** The form for choosing the cluster and the experiment's options. */
 function QuestionForm({ written, own, onChange, onChoice }: Props) {
-  const { experiments: messages } = useToolTexts(getExperimentTexts);
+  const { experiments: messages } = useFeatureTexts(getExperimentTexts);
   const clusters = [
     { value: 'own', label: messages.clusterOnShow },
     ...NETWORK_PRESET_NAMES.map((value) => ({ value, label: messages.networks[value] })),
@@ -163,7 +163,7 @@ function QuestionForm({ written, own, onChange, onChoice }: Props) {
 
 /** The fields for the settings to vary and the number of runs. */
 function ExperimentOptions({ written, onChange, own }: Pick<Props, 'written' | 'onChange' | 'own'>) {
-  const texts = useToolTexts(getExperimentTexts);
+  const texts = useFeatureTexts(getExperimentTexts);
   const { experiments: messages } = texts;
   const switches: { readonly [name: string]: string } = texts.dialogs.settings.switches;
   const scenario = getSelectedClusterScenario(written, own);

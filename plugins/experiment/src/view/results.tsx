@@ -1,7 +1,7 @@
 import { type MouseEvent, useMemo, useState } from 'react';
 import { clamp } from '#base/clamp.ts';
 import { downloadFile, getCsvSeparator } from '#page/api/sharing.ts';
-import { appStore, closeRoute, useToolTexts } from '#page/api/state.ts';
+import { appStore, closeRoute, useFeatureTexts } from '#page/api/state.ts';
 import { Button, copyLinkToClipboard, SelectField, useElementSize } from '#page/api/ui.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { figureToSvg } from '#picture/svg/svg.ts';
@@ -46,7 +46,7 @@ const MIN_RUNS_TO_SHOW = 3;
 
 /** Shows the progress and the results so far. */
 export function ExperimentResults({ playing, written, own }: Props) {
-  const texts = useToolTexts(getExperimentTexts);
+  const texts = useFeatureTexts(getExperimentTexts);
   const { experiments: messages } = texts;
   const { experiment, done, isOver } = playing;
 
@@ -107,7 +107,7 @@ function Answer(props: {
   readonly isOver: boolean;
 }) {
   const { advice, saved, isOver } = props;
-  const texts = useToolTexts(getExperimentTexts);
+  const texts = useFeatureTexts(getExperimentTexts);
   const [answer, why] =
     (advice && describeTimeoutAdvice(advice, texts)) ?? (saved && describePreVoteComparison(saved, texts)) ?? [];
   if (answer === undefined) return null;
@@ -128,7 +128,7 @@ interface TimeoutCostsProps {
 
 /** Shows the leaderless time for the recommended timeout, or for one selected here or in the plot. */
 function TimeoutCosts({ advice: { tried, recommended }, chosenMs, onChoice }: TimeoutCostsProps) {
-  const texts = useToolTexts(getExperimentTexts);
+  const texts = useFeatureTexts(getExperimentTexts);
   const { experiments: messages } = texts;
   const shown = tried.find(({ timeoutMs }) => timeoutMs === chosenMs) ?? recommended;
   return (
@@ -152,7 +152,7 @@ function ResultActions(
   props: Props & { readonly found: ExperimentPlotData; readonly combinations: readonly SettingCombination[] },
 ) {
   const { found, playing, combinations, written, own } = props;
-  const texts = useToolTexts(getExperimentTexts);
+  const texts = useFeatureTexts(getExperimentTexts);
   const { experiments: messages } = texts;
   const { experiment } = found;
 
@@ -218,7 +218,7 @@ function ResultsTable({
   numbers,
   combinations,
 }: ExperimentPlotData & { readonly combinations: readonly SettingCombination[] }) {
-  const texts = useToolTexts(getExperimentTexts);
+  const texts = useFeatureTexts(getExperimentTexts);
   const { columns, table } = texts.experiments;
   const shown = getStatisticsColumns(experiment.measure);
 

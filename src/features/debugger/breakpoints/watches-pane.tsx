@@ -2,7 +2,7 @@ import { Button } from '#page/controls/button.tsx';
 import { ClaimStatus } from '#page/controls/claim-state.tsx';
 import { ScanProgressBar, useScans } from '#page/controls/scan-progress.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
-import { ToolSlot } from '#page/loading/feature-slot.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { setClaims, setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
@@ -44,7 +44,7 @@ export default function WatchesPane() {
             return (
               <>
                 <ClaimStatus claim={claim} />
-                {goal !== null && <ToolSlot at="rule" goal={goal} what={claim.source} />}
+                {goal !== null && <FeatureSlot at="rule" goal={goal} what={claim.source} />}
               </>
             );
           }}

@@ -7,7 +7,7 @@ import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { getElementCentre } from '#page/input/pointing.ts';
 import { showRuleInSummary, showStoryAbout } from '#page/layout/panes.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
-import { ToolSlot } from '#page/loading/feature-slot.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { type TextContext, useTextContext } from '#page/store/texts.ts';
@@ -78,7 +78,7 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
           </Button>
         )}
         {!hidden.outcomes && <Button onClick={() => showStoryAbout(step)}>{texts.menus.ledTo}</Button>}
-        {!hasHeadline && <ToolSlot at="event" timeline={timeline} step={step} />}
+        {!hasHeadline && <FeatureSlot at="event" timeline={timeline} step={step} />}
         <Button
           aria-haspopup="menu"
           onClick={({ currentTarget }) =>

@@ -8,7 +8,7 @@ import { describeOutcome, flipDecision } from '#page/commands/edit-commands.ts';
 import { Button } from '#page/controls/button.tsx';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { showRuleInSummary } from '#page/layout/panes.ts';
-import { ToolSlot } from '#page/loading/feature-slot.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -197,7 +197,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
           ))}
         </code>
         {check.canBeFlipped && <Button onClick={flip}>{workbench.flip}</Button>}
-        <ToolSlot at="decision" timeline={timeline} step={step} decision={check} />
+        <FeatureSlot at="decision" timeline={timeline} step={step} decision={check} />
       </div>
     </li>
   );

@@ -17,7 +17,7 @@ import { Button } from '#page/controls/button.tsx';
 import { EventLinkList } from '#page/controls/inspector/inspector-components.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { openPane } from '#page/layout/panes.ts';
-import { ToolSlot } from '#page/loading/feature-slot.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useHostNamer, useTexts } from '#page/store/texts.ts';
@@ -265,14 +265,14 @@ function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProp
         {from > 0 && <Button onClick={() => setFrom(Math.max(0, from - PAGE_SIZE))}>{labels.earlier}</Button>}
         {to < count && <Button onClick={() => setFrom(from + PAGE_SIZE)}>{labels.later}</Button>}
         {broken !== undefined && (
-          <ToolSlot
+          <FeatureSlot
             at="rule"
             goal={{ kind: 'anyRule' }}
             breaking={broken}
             what={texts.ruleTitle(getBrokenRule(broken).breaks)}
           />
         )}
-        <ToolSlot at="clause" rules={CLAUSES[clause].rules} />
+        <FeatureSlot at="clause" rules={CLAUSES[clause].rules} />
         <Button onClick={() => openPane('details')}>{labels.toInspector}</Button>
         <Button onClick={onClose}>{labels.closePlaces}</Button>
       </div>

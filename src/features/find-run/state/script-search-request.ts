@@ -1,4 +1,4 @@
-import { createToolFieldAction } from '#page/api/state.ts';
+import { createFeatureFieldAction } from '#page/api/state.ts';
 
 /** A request to continue a script until it violates a safety rule. */
 export interface ScriptSearchRequest {
@@ -13,4 +13,4 @@ declare module '#page/api/state.ts' {
   }
 }
 
-export const requestScriptSearch = createToolFieldAction('scriptSearch');
+export const requestScriptSearch = createFeatureFieldAction('scriptSearch');

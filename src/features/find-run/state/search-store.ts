@@ -6,7 +6,7 @@ import {
   type AppState,
   appStore,
   closeDialog,
-  createToolFieldAction,
+  createFeatureFieldAction,
   currentTimeline,
   openRoute,
   toDemonstrationRoute,
@@ -55,7 +55,7 @@ declare module '#page/api/state.ts' {
 }
 
 /** Shows a search on the search page, or none. */
-export const requestSearch = createToolFieldAction('searchRequest', { isKept: true });
+export const requestSearch = createFeatureFieldAction('searchRequest', { isKept: true });
 
 appStore.subscribe(({ route }, before) => {
   if (route !== before.route) requestSearch(undefined);

@@ -1,5 +1,5 @@
 import { en } from '#texts/en/index.ts';
 import { messages } from './en/index.ts';
 
-/** The English texts of the tool and the page. Unlike `getSearchTexts`, this needs no prior `loadTexts`. */
+/** The English texts of the feature and the page. Unlike `getSearchTexts`, this needs no prior `loadTexts`. */
 export const englishTexts = { ...en, ...messages };

@@ -4,7 +4,7 @@ import type { messages } from './en/index.ts';
 
 export type SearchTexts = Texts & typeof messages;
 
-/** Returns the tool's texts together with those of the page. */
+/** Returns the feature's texts together with those of the page. */
 export const getSearchTexts = extendTexts(
   import.meta.glob<typeof messages>('./*/index.ts', { eager: true, import: 'messages' }),
 );

@@ -1,8 +1,8 @@
 import './demonstration-page.css';
 import { useEffect, useMemo, useState } from 'react';
 import { type BrokenRuleName, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
-import { useAppState, useToolTexts } from '#page/api/state.ts';
-import { Button, RouteLink, RoutePageHeader, ToolSlot } from '#page/api/ui.ts';
+import { useAppState, useFeatureTexts } from '#page/api/state.ts';
+import { Button, FeatureSlot, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
 import {
   type Demonstration,
   getDemonstration,
@@ -25,7 +25,7 @@ interface Props {
 
 /** Shows what goes wrong with a broken rule: its stored run, with the mistake and the harm marked. */
 export default function DemonstrationPage({ rule, onSearch }: Props) {
-  const { findRun, brokenRules } = useToolTexts(getSearchTexts);
+  const { findRun, brokenRules } = useFeatureTexts(getSearchTexts);
   const language = useAppState((state) => state.language);
   const demonstration = useMemo(() => translateDemonstration(getDemonstration(rule), language), [rule, language]);
   const runs = usePlayedDemonstration(demonstration, language);
@@ -39,7 +39,7 @@ export default function DemonstrationPage({ rule, onSearch }: Props) {
       {runs !== null && (
         <>
           <CounterexampleView runs={runs} startsWithHarm />
-          <ToolSlot at="cause" rule={rule} />
+          <FeatureSlot at="cause" rule={rule} />
           <div className="place-actions">
             <RouteLink className="place-link" route="learn" part={toSymptomPart(demonstration.symptom)}>
               {messages.otherCauses}
@@ -57,7 +57,7 @@ export default function DemonstrationPage({ rule, onSearch }: Props) {
 }
 
 function usePlayedDemonstration(demonstration: Demonstration, language: string): ComparedRuns | null {
-  const texts = useToolTexts(getSearchTexts);
+  const texts = useFeatureTexts(getSearchTexts);
   const [played, setPlayed] = useState<ComparedRuns | null>(null);
 
   useEffect(() => {

@@ -1,6 +1,12 @@
 import { useMemo } from 'react';
 import { stateHash } from '#engine/cluster/encode.ts';
-import { appStore, createToolFieldAction, currentTimeline, endFirstVisit, useToolTexts } from '#page/api/state.ts';
+import {
+  appStore,
+  createFeatureFieldAction,
+  currentTimeline,
+  endFirstVisit,
+  useFeatureTexts,
+} from '#page/api/state.ts';
 import {
   CLUSTER_SETTINGS_FIELDS,
   type FormFieldSpec,
@@ -28,10 +34,10 @@ import { englishTexts } from '../texts/english.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 import { CounterexampleView } from './counterexample-view.tsx';
 
-const offerFoundEvent = createToolFieldAction('foundEvent');
+const offerFoundEvent = createFeatureFieldAction('foundEvent');
 
 export function FoundScript({ script }: { readonly script: PlayedCounterexample }) {
-  const texts = useToolTexts(getSearchTexts);
+  const texts = useFeatureTexts(getSearchTexts);
   const runs = useMemo(
     () => compareScriptRuns(script, explainCounterexample(script, texts).lines, texts),
     [script, texts],
@@ -41,7 +47,7 @@ export function FoundScript({ script }: { readonly script: PlayedCounterexample 
 
 /** The story of a found run, and the settings that it needs. */
 export function FoundRunStory({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
-  const texts = useToolTexts(getSearchTexts);
+  const texts = useFeatureTexts(getSearchTexts);
   const runs = useMemo(
     () => compareTimedRuns(found.scenario, tellCounterexample(toCounterexample(found)), texts),
     [found, texts],

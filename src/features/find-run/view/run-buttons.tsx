@@ -1,6 +1,6 @@
 import type { Ref } from 'react';
 import { appStore, closeRoute, endFirstVisit, openScriptInEditor, useTexts } from '#page/api/state.ts';
-import { Button, ToolSlot } from '#page/api/ui.ts';
+import { Button, FeatureSlot } from '#page/api/ui.ts';
 import type { Scenario } from '#scenario/types.ts';
 
 interface Props {
@@ -35,7 +35,7 @@ export function RunButtons({ scenario, playRef }: Props) {
           {counterexample.openScript}
         </Button>
       )}
-      <ToolSlot at="counterexample" className="button" getScenario={() => scenario} />
+      <FeatureSlot at="counterexample" className="button" getScenario={() => scenario} />
     </div>
   );
 }

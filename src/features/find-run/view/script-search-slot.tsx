@@ -1,6 +1,6 @@
 import './script-search.css';
 import { useEffect } from 'react';
-import { isPresentationMode, type ToolSlotProps, useAppState, useToolTexts } from '#page/api/state.ts';
+import { type FeatureSlotProps, isPresentationMode, useAppState, useFeatureTexts } from '#page/api/state.ts';
 import { Button, lazyComponent } from '#page/api/ui.ts';
 import { requestScriptSearch } from '../state/script-search-request.ts';
 import { getSearchLabels } from '../texts/labels.ts';
@@ -8,8 +8,8 @@ import { getSearchLabels } from '../texts/labels.ts';
 const ScriptSearch = lazyComponent(() => import('./script-search.tsx'));
 
 /** The button below a script, and the search that it starts. */
-export function ScriptSearchSlot(props: ToolSlotProps['scriptEnd']) {
-  const labels = useToolTexts(getSearchLabels);
+export function ScriptSearchSlot(props: FeatureSlotProps['scriptEnd']) {
+  const labels = useFeatureTexts(getSearchLabels);
   const request = useAppState((state) => state.scriptSearch);
   const isPresenting = useAppState(isPresentationMode);
   useEffect(() => closeScriptSearch, []);

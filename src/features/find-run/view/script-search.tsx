@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
-import { type ToolSlotProps, useToolTexts } from '#page/api/state.ts';
+import { type FeatureSlotProps, useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { explainCounterexample } from '../describe/scripted-counterexample.ts';
@@ -20,12 +20,12 @@ import {
 import { getSearchTexts } from '../texts/index.ts';
 import { openFoundRun } from './found-run.tsx';
 
-type Props = ToolSlotProps['scriptEnd'] & { readonly request: ScriptSearchRequest; readonly onClose: () => void };
+type Props = FeatureSlotProps['scriptEnd'] & { readonly request: ScriptSearchRequest; readonly onClose: () => void };
 
 /** Searches on from the last line of a script, and offers the lines that it finds. Any other edit ends it. */
 export default function ScriptSearch(props: Props) {
   const { text, request, onClose } = props;
-  const { findRun } = useToolTexts(getSearchTexts);
+  const { findRun } = useFeatureTexts(getSearchTexts);
   const plan = useScriptSearch(request.text);
   const session = useSearchSession();
   const script = session?.script ?? null;
@@ -66,7 +66,7 @@ interface PanelProps extends Pick<Props, 'onClose'> {
 }
 
 function Panel({ message, action, children, onClose }: PanelProps) {
-  const { findRun } = useToolTexts(getSearchTexts);
+  const { findRun } = useFeatureTexts(getSearchTexts);
   return (
     <section className="script-sheet script-search" aria-label={findRun.alone}>
       <p role="status">{message}</p>
@@ -86,7 +86,7 @@ function Panel({ message, action, children, onClose }: PanelProps) {
 }
 
 function Progress({ session, onClose }: Pick<Props, 'onClose'> & { readonly session: SearchSession | null }) {
-  const { findRun } = useToolTexts(getSearchTexts);
+  const { findRun } = useFeatureTexts(getSearchTexts);
   const isSearching = session?.state === 'running';
   const message = session?.state === 'writing' ? findRun.script.writing : findRun.script.searching;
   const share = isSearching && { value: getElapsedSearchMs(session.reports), max: session.seconds * 1000 };
@@ -99,7 +99,7 @@ function Progress({ session, onClose }: Pick<Props, 'onClose'> & { readonly sess
 }
 
 function FoundLines({ text, edit, request, script, onClose }: Props & { readonly script: PlayedCounterexample }) {
-  const texts = useToolTexts(getSearchTexts);
+  const texts = useFeatureTexts(getSearchTexts);
   const messages = texts.findRun.script;
   const found = explainCounterexample(script, texts).lines.filter(({ line }) => line >= script.firstLine);
   const harm = found.flatMap(({ marks }) => marks).find(({ kind }) => kind === 'harm');
@@ -122,7 +122,7 @@ function FoundLines({ text, edit, request, script, onClose }: Props & { readonly
 
 /** Says what was tried, or offers a run that no lines reproduce. */
 function NoLines({ session, onClose }: Pick<Props, 'onClose'> & { readonly session: SearchSession }) {
-  const texts = useToolTexts(getSearchTexts);
+  const texts = useFeatureTexts(getSearchTexts);
   const { findRun, betweenSentences } = texts;
   const { task, reports } = session;
   const found = findBestFoundScenario(reports);

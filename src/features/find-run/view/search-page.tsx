@@ -6,12 +6,12 @@ import {
   appStore,
   closeRoute,
   currentTimeline,
+  type FeatureSlotProps,
   openQueryList,
-  type ToolSlotProps,
   useAppState,
-  useToolTexts,
+  useFeatureTexts,
 } from '#page/api/state.ts';
-import { Button, RoutePageHeader, SelectField, ToolSlot } from '#page/api/ui.ts';
+import { Button, FeatureSlot, RoutePageHeader, SelectField } from '#page/api/ui.ts';
 import { createGoalChecker } from '#scenario/conditions/goal.ts';
 import { getHostLabel } from '#scenario/types.ts';
 import { describeBrokenRuleCost } from '#texts/describe/violations.ts';
@@ -49,8 +49,8 @@ import { buildSearchResultHash, FoundRunStory, FoundScript, openFoundRun, toFoun
 import { RunButtons } from './run-buttons.tsx';
 
 /** Shows the search next to the experiments or on a page of its own. */
-export default function SearchPage({ part }: ToolSlotProps['experiment']) {
-  const { findRun: messages } = useToolTexts(getSearchTexts);
+export default function SearchPage({ part }: FeatureSlotProps['experiment']) {
+  const { findRun: messages } = useFeatureTexts(getSearchTexts);
   const request = useAppState((state) => state.searchRequest);
   const search = request !== undefined && <SearchPanel key={JSON.stringify(request)} {...request} />;
 
@@ -83,7 +83,7 @@ const EXAMPLE_MISTAKES = [
 
 /** What the page shows before the first search. */
 function Examples() {
-  const { findRun: messages, brokenRules } = useToolTexts(getSearchTexts);
+  const { findRun: messages, brokenRules } = useFeatureTexts(getSearchTexts);
   return (
     <>
       <p>{messages.about}</p>
@@ -107,7 +107,7 @@ function Examples() {
  * can.
  */
 function ObjectiveList() {
-  const { findRun: messages, brokenRules } = useToolTexts(getSearchTexts);
+  const { findRun: messages, brokenRules } = useFeatureTexts(getSearchTexts);
   const request = useAppState((state) => state.searchRequest);
   const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined);
   const hasBegun = useAppState(({ cursor }) => cursor.step > 0);
@@ -155,7 +155,7 @@ function ObjectiveList() {
 
 /** Runs a search for a violation, or for the shortest run to the current position, and shows its state. */
 function SearchPanel({ aim, breaking }: SearchPageRequest) {
-  const texts = useToolTexts(getSearchTexts);
+  const texts = useFeatureTexts(getSearchTexts);
   const { findRun: messages } = texts;
   const [task] = useState(() => createSearchTask(appStore.getState(), aim, breaking ?? null));
   const [isReached] = useState(() => {
@@ -225,7 +225,7 @@ function SearchStatus(session: SearchSession) {
 }
 
 function SearchProgressBar({ seconds, state, reports }: SearchSession) {
-  const { findRun: messages } = useToolTexts(getSearchTexts);
+  const { findRun: messages } = useFeatureTexts(getSearchTexts);
 
   const spentMs = getElapsedSearchMs(reports);
   const all = Object.values(reports);
@@ -276,7 +276,7 @@ function describeFound({ task, state, script }: SearchSession, found: FoundScena
 /** Shows the found run and a button to open it. */
 function FoundResult({ session, found }: { readonly session: SearchSession; readonly found: FoundScenario }) {
   const { task, script } = session;
-  const texts = useToolTexts(getSearchTexts);
+  const texts = useFeatureTexts(getSearchTexts);
   const focus = useCallback((button: HTMLButtonElement | null) => button?.focus(), []);
   const name = getFoundRunBranchName(task.aim, found.broken, texts);
   const title = task.breaking === null ? name : texts.brokenRules[task.breaking];
@@ -294,7 +294,7 @@ function FoundResult({ session, found }: { readonly session: SearchSession; read
           <Button ref={focus} className="button primary" onClick={open}>
             {texts.findRun.show}
           </Button>
-          <ToolSlot
+          <FeatureSlot
             at="counterexample"
             className="button"
             getScenario={() => ({ ...toFoundScene(task.aim, found).scenario, title })}
@@ -311,7 +311,7 @@ function FoundResult({ session, found }: { readonly session: SearchSession; read
 function OtherViolationLinks(props: Pick<SearchSession, 'task' | 'script'> & { readonly found: FoundScenario }) {
   const { task, found, script } = props;
   const shown = script === null ? found.broken : [script.invariant];
-  const { findRun: messages, invariants } = useToolTexts(getSearchTexts);
+  const { findRun: messages, invariants } = useFeatureTexts(getSearchTexts);
   const violable = isMinimizationObjective(task.aim)
     ? []
     : listBrokenRules(task).flatMap((name) => getBrokenRule(name).falls ?? []);
@@ -340,7 +340,7 @@ function OtherViolationLinks(props: Pick<SearchSession, 'task' | 'script'> & { r
 
 /** States exactly what was searched, and that finding nothing is no proof. */
 function NothingFound({ task, reports }: SearchSession) {
-  const texts = useToolTexts(getSearchTexts);
+  const texts = useFeatureTexts(getSearchTexts);
   const { findRun: messages } = texts;
   const { random, exhaustive } = reports;
   const all = exhaustive?.all ?? null;
@@ -365,7 +365,7 @@ function NothingFound({ task, reports }: SearchSession) {
 function TimeLimitPicker(session: SearchSession) {
   const { task, seconds } = session;
   const isOver = !isSearching(session);
-  const { findRun: messages } = useToolTexts(getSearchTexts);
+  const { findRun: messages } = useFeatureTexts(getSearchTexts);
 
   const choose = (length: SearchTimeLimitSeconds): void => {
     if (isOver) beginSearch({ ...task, seed: task.seed + 1 }, length);

@@ -1,6 +1,6 @@
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
 import { playNextEvent } from '#page/api/scene.ts';
-import { appStore, type ToolSlotProps, useAppState, useCurrentTimeline, useToolTexts } from '#page/api/state.ts';
+import { appStore, type FeatureSlotProps, useAppState, useCurrentTimeline, useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -9,8 +9,8 @@ import { openDemonstration, openSearchPage } from '../state/search-store.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 
 /** A button next to a rule or property that shows a matching run. `what` names the rule for screen readers. */
-export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlotProps['rule']) {
-  const { findRun: messages } = useToolTexts(getSearchTexts);
+export function FindRunButton({ goal, breaking, what, isShort = false }: FeatureSlotProps['rule']) {
+  const { findRun: messages } = useFeatureTexts(getSearchTexts);
   const { label, named } = getButtonLabels(goal, messages);
   if (useCurrentTimeline().spec.recorded !== undefined && breaking === undefined) return null;
 
@@ -45,8 +45,8 @@ declare module '#page/api/state.ts' {
 /**
  * A button shown just before the found run's decisive event, which plays that event. A stop describes what it will do.
  */
-export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event']) {
-  const { findRun: messages } = useToolTexts(getSearchTexts);
+export function ShowFoundEventButton({ timeline, step }: FeatureSlotProps['event']) {
+  const { findRun: messages } = useFeatureTexts(getSearchTexts);
   const last = useAppState((state) => state.foundEvent);
   if (last?.timeline !== timeline || last.step !== step + 1) return null;
 

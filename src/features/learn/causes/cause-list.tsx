@@ -1,5 +1,5 @@
 import './causes.css';
-import { type SearchEntry, toDemonstrationRoute, useToolTexts } from '#page/api/state.ts';
+import { type SearchEntry, toDemonstrationRoute, useFeatureTexts } from '#page/api/state.ts';
 import { RouteLink } from '#page/api/ui.ts';
 import { getLearnTexts } from '../texts/index.ts';
 import { CAUSES, type Cause } from './catalog.ts';
@@ -11,7 +11,7 @@ export function listFoundCauses(entries: readonly SearchEntry[]): Cause[] {
 
 /** Each cause links to its demonstration, and says how it shows and what to check. */
 export function CauseList({ causes }: { readonly causes: readonly Cause[] }) {
-  const texts = useToolTexts(getLearnTexts);
+  const texts = useFeatureTexts(getLearnTexts);
 
   return (
     <ul className="learn-causes">

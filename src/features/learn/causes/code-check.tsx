@@ -1,10 +1,10 @@
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
-import { type ToolSlotProps, useToolTexts } from '#page/api/state.ts';
+import { type FeatureSlotProps, useFeatureTexts } from '#page/api/state.ts';
 import { getLearnTexts } from '../texts/index.ts';
 
 /** What to check in one's own code for a mistake, and the rule of Raft that it breaks. */
-export default function CodeCheck({ rule }: ToolSlotProps['cause']) {
-  const { symptoms, causes, ruleAndSource } = useToolTexts(getLearnTexts);
+export default function CodeCheck({ rule }: FeatureSlotProps['cause']) {
+  const { symptoms, causes, ruleAndSource } = useFeatureTexts(getLearnTexts);
   const { breaks } = getBrokenRule(rule);
   const paperRules: Partial<Record<typeof breaks, string>> = symptoms.paperRules;
   const extensions: Partial<Record<typeof rule, string>> = symptoms.extensions;

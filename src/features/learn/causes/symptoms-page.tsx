@@ -1,7 +1,7 @@
 import { groupBy } from '#base/arrays.ts';
 import { useLibrarySearch } from '#page/api/scene.ts';
 import { UnknownPageNotice } from '#page/api/sharing.ts';
-import { setRouteQuery, useRoute, useToolTexts } from '#page/api/state.ts';
+import { setRouteQuery, useFeatureTexts, useRoute } from '#page/api/state.ts';
 import { RouteLink, RoutePageHeader } from '#page/api/ui.ts';
 import { SYMPTOMS, SYMPTOMS_PART, type Symptom, toSymptomPart } from '#scenario/library/demonstrations.ts';
 import { getLearnTexts } from '../texts/index.ts';
@@ -10,7 +10,7 @@ import { CauseList, listFoundCauses } from './cause-list.tsx';
 
 /** For somebody whose own Raft fails: the symptoms, and the causes of the chosen or described one. */
 export function SymptomsPage({ part }: { readonly part: string }) {
-  const { symptoms, palette } = useToolTexts(getLearnTexts);
+  const { symptoms, palette } = useFeatureTexts(getLearnTexts);
   const query = useRoute()?.query ?? '';
   const isKnown = [SYMPTOMS_PART, ...SYMPTOMS.map(toSymptomPart)].includes(part);
   const isBrowsing = query.trim() === '';
@@ -42,7 +42,7 @@ export function SymptomsPage({ part }: { readonly part: string }) {
 }
 
 function SymptomList() {
-  const { kinds } = useToolTexts(getLearnTexts).symptoms;
+  const { kinds } = useFeatureTexts(getLearnTexts).symptoms;
   return (
     <ul className="learn-symptom-list">
       {SYMPTOMS.map((symptom) => (
@@ -57,7 +57,7 @@ function SymptomList() {
 }
 
 function CausesByFeature({ symptom }: { readonly symptom: Symptom }) {
-  const { features, all } = useToolTexts(getLearnTexts).symptoms;
+  const { features, all } = useFeatureTexts(getLearnTexts).symptoms;
   const causes = CAUSES.filter(({ symptoms }) => symptoms.includes(symptom));
 
   return (

@@ -1,7 +1,7 @@
 import { extendTexts } from '#texts/feature-texts.ts';
 import type { messages } from './en/index.ts';
 
-/** Returns the tool's texts together with those of the page. */
+/** Returns the feature's texts together with those of the page. */
 export const getLearnTexts = extendTexts(
   import.meta.glob<typeof messages>('./*/index.ts', { eager: true, import: 'messages' }),
 );

@@ -2,10 +2,10 @@ import { usToMs } from '#base/time.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isCourseActive } from '#page/api/scene.ts';
 import { buildScenarioLinkHash, seekToLinkPosition, waitForSeekToFinish } from '#page/api/sharing.ts';
-import { type AppState, appStore, closeRoute, currentTimeline, openRoute, type ToolPlugin } from '#page/api/state.ts';
+import { type AppState, appStore, closeRoute, currentTimeline, type Feature, openRoute } from '#page/api/state.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { formatActionsShorthand } from '#scenario/links/action-shorthand.ts';
-import type { LinkParamWarning, LinkToolRequest } from '#scenario/links/handwritten-link.ts';
+import type { LinkFeatureRequest, LinkParamWarning } from '#scenario/links/handwritten-link.ts';
 import { type LinkViewOptions, toStoredView } from '#scenario/links/scene-link.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -133,7 +133,7 @@ function hasTaskSettings(scenario: Scenario, { start }: PractiseTask): boolean {
 }
 
 /** Opens the task named in a link. Returns a message about any parts that were not understood, or null. */
-export async function openTaskLink(view: LinkViewOptions, request: LinkToolRequest | null): Promise<string | null> {
+export async function openTaskLink(view: LinkViewOptions, request: LinkFeatureRequest | null): Promise<string | null> {
   const { scenario, language } = appStore.getState();
   const texts = getPractiseTexts(language);
   const { tasks } = texts;
@@ -202,7 +202,7 @@ export async function buildTaskAttemptHash(name: string, view: LinkViewOptions):
 }
 
 /** Shows the task's goal as the headline, with the default headline below it. */
-export const getTaskHeadline: NonNullable<ToolPlugin['headline']> = (state, defaultHeadline) => {
+export const getTaskHeadline: NonNullable<Feature['headline']> = (state, defaultHeadline) => {
   const attempt = getCurrentTaskAttempt(state);
   if (attempt === null) return null;
 

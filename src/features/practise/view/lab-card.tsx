@@ -13,8 +13,8 @@ import {
   showRuleInSummary,
   toggleDebugger,
   useAppState,
+  useFeatureTexts,
   useLayout,
-  useToolTexts,
 } from '#page/api/state.ts';
 import { Button, SelectField } from '#page/api/ui.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -42,7 +42,7 @@ const CHOICES = LAB_BROKEN_RULES.toSorted();
 
 /** The card of a lab exercise, in which one Raft rule is broken and the user finds out which. */
 export default function LabCard() {
-  const { lab } = useToolTexts(getPractiseTexts);
+  const { lab } = useFeatureTexts(getPractiseTexts);
   const isSecret = useAppState(({ scenario }) => scenario.secret === true);
   const end = useAppState(({ source }) => (source.kind === 'lab' ? source.end : null));
   return (
@@ -54,7 +54,7 @@ export default function LabCard() {
 }
 
 function GuessForm() {
-  const { lab, brokenRules } = useToolTexts(getPractiseTexts);
+  const { lab, brokenRules } = useFeatureTexts(getPractiseTexts);
   const [guess, setGuess] = useState<BrokenRuleName>('alwaysTruncate');
   // Hints exist only for the lab's own cluster.
   const rule = useAppState(({ scenario, source }) => (source.kind === 'lab' ? findLabBrokenRule(scenario) : undefined));
@@ -98,7 +98,7 @@ function GuessForm() {
 }
 
 function RevealedRule({ end }: { readonly end: LabOutcome }) {
-  const { lab, brokenRules, ruleTitle } = useToolTexts(getPractiseTexts);
+  const { lab, brokenRules, ruleTitle } = useFeatureTexts(getPractiseTexts);
   const broken = useAppState(({ scenario }) => scenario.broken) ?? [];
   const [first] = broken;
   const rule = useAppState(({ scenario }) => findLabBrokenRule(scenario));

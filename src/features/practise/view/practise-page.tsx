@@ -5,14 +5,14 @@ import { leaveCourse, persistedAnswers } from '#page/api/scene.ts';
 import { UnknownPageNotice } from '#page/api/sharing.ts';
 import {
   closeRoute,
+  type FeatureSlotProps,
   sceneHasQuestions,
   startScriptFromLogs,
-  type ToolSlotProps,
   useAppState,
+  useFeatureTexts,
   useSceneTextLocalizer,
-  useToolTexts,
 } from '#page/api/state.ts';
-import { Button, RouteLink, RoutePageHeader, ToolSlot } from '#page/api/ui.ts';
+import { Button, FeatureSlot, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
@@ -29,7 +29,7 @@ import { labRulesFoundByUser, openNextLabExercise } from './lab-card.tsx';
 import { SceneQuestionList } from './questions.tsx';
 import { QuizSetupForm } from './quiz-setup.tsx';
 
-export default function PractisePage({ part }: ToolSlotProps['practise']) {
+export default function PractisePage({ part }: FeatureSlotProps['practise']) {
   useEffect(leaveCourse, []);
   if (part === 'logs') return <LogsRedirect />;
   if (part === 'questions') return <QuestionOverview />;
@@ -56,8 +56,8 @@ function LogsRedirect() {
 
 /** Shows the next task, the other kinds of exercise, and all tasks by difficulty. */
 function TaskOverview() {
-  const { tasks } = useToolTexts(getPractiseTexts);
-  const localize = useToolTexts(createTaskLocalizer);
+  const { tasks } = useFeatureTexts(getPractiseTexts);
+  const localize = useFeatureTexts(createTaskLocalizer);
   const solved = useSyncExternalStore(bestMoveCountByTask.subscribe, bestMoveCountByTask.get);
 
   const unsolved = PRACTISE_TASKS.filter(({ name }) => solved[name] === undefined);
@@ -101,8 +101,8 @@ function TaskOverview() {
 const PREVIEW_SIZE = { width: 420, height: 290 };
 
 function NextTask({ task }: { readonly task: PractiseTask }) {
-  const texts = useToolTexts(getPractiseTexts);
-  const localize = useToolTexts(createTaskLocalizer);
+  const texts = useFeatureTexts(getPractiseTexts);
+  const localize = useFeatureTexts(createTaskLocalizer);
   const { marks, width, height } = useMemo(() => {
     const start = { ...createTaskStartScenario(task), clients: 0 };
     return buildClusterFigure(
@@ -132,7 +132,7 @@ function NextTask({ task }: { readonly task: PractiseTask }) {
 
 /** Returns a function that lists a scene's correctly answered questions, and a summary of the overall progress. */
 function useAnswers() {
-  const { practise } = useToolTexts(getPractiseTexts);
+  const { practise } = useFeatureTexts(getPractiseTexts);
   const given = useSyncExternalStore(persistedAnswers.subscribe, persistedAnswers.get);
   const getCorrectStops = ({ id, questions }: ListedScene) =>
     questions.filter((stopIndex) => given[id]?.[stopIndex] === true);
@@ -143,8 +143,8 @@ function useAnswers() {
 }
 
 function OtherExercises() {
-  const { practise: messages, lab, betweenSentences } = useToolTexts(getPractiseTexts);
-  const { drawnLogs } = useToolTexts(getPractiseLabels);
+  const { practise: messages, lab, betweenSentences } = useFeatureTexts(getPractiseTexts);
+  const { drawnLogs } = useFeatureTexts(getPractiseLabels);
   const found = useSyncExternalStore(labRulesFoundByUser.subscribe, labRulesFoundByUser.get).length;
 
   const aboutLab =
@@ -162,7 +162,7 @@ function OtherExercises() {
 
   return (
     <section className="practise-other">
-      <ToolSlot at="exercises" />
+      <FeatureSlot at="exercises" />
       {exercises.map(({ title, about, start, open }) => (
         <div key={title}>
           <div>
@@ -185,7 +185,7 @@ function OtherExercises() {
 
 /** Shows the quiz setup, the current scene's questions, and all scenes that have questions. */
 function QuestionOverview() {
-  const { practise: messages } = useToolTexts(getPractiseTexts);
+  const { practise: messages } = useFeatureTexts(getPractiseTexts);
   const localize = useSceneTextLocalizer();
   const { rightIn: getCorrectStops, about } = useAnswers();
   const isQuiz = useAppState(sceneHasQuestions);

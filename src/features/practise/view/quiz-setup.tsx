@@ -8,8 +8,8 @@ import {
   getHostNamer,
   type TextContext,
   useAppState,
+  useFeatureTexts,
   useTextContext,
-  useToolTexts,
   withLoadError,
 } from '#page/api/state.ts';
 import { Button, SelectField } from '#page/api/ui.ts';
@@ -33,7 +33,7 @@ const QUESTIONS_PER_SHEET = 10;
 /** Lets the user choose a subject and difficulty, then start a quiz or generate a printable sheet of ten questions. */
 export function QuizSetupForm() {
   const words = useTextContext();
-  const { randomQuestions, practise } = useToolTexts(getPractiseTexts);
+  const { randomQuestions, practise } = useFeatureTexts(getPractiseTexts);
   const { about, level } = useStore(quizStore);
   const [items, setItems] = useState<readonly SheetItem[]>([]);
 
@@ -100,7 +100,7 @@ async function generateSheetItems(
 
 /** Shows the quiz score and, once the question is answered, a button for the next one. */
 export default function NextQuestionControls() {
-  const { quiz, randomQuestions } = useToolTexts(getPractiseTexts);
+  const { quiz, randomQuestions } = useFeatureTexts(getPractiseTexts);
   const isAnswered = useAppState(({ guesses }) => Object.keys(guesses).length > 0);
   const { right, all } = useQuizScore();
   return (

@@ -3,7 +3,14 @@ import { useEffect, useRef, useState } from 'react';
 import { usToMs } from '#base/time.ts';
 import { useFollowUp } from '#page/api/scene.ts';
 import { getPageBaseUrl } from '#page/api/sharing.ts';
-import { appStore, openRoute, useAppState, useCurrentTimeline, useHostNamer, useToolTexts } from '#page/api/state.ts';
+import {
+  appStore,
+  openRoute,
+  useAppState,
+  useCurrentTimeline,
+  useFeatureTexts,
+  useHostNamer,
+} from '#page/api/state.ts';
 import { Button, copyLinkToClipboard, TextField } from '#page/api/ui.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
 import {
@@ -25,7 +32,7 @@ import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
 
 /** The card next to a task's cluster, with the moves so far and the available controls. */
 export default function TaskCard() {
-  const { tasks } = useToolTexts(getPractiseTexts);
+  const { tasks } = useFeatureTexts(getPractiseTexts);
   const attempt = useAppState(getCurrentTaskAttempt);
   if (attempt === null) return null;
   return (
@@ -41,7 +48,7 @@ export default function TaskCard() {
 }
 
 function MoveList({ task, acts, state, given }: TaskAttempt) {
-  const texts = useToolTexts(getPractiseTexts);
+  const texts = useFeatureTexts(getPractiseTexts);
   const { tasks, common } = texts;
   const name = useHostNamer();
   const timeline = useCurrentTimeline();
@@ -75,8 +82,8 @@ function MoveList({ task, acts, state, given }: TaskAttempt) {
 }
 
 function AttemptControls({ task, acts, state, given }: TaskAttempt) {
-  const { tasks, menus } = useToolTexts(getPractiseTexts);
-  const localize = useToolTexts(createTaskLocalizer);
+  const { tasks, menus } = useFeatureTexts(getPractiseTexts);
+  const localize = useFeatureTexts(createTaskLocalizer);
   const playing = useAppState((state) => state.playing);
   const [isHinted, setHinted] = useState(false);
   const hint = useRef<HTMLParagraphElement>(null);
@@ -128,8 +135,8 @@ function AttemptControls({ task, acts, state, given }: TaskAttempt) {
 }
 
 function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
-  const { tasks } = useToolTexts(getPractiseTexts);
-  const localize = useToolTexts(createTaskLocalizer);
+  const { tasks } = useFeatureTexts(getPractiseTexts);
+  const localize = useFeatureTexts(createTaskLocalizer);
   const hash = useSolutionHash(task.name, reachedAt ?? 0);
   const fewest = countMovesInBestSolution(task);
   const next = PRACTISE_TASKS[task.number];

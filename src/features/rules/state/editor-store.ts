@@ -40,7 +40,7 @@ declare module '#page/api/state.ts' {
   }
 }
 
-/** Returns the open editor. It has a file of its own, because the tool reads it before the editor has loaded. */
+/** Returns the open editor. It has a file of its own, because the feature reads it before the editor has loaded. */
 export function getRuleEditor({ overlay }: AppState): RuleEditorState | undefined {
   return overlay.ruleEditor;
 }

@@ -11,7 +11,7 @@ import {
   playCounterexample,
 } from '#features/find-run/model/played-counterexample.ts';
 import type { RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
-import type { ToolQuestion } from '#page/api/state.ts';
+import type { FeatureQuestion } from '#page/api/state.ts';
 import { getFirstStep } from '#story/rows.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { RuleTexts } from '../texts/index.ts';
@@ -92,7 +92,7 @@ export function getShownRows(
 const PREDICTED_VERDICTS: readonly RuleVerdict['kind'][] = ['unsafe', 'stuck', 'sameAsRaft'];
 
 /** Returns the prediction as a question for the class. Where nothing was found, no answer is known to be right. */
-export function toClassQuestion(trial: RuleTrial, { rules }: RuleTexts): ToolQuestion {
+export function toClassQuestion(trial: RuleTrial, { rules }: RuleTexts): FeatureQuestion {
   const right = PREDICTED_VERDICTS.indexOf(getSettledVerdict(trial)?.kind ?? 'nothingFound');
   return {
     above: trial.source,

@@ -1,6 +1,6 @@
 import './rules.css';
 import { useSyncExternalStore } from 'react';
-import { useToolTexts } from '#page/api/state.ts';
+import { useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { EXERCISES } from '../model/exercises.ts';
 import { openExercise } from '../state/editor.ts';
@@ -9,7 +9,7 @@ import { getRuleTexts } from '../texts/index.ts';
 
 /** Lists the seven rule exercises on the exercises page. */
 export default function ExerciseCard() {
-  const { rules } = useToolTexts(getRuleTexts);
+  const { rules } = useFeatureTexts(getRuleTexts);
   const solved = useSyncExternalStore(solvedRules.subscribe, solvedRules.get);
 
   return (

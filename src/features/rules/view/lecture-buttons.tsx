@@ -1,6 +1,6 @@
 import './rules.css';
 import { useMemo } from 'react';
-import { useAppState, useCurrentTimeline, useToolTexts } from '#page/api/state.ts';
+import { useAppState, useCurrentTimeline, useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { listNearbyRules } from '../model/decisions.ts';
 import { getRuleLabels } from '../texts/labels.ts';
@@ -14,7 +14,7 @@ interface Props {
 
 /** Offers to change the rules by which the servers decide at this moment of a lecture. */
 export default function LectureButtons({ onChange }: Props) {
-  const labels = useToolTexts(getRuleLabels);
+  const labels = useFeatureTexts(getRuleLabels);
   const timeline = useCurrentTimeline();
   const step = useAppState(({ playing, cursor }) => (playing ? null : cursor.step));
   const names = useMemo(() => (step === null ? [] : listNearbyRules(timeline, step)), [timeline, step]);

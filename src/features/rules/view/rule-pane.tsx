@@ -3,7 +3,7 @@ import './rules.css';
 import { type ReactNode, type SubmitEvent, useId, useMemo, useState } from 'react';
 import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '#engine/custom-rules/definitions.ts';
 import { useFollowUp } from '#page/api/scene.ts';
-import { getCurrentRun, isAudienceWindow, isPresentationMode, useAppState, useToolTexts } from '#page/api/state.ts';
+import { getCurrentRun, isAudienceWindow, isPresentationMode, useAppState, useFeatureTexts } from '#page/api/state.ts';
 import { Button, QueryEditor, useDisplayedStep } from '#page/api/ui.ts';
 import { getRuleCompletions, type ParsedRule, parseRule } from '#scenario/conditions/rule.ts';
 import { findCustomDeviation } from '#story/custom-rules.ts';
@@ -19,7 +19,7 @@ import { TrialResult } from './trial-result.tsx';
 
 /** The editor of a custom rule. While a lecture shows a run, only the ways back remain of it. */
 export default function RulePane() {
-  const { rules } = useToolTexts(getRuleTexts);
+  const { rules } = useFeatureTexts(getRuleTexts);
   const editor = useAppState(getRuleEditor);
   const isLecture = useAppState(isPresentationMode);
   const isAudience = useAppState(isAudienceWindow);
@@ -39,7 +39,7 @@ export default function RulePane() {
 }
 
 function CloseButton({ editor }: { readonly editor: RuleEditorState }) {
-  const { rules } = useToolTexts(getRuleTexts);
+  const { rules } = useFeatureTexts(getRuleTexts);
   return (
     <Button className={editor.lecture === null ? 'quiet' : 'way'} onClick={closeEditor}>
       {editor.lecture === null ? rules.close : rules.backToLecture}
@@ -78,7 +78,7 @@ const HELP_TOPICS = ['hint', 'raft'] as const;
 type HelpTopic = (typeof HELP_TOPICS)[number];
 
 function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; readonly isAudience: boolean }) {
-  const texts = useToolTexts(getRuleTexts);
+  const texts = useFeatureTexts(getRuleTexts);
   const { rules } = texts;
   const { name, isExercise, layout, trial } = editor;
   const id = useId();
@@ -126,7 +126,7 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
 
 /** Stands in the place of the verdict until the rule has been tried. */
 function Instructions({ editor: { name, source, isExercise } }: { readonly editor: RuleEditorState }) {
-  const { rules } = useToolTexts(getRuleTexts);
+  const { rules } = useFeatureTexts(getRuleTexts);
   const syntax = CUSTOM_RULES[name].result === 'flag' ? rules.about : rules.aboutNumber;
   if (!isExercise) return <p className="rule-about">{syntax}</p>;
 
@@ -145,7 +145,7 @@ function Instructions({ editor: { name, source, isExercise } }: { readonly edito
 
 /** In the course, the way on replaces the exercise's number. */
 function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; readonly fieldId: string }) {
-  const { rules } = useToolTexts(getRuleTexts);
+  const { rules } = useFeatureTexts(getRuleTexts);
   const { name, isExercise, trial } = editor;
   const followUp = useFollowUp();
   const courseStep = isExercise ? followUp : null;
@@ -172,8 +172,8 @@ function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; r
 }
 
 function ExercisePicker({ current }: { readonly current: CustomRuleName }) {
-  const { rules } = useToolTexts(getRuleTexts);
-  const labels = useToolTexts(getRuleLabels);
+  const { rules } = useFeatureTexts(getRuleTexts);
+  const labels = useFeatureTexts(getRuleLabels);
   return (
     <select
       className="rule-picker"
@@ -204,7 +204,7 @@ interface RuleFormProps extends InputTableProps {
 }
 
 function RuleForm({ id, editor, asked, children }: RuleFormProps) {
-  const { rules } = useToolTexts(getRuleTexts);
+  const { rules } = useFeatureTexts(getRuleTexts);
   const { name, source, isExercise, lecture } = editor;
   const isRecorded = useAppState((state) => getCurrentRun(state).base === 'recording');
   const parsed = useMemo(() => parseRule(name, source), [name, source]);
@@ -251,7 +251,7 @@ interface InputTableProps {
 }
 
 function InputTable({ editor, asked }: InputTableProps) {
-  const { rules } = useToolTexts(getRuleTexts);
+  const { rules } = useFeatureTexts(getRuleTexts);
   const { name, source } = editor;
   const parsed = parseRule(name, source);
   const answer = parsed.ok && asked !== null ? parsed.value.evaluate(asked.inputs) : null;

@@ -6,8 +6,8 @@ import { explainCounterexample } from '#features/find-run/describe/scripted-coun
 import { RULE_SEARCH_EVENTS, type RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
 import { CounterexampleView } from '#features/find-run/view/counterexample-view.tsx';
 import { useFollowUp } from '#page/api/scene.ts';
-import { isPresentationMode, openDialog, useAppState, useToolTexts } from '#page/api/state.ts';
-import { Button, ToolSlot } from '#page/api/ui.ts';
+import { isPresentationMode, openDialog, useAppState, useFeatureTexts } from '#page/api/state.ts';
+import { Button, FeatureSlot } from '#page/api/ui.ts';
 import { describeEvidence, describeVerdict } from '../describe.ts';
 import { EXERCISES, isClauseMissing } from '../model/exercises.ts';
 import {
@@ -34,7 +34,7 @@ interface Props {
 
 /** The progress of the search, its verdict, and the story of its counterexample. */
 export function TrialResult({ editor, trial, wrong }: Props) {
-  const texts = useToolTexts(getRuleTexts);
+  const texts = useFeatureTexts(getRuleTexts);
   const { rules } = texts;
   const verdict = getSettledVerdict(trial);
   const shown = getShownCounterexample(trial);
@@ -59,7 +59,7 @@ export function TrialResult({ editor, trial, wrong }: Props) {
           <div className="rule-buttons">
             <NextSteps editor={editor} verdict={verdict} />
             {shown !== null && trial.prediction === null && (
-              <ToolSlot
+              <FeatureSlot
                 at="counterexample"
                 className="way"
                 getScenario={() => withTitle(shown.counterexample.scenario)}
@@ -74,7 +74,7 @@ export function TrialResult({ editor, trial, wrong }: Props) {
 }
 
 function Progress({ trial: { verdict, events, seed, progress } }: Pick<Props, 'trial'>) {
-  const { rules } = useToolTexts(getRuleTexts);
+  const { rules } = useFeatureTexts(getRuleTexts);
   const kind = verdict?.kind === 'unsafe' || verdict?.kind === 'stuck' ? verdict.kind : null;
   const share = kind === null && seed === 1 && { value: events, max: RULE_SEARCH_EVENTS };
   return (
@@ -100,7 +100,7 @@ const getProjectorZoom = (): number => Math.min(innerHeight / PROJECTOR_LAYOUT_H
 function Stories({ trial }: Pick<Props, 'trial'>) {
   const isPresenting = useAppState(({ view }) => view.mode === 'presentation');
   const projectorZoom = useSyncExternalStore(subscribeToResize, getProjectorZoom);
-  const texts = useToolTexts(getRuleTexts);
+  const texts = useFeatureTexts(getRuleTexts);
   const shown = getShownCounterexample(trial);
   const runs = useMemo(() => {
     if (shown === null) return null;
@@ -124,7 +124,7 @@ function Stories({ trial }: Pick<Props, 'trial'>) {
 
 /** In a lecture, the class predicts the verdict before it is shown. */
 function Prediction({ trial }: Pick<Props, 'trial'>) {
-  const { rules, presentation } = useToolTexts(getRuleTexts);
+  const { rules, presentation } = useFeatureTexts(getRuleTexts);
   const isSettled = getSettledVerdict(trial) !== null;
 
   return (
@@ -132,7 +132,7 @@ function Prediction({ trial }: Pick<Props, 'trial'>) {
       <p role="status">
         <b>{rules.predict}</b>
       </p>
-      <ToolSlot at="answers">
+      <FeatureSlot at="answers">
         <div className="answers">
           {rules.predictions.map((option, nth) => (
             <div key={option} className="answer">
@@ -140,7 +140,7 @@ function Prediction({ trial }: Pick<Props, 'trial'>) {
             </div>
           ))}
         </div>
-      </ToolSlot>
+      </FeatureSlot>
       <div className="rule-buttons">
         <Button className="way primary" disabled={!isSettled} onClick={revealVerdict}>
           {isSettled ? rules.reveal : rules.searching}
@@ -154,7 +154,7 @@ function Prediction({ trial }: Pick<Props, 'trial'>) {
 function StopButton() {
   return (
     <Button className="quiet" onClick={stopTrial}>
-      {useToolTexts(getRuleTexts).rules.stop}
+      {useFeatureTexts(getRuleTexts).rules.stop}
     </Button>
   );
 }
@@ -169,7 +169,7 @@ function playInView(): void {
 
 /** Only a rule that is the same as Raft's is a solution. */
 function NextSteps({ editor, verdict }: Pick<Props, 'editor'> & { readonly verdict: RuleVerdict }) {
-  const { rules, story } = useToolTexts(getRuleTexts);
+  const { rules, story } = useFeatureTexts(getRuleTexts);
   const isLecture = useAppState(isPresentationMode);
   const isInCourse = useFollowUp() !== null;
   const next = editor.isExercise && !isInCourse ? EXERCISES[EXERCISES.indexOf(editor.name) + 1] : undefined;

@@ -4,7 +4,7 @@ import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';
 import type { DebuggerArea, PaneChoice } from './pane-choice.ts';
-import type { ToolViewField, ViewState } from './view.ts';
+import type { FeatureViewField, ViewState } from './view.ts';
 import type { QueryKind } from './view-types.ts';
 
 /** Actions that change which panes are open and what they show. */
@@ -106,15 +106,15 @@ export function clearCommandDraft(): void {
   appStore.setState({ commandDraft: null });
 }
 
-export type KeptToolFields = Partial<Pick<ViewState, ToolViewField>>;
+export type KeptFeatureFields = Partial<Pick<ViewState, FeatureViewField>>;
 
 const keptFields = new Set<string>();
 
 /**
- * Creates the action for a field that a tool has added to `ViewState`. The page's own fields are not accepted. A field
+ * Creates the action for a field that a feature has added to `ViewState`. The page's own fields are not accepted. A field
  * that `isKept` must be plain data, and comes back after a reload and with Back and Forward.
  */
-export function createToolFieldAction<F extends ToolViewField>(
+export function createFeatureFieldAction<F extends FeatureViewField>(
   field: F,
   { isKept = false } = {},
 ): (value: ViewState[F]) => void {
@@ -122,12 +122,12 @@ export function createToolFieldAction<F extends ToolViewField>(
   return (value) => appStore.setState({ [field]: value });
 }
 
-export function getKeptToolFields(): KeptToolFields {
+export function getKeptFeatureFields(): KeptFeatureFields {
   return Object.fromEntries(Object.entries(appStore.getState()).filter(([field]) => keptFields.has(field)));
 }
 
-export function restoreToolFields(stored: KeptToolFields = {}): void {
-  // A tool may declare its field in a chunk that has not loaded yet.
+export function restoreFeatureFields(stored: KeptFeatureFields = {}): void {
+  // A feature may declare its field in a chunk that has not loaded yet.
   for (const field of Object.keys(stored)) keptFields.add(field);
   const closed = Object.fromEntries([...keptFields].map((field) => [field, undefined]));
   appStore.setState({ ...closed, ...stored });

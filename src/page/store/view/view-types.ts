@@ -36,7 +36,7 @@ export interface RouteLocation {
   readonly query?: string;
 }
 
-/** Maps each kind of dialog to its parameters. Tools add their own dialogs by augmenting this in their tool.tsx. */
+/** Maps each kind of dialog to its parameters. Features add their own dialogs by augmenting this in their feature.tsx. */
 export interface DialogParams {
   /** `written` is the initial text of the input field. */
   command: { readonly client: Address | null; readonly server: Address | null; readonly written?: string };
@@ -111,11 +111,11 @@ export interface OverlayState {
   readonly pointer: OverlayPoint | null;
   /** Pen strokes. They are cleared when the cursor moves to another step. */
   readonly strokes: readonly (readonly OverlayPoint[])[];
-  /** While a tool asks the audience something, a class answers that instead of the scene's question. */
-  readonly question?: ToolQuestion | undefined;
+  /** While a feature asks the audience something, a class answers that instead of the scene's question. */
+  readonly question?: FeatureQuestion | undefined;
 }
 
-export interface ToolQuestion {
+export interface FeatureQuestion {
   readonly above: string;
   readonly question: string;
   readonly options: readonly string[];

@@ -23,8 +23,8 @@ import type {
 } from './view-types.ts';
 
 /**
- * Everything that decides what the page shows of the run. It is part of the app's store. A tool adds its own fields by
- * augmenting this; they are optional (see `createToolFieldAction`).
+ * Everything that decides what the page shows of the run. It is part of the app's store. A feature adds its own fields by
+ * augmenting this; they are optional (see `createFeatureFieldAction`).
  */
 export interface ViewState {
   /** The options of the link that opened the page: mode, theme, playlist, and the panes of a frame. */
@@ -147,8 +147,8 @@ export type ViewFieldIn<Home> = {
   [F in keyof Fields]: Fields[F]['home'] extends Home ? F : never;
 }[keyof Fields];
 
-/** The names of the fields that tools have added. */
-export type ToolViewField = Exclude<keyof ViewState, keyof Fields>;
+/** The names of the fields that features have added. */
+export type FeatureViewField = Exclude<keyof ViewState, keyof Fields>;
 
 type AnyField = Fields[keyof Fields];
 

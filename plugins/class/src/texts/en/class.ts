@@ -1,7 +1,7 @@
 import { fillTemplate } from '#texts/template.ts';
 import { labels } from './labels.ts';
 
-/** Texts for the class tool, in which students answer with cards or phones and role-play the servers. */
+/** Texts for the class feature, in which students answer with cards or phones and role-play the servers. */
 export const theClass = {
   command: labels.command,
   title: 'Ask the class',

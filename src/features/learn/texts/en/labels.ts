@@ -1,4 +1,4 @@
-/** The texts that the tool shows before its chunks have loaded. */
+/** The texts that the feature shows before its chunks have loaded. */
 export const labels = {
   aboutSafetyRules:
     'A safety rule is something that must always hold in Raft. The page checks these rules at every step. The legend explains each symbol.',

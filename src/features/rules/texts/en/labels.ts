@@ -1,4 +1,4 @@
-/** The texts that the tool shows before its chunks have loaded. */
+/** The texts that the feature shows before its chunks have loaded. */
 export const labels = {
   write: 'Write a rule',
   change: 'Change this rule…',
