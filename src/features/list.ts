@@ -1,4 +1,4 @@
-import type { Feature } from '#page/api/state.ts';
+import type { Feature } from '#page/store/feature.ts';
 import { classFeature } from '../../plugins/class/src/feature.tsx';
 import { diagnoseFeature } from '../../plugins/diagnose/src/feature.tsx';
 import { experimentFeature } from '../../plugins/experiment/src/feature.tsx';

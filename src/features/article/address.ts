@@ -1,4 +1,4 @@
-import { getPageBaseUrl } from '#page/api/sharing.ts';
+import { getPageBaseUrl } from '#page/store/view/page-url.ts';
 
 /**
  * Returns the folder that has the static pages, or null if there is none: on the development server, and in a single

@@ -1,5 +1,8 @@
 import './links.css';
-import { createCommand, type Feature, useAppState, useFeatureTexts } from '#page/api/state.ts';
+import { createCommand } from '#page/store/command.ts';
+import type { Feature } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { getSiteUrl, toScenePageUrl } from './address.ts';
 import { getArticleLabels } from './texts/labels.ts';
 

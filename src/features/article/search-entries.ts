@@ -1,4 +1,4 @@
-import type { SearchEntry } from '#page/api/state.ts';
+import type { SearchEntry } from '#page/store/search-entry.ts';
 import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { toAnchor } from './anchor.ts';
 import partOne from './article.md?raw';

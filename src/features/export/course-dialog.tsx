@@ -5,31 +5,23 @@ import { quizToCsv, quizToGift } from '#analysis/questions/quiz-files.ts';
 import { at } from '#base/assert.ts';
 import { escapeHtml } from '#base/escape-html.ts';
 import type { AsyncWork } from '#base/work.ts';
-import { buildPlaylistSchedule, toSceneOrigin, useSceneTitle, withReplacedScenario } from '#page/api/scene.ts';
-import {
-  buildIframeHtml,
-  buildPlaylistHash,
-  downloadFile,
-  getCsvSeparator,
-  getPageBaseUrl,
-  isLocalUrl,
-  titleToFileName,
-} from '#page/api/sharing.ts';
-import {
-  appStore,
-  createSceneTextLocalizer,
-  type DialogRequest,
-  getHostNamer,
-  loadWithRetry,
-  type TextContext,
-  useFeatureTexts,
-  useTextContext,
-} from '#page/api/state.ts';
-import { Button, ModalDialog, SandboxWarning } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { ModalDialog, SandboxWarning } from '#page/controls/modal-dialog.tsx';
+import { toSceneOrigin } from '#page/scene/playlist.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { withReplacedScenario } from '#page/scene/quiz.ts';
+import { downloadFile, getCsvSeparator } from '#page/sharing/save-file.ts';
+import { buildPlaylistHash, titleToFileName } from '#page/sharing/share.ts';
+import { loadWithRetry } from '#page/store/resource-loading.ts';
+import { appStore } from '#page/store/store.ts';
+import { createSceneTextLocalizer, type TextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
+import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
+import type { DialogRequest } from '#page/store/view/view-types.ts';
 import { formatSceneRef, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { runWork } from '#scheduler/run-work.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
 import { loadLessonTexts } from '#texts/protocols/load.ts';
 import { type PrintJob, PrintJobView } from './handout.tsx';
 import { buildPrintedStops, buildPrintedStory, type PrintedScene } from './printed-stops.ts';

@@ -1,16 +1,13 @@
-import {
-  type Feature,
-  type FeatureSlotProps,
-  getCurrentRun,
-  openDialog,
-  useAppState,
-  useFeatureTexts,
-  useTexts,
-} from '#page/api/state.ts';
-import { Button, lazyComponent } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { useFeatureTexts, useTexts } from '#page/store/texts.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
 import { getPicturesLabels } from './texts/labels.ts';
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/view/view-types.ts' {
   interface DialogParams {
     picture: object;
     students: object;

@@ -1,15 +1,15 @@
 import './pictures.css';
 import { useEffect, useState } from 'react';
-import { fitsInQrCode, getPageBaseUrl, isLocalUrl, PrintedAnswer, PrintedQuestion, QrCode } from '#page/api/sharing.ts';
-import {
-  appStore,
-  sceneHasQuestions,
-  useAppState,
-  useFeatureTexts,
-  useScenarioTitle,
-  useTextContext,
-} from '#page/api/state.ts';
-import { Button, openPrintDialog, PrintOnlyContent, SelectField } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { SelectField } from '#page/controls/fields.tsx';
+import { openPrintDialog, PrintOnlyContent } from '#page/controls/print-layout.tsx';
+import { PrintedAnswer, PrintedQuestion } from '#page/sharing/printed-question.tsx';
+import { fitsInQrCode, QrCode } from '#page/sharing/qr-code.tsx';
+import { useAppState } from '#page/store/hooks.ts';
+import { sceneHasQuestions } from '#page/store/scene/scene-stops.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts, useScenarioTitle, useTextContext } from '#page/store/texts.ts';
+import { getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
 import { formatSceneLink } from '#scenario/links/scene-link.ts';
 import type { FigureName } from './formats/picture.ts';
 import { getFigureDisplayNames } from './picture-settings.tsx';

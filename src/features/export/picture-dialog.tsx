@@ -1,8 +1,11 @@
 import './pictures.css';
 import { useState } from 'react';
-import { downloadFile } from '#page/api/sharing.ts';
-import { appStore, useFeatureTexts } from '#page/api/state.ts';
-import { Button, ModalDialog, SandboxWarning, SelectField, ValidationErrorList } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { SelectField } from '#page/controls/fields.tsx';
+import { ModalDialog, SandboxWarning, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
+import { downloadFile } from '#page/sharing/save-file.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { svgTextToPng } from '#picture/svg/svg-file.ts';
 import { getStops } from '#scenario/types.ts';
 import { type ExportFormatName, FIGURE_EXPORTERS } from './formats/picture.ts';

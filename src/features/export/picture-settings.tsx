@@ -1,7 +1,10 @@
 import { useState } from 'react';
-import { getHiddenValues, getSceneDiagram, getTimestampMode, getTopic } from '#page/api/scene.ts';
-import { appStore, currentTimeline, useFeatureTexts } from '#page/api/state.ts';
-import { SelectField } from '#page/api/ui.ts';
+import { SelectField } from '#page/controls/fields.tsx';
+import { getSceneDiagram, getTimestampMode } from '#page/scene/diagram-options.ts';
+import { getHiddenValues } from '#page/scene/focus.ts';
+import { getTopic } from '#page/scene/narration.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import type { FigureTheme } from '#picture/marks/mark.ts';
 import { captureAsSvg, serializeSvg } from '#picture/svg/svg-file.ts';

@@ -3,9 +3,13 @@ import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '#analysis/qu
 import { findSceneEnd, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import type { QuizItem } from '#analysis/questions/quiz-item.ts';
 import { formatFixedMs } from '#base/time.ts';
-import { findAllSceneStops, getTimestampMode, withUnmodifiedScene } from '#page/api/scene.ts';
-import { buildQuizItems } from '#page/api/sharing.ts';
-import { type AppState, currentTimeline, getRunStops, type TextContext } from '#page/api/state.ts';
+import { getTimestampMode } from '#page/scene/diagram-options.ts';
+import { findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
+import { buildQuizItems } from '#page/sharing/quiz-items.ts';
+import { getRunStops } from '#page/store/scene/scene-stops.ts';
+import { currentTimeline } from '#page/store/store.ts';
+import type { TextContext } from '#page/store/texts.ts';
+import type { AppState } from '#page/store/types.ts';
 import { listKnownPeers } from '#picture/cluster/connections.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';

@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
-import { downloadFile } from '#page/api/sharing.ts';
-import { useFeatureTexts } from '#page/api/state.ts';
-import { Button, SelectField } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { SelectField } from '#page/controls/fields.tsx';
+import { downloadFile } from '#page/sharing/save-file.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import type { FigureName } from './formats/picture.ts';
 import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
 import { getAnimationSeconds, recordAnimation } from './recorder.ts';

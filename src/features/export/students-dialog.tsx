@@ -1,13 +1,11 @@
 import { useState } from 'react';
-import { createOwnSceneId, estimateMinutes, useSceneTitle } from '#page/api/scene.ts';
-import {
-  type AppState,
-  appStore,
-  currentBranch,
-  getBranchScenario,
-  getCurrentRun,
-  toScenarioWithActions,
-} from '#page/api/state.ts';
+import { createOwnSceneId, estimateMinutes } from '#page/scene/own-scene.ts';
+import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { getBranchScenario } from '#page/store/branches/branching.ts';
+import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import { appStore, currentBranch } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import CourseExportDialog from './course-dialog.tsx';

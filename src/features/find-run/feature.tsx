@@ -1,17 +1,10 @@
 import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
-import {
-  type CommandContext,
-  createCommand,
-  type Feature,
-  type FeatureSlotProps,
-  type MenuTarget,
-  openRoute,
-  replayBlockedReason,
-  toDemonstrationRoute,
-  type UiCommand,
-  useAppState,
-} from '#page/api/state.ts';
-import { lazyComponent } from '#page/api/ui.ts';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '#page/store/command.ts';
+import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
+import type { MenuTarget } from '#page/store/view/view-types.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 import { ScriptSearchSlot } from './view/script-search-slot.tsx';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { useFeatureTexts } from '#page/api/state.ts';
-import { PopoverMenu } from '#page/api/ui.ts';
+import { PopoverMenu } from '#page/controls/popover-menu.tsx';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { getLearnTexts } from './texts/index.ts';
 

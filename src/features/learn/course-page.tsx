@@ -1,8 +1,11 @@
 import './course.css';
 import { useSyncExternalStore } from 'react';
-import { useSceneTitle } from '#page/api/scene.ts';
-import { startTypingLogs, useFeatureTexts } from '#page/api/state.ts';
-import { Button, LazySceneThumbnail, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { startTypingLogs } from '#page/script/open.ts';
+import { LazySceneThumbnail, RoutePageHeader } from '#page/shell/route-page.tsx';
+import { RouteLink } from '#page/shell/top-bar.tsx';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { SYMPTOMS_PART } from '#scenario/library/demonstrations.ts';
 import {

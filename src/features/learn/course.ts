@@ -1,5 +1,10 @@
-import { activatePlaylist, isCourseActive, openSceneByRef, persistedAnswers } from '#page/api/scene.ts';
-import { type AppState, appStore, type Feature, getFeatures, openRoute, persistedValue } from '#page/api/state.ts';
+import { persistedAnswers } from '#page/scene/answers.ts';
+import { activatePlaylist, isCourseActive, openSceneByRef } from '#page/scene/playlist.ts';
+import { type Feature, getFeatures } from '#page/store/feature.ts';
+import { persistedValue } from '#page/store/persisted.ts';
+import { appStore } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import {
   COURSE_CHAPTERS,
   COURSE_PARTS,

@@ -1,12 +1,9 @@
-import {
-  createCommand,
-  createRouteCommand,
-  type Feature,
-  openRoute,
-  startTypingLogs,
-  useAppState,
-} from '#page/api/state.ts';
-import { lazyComponent, preload } from '#page/api/ui.ts';
+import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
+import { startTypingLogs } from '#page/script/open.ts';
+import { createCommand, createRouteCommand } from '#page/store/command.ts';
+import type { Feature } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
 import { getLearnLabels } from './texts/labels.ts';
 

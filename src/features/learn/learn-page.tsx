@@ -1,4 +1,4 @@
-import type { FeatureSlotProps } from '#page/api/state.ts';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { RECAP_PART } from './course.ts';
 import { CoursePage } from './course-page.tsx';
 import { Library } from './library.tsx';

@@ -1,6 +1,9 @@
 import { LIBRARY } from 'virtual:library';
-import { openSceneByRef, persistedAnswers, seekToStop } from '#page/api/scene.ts';
-import { appStore, openRoute } from '#page/api/state.ts';
+import { persistedAnswers } from '#page/scene/answers.ts';
+import { openSceneByRef } from '#page/scene/playlist.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
+import { appStore } from '#page/store/store.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import { getBaseKind, listCourseSteps, RECAP_PART, repeatedQuestions } from './course.ts';
 
 interface MissedQuestion {

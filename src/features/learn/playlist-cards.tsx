@@ -1,17 +1,20 @@
 import './playlists.css';
 import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react';
-import {
-  buildPlaylistSchedule,
-  getActivePlaylist,
-  leavePlaylist,
-  openPlaylist,
-  persistedUserPlaylist,
-  updateUserPlaylist,
-  useSceneTitle,
-} from '#page/api/scene.ts';
-import { buildPlaylistHash, downloadFile, getPageBaseUrl, OpenFileButton } from '#page/api/sharing.ts';
-import { appStore, openDialog, useAppState, useFeatureTexts } from '#page/api/state.ts';
-import { Button, copyLinkToClipboard, FeatureSlot, LazySceneThumbnail, RouteLink } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { getActivePlaylist, openPlaylist, persistedUserPlaylist, updateUserPlaylist } from '#page/scene/playlist.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { OpenFileButton } from '#page/sharing/open-file-button.tsx';
+import { downloadFile } from '#page/sharing/save-file.ts';
+import { buildPlaylistHash } from '#page/sharing/share.ts';
+import { copyLinkToClipboard, LazySceneThumbnail } from '#page/shell/route-page.tsx';
+import { RouteLink } from '#page/shell/top-bar.tsx';
+import { useAppState } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { leavePlaylist } from '#page/store/view/page-actions.ts';
+import { getPageBaseUrl } from '#page/store/view/page-url.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { isCoursePlaylist } from '#scenario/library/course.ts';
 import {

@@ -1,14 +1,16 @@
 import { useSyncExternalStore } from 'react';
+import { Button } from '#page/controls/button.tsx';
 import {
   getPlaylistPosition,
   isCourseActive,
   openSceneByRef,
   persistedUserPlaylist,
   updateUserPlaylist,
-  useSceneTitle,
-} from '#page/api/scene.ts';
-import { useAppState, useFeatureTexts } from '#page/api/state.ts';
-import { Button, RouteLink } from '#page/api/ui.ts';
+} from '#page/scene/playlist.ts';
+import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { RouteLink } from '#page/shell/top-bar.tsx';
+import { useAppState } from '#page/store/hooks.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';

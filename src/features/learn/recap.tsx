@@ -1,8 +1,12 @@
 import './recap.css';
 import { CLAUSES, type ClauseId } from '#engine/cluster/clauses.ts';
-import { openSceneByRef, seekToStop, useSceneTitle } from '#page/api/scene.ts';
-import { openRoute, useFeatureTexts } from '#page/api/state.ts';
-import { Button, RoutePageHeader } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { openSceneByRef } from '#page/scene/playlist.ts';
+import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
+import { RoutePageHeader } from '#page/shell/route-page.tsx';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import { COURSE_PARTS, type CoursePart } from '#scenario/library/course.ts';
 import { findNextOpenStep, getBaseKind, isStepDone, listCourseSteps, openCourseStep } from './course.ts';
 import { askAgain, listMissedQuestions } from './missed-questions.ts';

@@ -1,8 +1,12 @@
 import type { ListedScene } from 'virtual:library';
-import { openSceneByRef, useSceneTitle } from '#page/api/scene.ts';
-import { getPageBaseUrl } from '#page/api/sharing.ts';
-import { openDialog, useFeatureTexts, useSceneTextLocalizer } from '#page/api/state.ts';
-import { Button, FeatureSlot, LazySceneThumbnail } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { openSceneByRef } from '#page/scene/playlist.ts';
+import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { LazySceneThumbnail } from '#page/shell/route-page.tsx';
+import { useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { getPageBaseUrl } from '#page/store/view/page-url.ts';
 import { CardMenu } from './card-menu.tsx';
 import { AddToPlaylistButton } from './playlists.tsx';
 import { getLearnTexts } from './texts/index.ts';

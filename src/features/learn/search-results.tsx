@@ -1,6 +1,8 @@
 import { LIBRARY } from 'virtual:library';
-import { type SearchEntry, useAppState, useFeatureTexts } from '#page/api/state.ts';
-import { Button } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useAppState } from '#page/store/hooks.ts';
+import type { SearchEntry } from '#page/store/search-entry.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { CauseList, listFoundCauses } from './causes/cause-list.tsx';
 import { SceneCard } from './scene-card.tsx';
 import { getLearnTexts } from './texts/index.ts';

@@ -1,5 +1,5 @@
 import { LIBRARY } from 'virtual:library';
-import { persistedAnswers } from '#page/api/scene.ts';
+import { persistedAnswers } from '#page/scene/answers.ts';
 import { type CourseStep, getBaseKind, isStepDone } from './course.ts';
 
 export type StepResult = 'open' | 'missed' | 'done';

@@ -1,5 +1,11 @@
-import { type FeatureSlotProps, startScriptFromLogs, useFeatureTexts } from '#page/api/state.ts';
-import { Button, FeatureSlot, PopoverMenu, RouteCard, RoutePageHeader } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { PopoverMenu } from '#page/controls/popover-menu.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { startScriptFromLogs } from '#page/script/open.ts';
+import { RouteCard } from '#page/shell/route-card.tsx';
+import { RoutePageHeader } from '#page/shell/route-page.tsx';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { Library } from './library.tsx';

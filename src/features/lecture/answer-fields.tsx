@@ -1,8 +1,11 @@
 import { type KeyboardEvent, useId, useState } from 'react';
 import { omit } from '#base/omit.ts';
-import { computeCorrectAnswer } from '#page/api/scene.ts';
-import { appStore, useCurrentTimeline, useFeatureTexts, useHostNamer, useTexts } from '#page/api/state.ts';
-import { Button, SelectField } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { SelectField } from '#page/controls/fields.tsx';
+import { computeCorrectAnswer } from '#page/scene/quiz.ts';
+import { useCurrentTimeline } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts, useHostNamer, useTexts } from '#page/store/texts.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { parseQuestionQuery } from '#scenario/question.ts';
 import {

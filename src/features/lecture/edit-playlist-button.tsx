@@ -1,6 +1,8 @@
-import { useSceneTitle } from '#page/api/scene.ts';
-import { type FeatureSlotProps, loadWithRetry, useFeatureTexts } from '#page/api/state.ts';
-import { Button } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { loadWithRetry } from '#page/store/resource-loading.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { findUnsavedEdit } from './unsaved-edits.ts';
 import { withEditor } from './with-editor.ts';

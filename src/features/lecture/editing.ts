@@ -2,40 +2,31 @@ import { validateScene } from '#analysis/questions/check.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
 import { usToMs } from '#base/time.ts';
+import { createOwnSceneId, estimateMinutes } from '#page/scene/own-scene.ts';
 import {
   activatePlaylist,
-  buildPlaylistSchedule,
-  createOwnSceneId,
-  estimateMinutes,
-  exitPresentationMode,
   getActivePlaylist,
   getSourceSceneRef,
   openPlaylist,
   persistedUserPlaylist,
-  showScriptDraft,
   toSceneOrigin,
   updateUserPlaylist,
-  withScriptRuntime,
-  withUnmodifiedScene,
-} from '#page/api/scene.ts';
-import {
-  type AppState,
-  appStore,
-  changeOrigin,
-  closeRoute,
-  currentTimeline,
-  endFirstVisit,
-  getCurrentRun,
-  getRunStops,
-  getScenarioTitle,
-  getStopAtCursor,
-  isOwnRun,
-  isPresentationMode,
-  openRoute,
-  type ScenarioOrigin,
-  toScenarioWithActions,
-  withStopsOrNone,
-} from '#page/api/state.ts';
+} from '#page/scene/playlist.ts';
+import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
+import { exitPresentationMode } from '#page/scene/presenting.ts';
+import { withUnmodifiedScene } from '#page/scene/quiz.ts';
+import { withScriptRuntime } from '#page/script/open.ts';
+import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { getCurrentRun, isOwnRun } from '#page/store/current-run.ts';
+import { changeOrigin } from '#page/store/scene/scene-actions.ts';
+import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
+import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
+import { showScriptDraft } from '#page/store/script/script.ts';
+import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
+import { getScenarioTitle } from '#page/store/texts.ts';
+import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
+import { endFirstVisit } from '#page/store/view/page-actions.ts';
+import { closeRoute, openRoute } from '#page/store/view/route.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';

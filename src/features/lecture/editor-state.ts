@@ -1,4 +1,6 @@
-import { appStore, closeScriptEditor, createFeatureFieldAction } from '#page/api/state.ts';
+import { closeScriptEditor } from '#page/store/script/script.ts';
+import { appStore } from '#page/store/store.ts';
+import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 
 interface SceneEditorState {
   /** The index of the stop whose fields are shown. */
@@ -8,7 +10,7 @@ interface SceneEditorState {
   readonly problems: readonly string[];
 }
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/view/view.ts' {
   interface ViewState {
     /** The open scene editor. It has a file of its own, because the feature reads it before the editor has loaded. */
     readonly sceneEditor?: SceneEditorState | undefined;

@@ -1,28 +1,19 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
-import {
-  getActivePlaylist,
-  getDisplayedQuestion,
-  getPlaylistPosition,
-  persistedUserPlaylist,
-  startPresenting,
-  withScriptRuntime,
-} from '#page/api/scene.ts';
-import {
-  type AppState,
-  appStore,
-  type Feature,
-  type FeatureSlotProps,
-  getCurrentRun,
-  isEmbedded,
-  isPresentationMode,
-  loadWithRetry,
-  replayBlockedReason,
-  useAppState,
-  useFeatureTexts,
-  useLayout,
-  useTexts,
-} from '#page/api/state.ts';
-import { Button, lazyComponent } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useLayout } from '#page/layout/use-layout.ts';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { getActivePlaylist, getPlaylistPosition, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { startPresenting } from '#page/scene/presenting.ts';
+import { getDisplayedQuestion } from '#page/scene/quiz.ts';
+import { withScriptRuntime } from '#page/script/open.ts';
+import { replayBlockedReason } from '#page/store/command.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { loadWithRetry } from '#page/store/resource-loading.ts';
+import { appStore, isEmbedded, isPresentationMode } from '#page/store/store.ts';
+import { useFeatureTexts, useTexts } from '#page/store/texts.ts';
+import type { AppState } from '#page/store/types.ts';
 import { isSelfStudyPlaylist } from '#scenario/library/playlist.ts';
 import type * as Editing from './editing.ts';
 import { getLectureLabels } from './texts/labels.ts';

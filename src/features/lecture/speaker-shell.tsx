@@ -2,38 +2,23 @@ import type { RunStop } from '#analysis/questions/answer.ts';
 import './speaker.css';
 import { type ChangeEvent, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAction } from '#engine/cluster/types.ts';
-import {
-  buildPlaylistSchedule,
-  computeCorrectAnswer,
-  exitPresentationMode,
-  findStopAtOrBeforeCursor,
-  getAdjacentScene,
-  getPresentationPosition,
-  navigateByArrowKey,
-  openAudienceWindow,
-  openSceneByRef,
-  returnToOriginal,
-  seekToStop,
-  syncPresentationWindows,
-  useSceneTitle,
-} from '#page/api/scene.ts';
-import {
-  appStore,
-  clearPenStrokes,
-  getCurrentRun,
-  getRunStops,
-  listServerAddresses,
-  performActions,
-  toggleAnnotationTool,
-  updateOverlay,
-  useAppState,
-  useFeatureTexts,
-  useScenarioTitle,
-  useSceneTextLocalizer,
-  useTextContext,
-  useWorldAtCursor,
-} from '#page/api/state.ts';
-import { Button, FeatureSlot, PresentationPicture } from '#page/api/ui.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { navigateByArrowKey, returnToOriginal } from '#page/commands/arrow-keys.ts';
+import { listServerAddresses } from '#page/commands/topology.ts';
+import { Button } from '#page/controls/button.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { openAudienceWindow, syncPresentationWindows } from '#page/scene/audience.ts';
+import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '#page/scene/playlist.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { exitPresentationMode, findStopAtOrBeforeCursor, seekToStop } from '#page/scene/presenting.ts';
+import { computeCorrectAnswer } from '#page/scene/quiz.ts';
+import { PresentationPicture } from '#page/shell/presentation-view.tsx';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
+import { getRunStops } from '#page/store/scene/scene-stops.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts, useScenarioTitle, useSceneTextLocalizer, useTextContext } from '#page/store/texts.ts';
+import { clearPenStrokes, toggleAnnotationTool, updateOverlay } from '#page/store/view/presentation-overlay.ts';
 import { formatSceneRef } from '#scenario/library/playlist.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';

@@ -1,8 +1,11 @@
 import { useEffect, useRef } from 'react';
 import { omit } from '#base/omit.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
-import { appStore, findStopByIndex, getStopFinder, useAppState, useFeatureTexts } from '#page/api/state.ts';
-import { Button } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useAppState } from '#page/store/hooks.ts';
+import { findStopByIndex, getStopFinder } from '#page/store/scene/scene-stops.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import type { StopJson, TriggerJson } from '#scenario/types.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { QuestionAnswerEditor } from './answer-fields.tsx';

@@ -1,5 +1,6 @@
 import { type ComponentProps, type KeyboardEvent, useId } from 'react';
-import { useAppState, useSceneTextLocalizer } from '#page/api/state.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { useSceneTextLocalizer } from '#page/store/texts.ts';
 import type { TranslatedTextJson } from '#scenario/types.ts';
 
 interface Props extends Pick<ComponentProps<'textarea'>, 'ref' | 'autoFocus'> {

@@ -1,5 +1,8 @@
-import { getSourceSceneRef, persistedUserPlaylist } from '#page/api/scene.ts';
-import { type AppState, appStore, currentTimeline, persistedValue, toScenarioWithActions } from '#page/api/state.ts';
+import { getSourceSceneRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { persistedValue } from '#page/store/persisted.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
 import { formatSceneRef, type SceneRef } from '#scenario/library/playlist.ts';
 
 /** Keeps the changes to the scenes of the user's playlist until they are saved or discarded. */

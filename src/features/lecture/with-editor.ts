@@ -1,4 +1,4 @@
-import { loadWithRetry } from '#page/api/state.ts';
+import { loadWithRetry } from '#page/store/resource-loading.ts';
 import type * as Editing from './editing.ts';
 import { updateSceneEditor } from './editor-state.ts';
 

@@ -1,26 +1,24 @@
-import {
-  appStore,
-  type CommandContext,
-  createCommand,
-  createRouteCommand,
-  type Feature,
-  getCurrentRun,
-  type MenuTarget,
-  openRoute,
-  type ScenarioOrigin,
-  sceneHasQuestions,
-  startScriptFromLogs,
-  type UiCommand,
-  useAppState,
-  useFeatureTexts,
-} from '#page/api/state.ts';
-import { lazyComponent, lazyModule, preload, RouteCard, RouteLink } from '#page/api/ui.ts';
+import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
+import { lazyModule } from '#page/loading/lazy-module.ts';
+import { startScriptFromLogs } from '#page/script/open.ts';
+import { RouteCard } from '#page/shell/route-card.tsx';
+import { RouteLink } from '#page/shell/top-bar.tsx';
+import { type CommandContext, createCommand, createRouteCommand, type UiCommand } from '#page/store/command.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import type { Feature } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { sceneHasQuestions } from '#page/store/scene/scene-stops.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import type { ScenarioOrigin } from '#page/store/types.ts';
+import { openRoute } from '#page/store/view/route.ts';
+import type { MenuTarget } from '#page/store/view/view-types.ts';
 import type { LabOutcome } from './model/lab.ts';
 import type { RandomQuestionParams } from './model/random/question.ts';
 import { bestMoveCountByTask } from './state/solved-tasks.ts';
 import { getPractiseLabels } from './texts/labels.ts';
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/types.ts' {
   interface ScenarioOriginParams {
     /** A random question. If `inTurn` is true, the next one is of another kind. */
     random: { readonly order: RandomQuestionParams; readonly inTurn: boolean };

@@ -1,21 +1,20 @@
 import { useEffect } from 'react';
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
-import { leaveCourse } from '#page/api/scene.ts';
-import { buildScenarioLinkHash } from '#page/api/sharing.ts';
-import {
-  appStore,
-  createCommand,
-  type Feature,
-  type FeatureSlotProps,
-  useAppState,
-  useFeatureTexts,
-} from '#page/api/state.ts';
-import { Button, lazyComponent, lazyModule } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { lazyModule } from '#page/loading/lazy-module.ts';
+import { leaveCourse } from '#page/scene/playlist.ts';
+import { buildScenarioLinkHash } from '#page/sharing/share.ts';
+import { createCommand } from '#page/store/command.ts';
+import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { getRuleEditor } from './state/editor-store.ts';
 import { solvedRules } from './state/solved-rules.ts';
 import { getRuleLabels } from './texts/labels.ts';
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/types.ts' {
   interface ScenarioOriginParams {
     /** A counterexample to a custom rule, or a plain cluster that uses the rule of an `exercise`. */
     rule: { readonly exercise?: CustomRuleName };

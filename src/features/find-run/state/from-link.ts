@@ -1,4 +1,4 @@
-import { appStore } from '#page/api/state.ts';
+import { appStore } from '#page/store/store.ts';
 import { serverCount } from '#scenario/types.ts';
 import { describeLinkMistakes } from '#texts/describe/problems.ts';
 import { getTexts } from '#texts/index.ts';

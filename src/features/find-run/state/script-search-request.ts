@@ -1,4 +1,4 @@
-import { createFeatureFieldAction } from '#page/api/state.ts';
+import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 
 /** A request to continue a script until it violates a safety rule. */
 export interface ScriptSearchRequest {
@@ -7,7 +7,7 @@ export interface ScriptSearchRequest {
   readonly addsLines: boolean;
 }
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/view/view.ts' {
   interface ViewState {
     readonly scriptSearch?: ScriptSearchRequest | undefined;
   }

@@ -2,16 +2,12 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
-import {
-  type AppState,
-  appStore,
-  closeDialog,
-  createFeatureFieldAction,
-  currentTimeline,
-  openRoute,
-  toDemonstrationRoute,
-  toScenarioWithActions,
-} from '#page/api/state.ts';
+import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
+import { closeDialog } from '#page/store/view/open-dialog.ts';
+import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
+import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { writeFoundScript } from '../found-script.ts';
@@ -47,7 +43,7 @@ export interface SearchPageRequest {
   readonly breaking?: BrokenRuleName | undefined;
 }
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/view/view.ts' {
   interface ViewState {
     /** It refers to the current position, so it is cleared when the user navigates away. */
     readonly searchRequest?: SearchPageRequest | undefined;

@@ -1,8 +1,12 @@
 import './demonstration-page.css';
 import { useEffect, useMemo, useState } from 'react';
 import { type BrokenRuleName, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
-import { useAppState, useFeatureTexts } from '#page/api/state.ts';
-import { Button, FeatureSlot, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { RoutePageHeader } from '#page/shell/route-page.tsx';
+import { RouteLink } from '#page/shell/top-bar.tsx';
+import { useAppState } from '#page/store/hooks.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import {
   type Demonstration,
   getDemonstration,

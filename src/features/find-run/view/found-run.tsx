@@ -1,20 +1,11 @@
 import { useMemo } from 'react';
 import { stateHash } from '#engine/cluster/encode.ts';
-import {
-  appStore,
-  createFeatureFieldAction,
-  currentTimeline,
-  endFirstVisit,
-  useFeatureTexts,
-} from '#page/api/state.ts';
-import {
-  CLUSTER_SETTINGS_FIELDS,
-  type FormFieldSpec,
-  type FormSchema,
-  getScenarioSettings,
-  type RawFieldInput,
-  toRawFormInput,
-} from '#page/api/ui.ts';
+import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '#page/commands/settings-form.ts';
+import { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '#page/controls/form.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { endFirstVisit } from '#page/store/view/page-actions.ts';
+import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';

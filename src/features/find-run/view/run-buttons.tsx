@@ -1,6 +1,11 @@
 import type { Ref } from 'react';
-import { appStore, closeRoute, endFirstVisit, openScriptInEditor, useTexts } from '#page/api/state.ts';
-import { Button, FeatureSlot } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { openScriptInEditor } from '#page/store/script/open-script.ts';
+import { appStore } from '#page/store/store.ts';
+import { useTexts } from '#page/store/texts.ts';
+import { endFirstVisit } from '#page/store/view/page-actions.ts';
+import { closeRoute } from '#page/store/view/route.ts';
 import type { Scenario } from '#scenario/types.ts';
 
 interface Props {

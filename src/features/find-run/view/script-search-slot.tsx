@@ -1,7 +1,11 @@
 import './script-search.css';
 import { useEffect } from 'react';
-import { type FeatureSlotProps, isPresentationMode, useAppState, useFeatureTexts } from '#page/api/state.ts';
-import { Button, lazyComponent } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { isPresentationMode } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { requestScriptSearch } from '../state/script-search-request.ts';
 import { getSearchLabels } from '../texts/labels.ts';
 

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
-import { type FeatureSlotProps, useFeatureTexts } from '#page/api/state.ts';
-import { Button } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { explainCounterexample } from '../describe/scripted-counterexample.ts';
 import { describeExhaustiveCoverage, getFoundRunBranchName } from '../describe/search.ts';

@@ -1,17 +1,18 @@
 import { useCallback, useEffect, useState } from 'react';
 import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
-import { UnknownPageNotice, useResultLink } from '#page/api/sharing.ts';
-import {
-  appStore,
-  closeRoute,
-  currentTimeline,
-  type FeatureSlotProps,
-  openQueryList,
-  useAppState,
-  useFeatureTexts,
-} from '#page/api/state.ts';
-import { Button, FeatureSlot, RoutePageHeader, SelectField } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { SelectField } from '#page/controls/fields.tsx';
+import { openQueryList } from '#page/layout/panes.ts';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { useResultLink } from '#page/sharing/route-link.ts';
+import { UnknownPageNotice } from '#page/sharing/unknown-page-notice.tsx';
+import { RoutePageHeader } from '#page/shell/route-page.tsx';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { closeRoute } from '#page/store/view/route.ts';
 import { createGoalChecker } from '#scenario/conditions/goal.ts';
 import { getHostLabel } from '#scenario/types.ts';
 import { describeBrokenRuleCost } from '#texts/describe/violations.ts';

@@ -1,7 +1,10 @@
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
-import { playNextEvent } from '#page/api/scene.ts';
-import { appStore, type FeatureSlotProps, useAppState, useCurrentTimeline, useFeatureTexts } from '#page/api/state.ts';
-import { Button } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { playNextEvent } from '#page/scene/played-step.ts';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { ClientVisibleHarm } from '../model/moves.ts';
@@ -36,7 +39,7 @@ interface UpcomingFoundEvent {
   readonly step: number;
 }
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/view/view.ts' {
   interface ViewState {
     readonly foundEvent?: UpcomingFoundEvent;
   }

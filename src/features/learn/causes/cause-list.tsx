@@ -1,6 +1,8 @@
 import './causes.css';
-import { type SearchEntry, toDemonstrationRoute, useFeatureTexts } from '#page/api/state.ts';
-import { RouteLink } from '#page/api/ui.ts';
+import { RouteLink } from '#page/shell/top-bar.tsx';
+import type { SearchEntry } from '#page/store/search-entry.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { toDemonstrationRoute } from '#page/store/view/route.ts';
 import { getLearnTexts } from '../texts/index.ts';
 import { CAUSES, type Cause } from './catalog.ts';
 import CodeCheck from './code-check.tsx';

@@ -1,5 +1,6 @@
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
-import { type FeatureSlotProps, useFeatureTexts } from '#page/api/state.ts';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { getLearnTexts } from '../texts/index.ts';
 
 /** What to check in one's own code for a mistake, and the rule of Raft that it breaks. */

@@ -1,5 +1,6 @@
 import { createWeakCache } from '#base/memoize.ts';
-import { openRoute, type QueryRating, type SearchEntry, toDemonstrationRoute } from '#page/api/state.ts';
+import type { QueryRating, SearchEntry } from '#page/store/search-entry.ts';
+import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
 import { getDemonstrationTitle } from '#scenario/library/demonstrations.ts';
 import type { Language } from '#texts/index.ts';
 import { getLearnTexts } from '../texts/index.ts';

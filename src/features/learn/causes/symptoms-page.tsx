@@ -1,8 +1,10 @@
 import { groupBy } from '#base/arrays.ts';
-import { useLibrarySearch } from '#page/api/scene.ts';
-import { UnknownPageNotice } from '#page/api/sharing.ts';
-import { setRouteQuery, useFeatureTexts, useRoute } from '#page/api/state.ts';
-import { RouteLink, RoutePageHeader } from '#page/api/ui.ts';
+import { useLibrarySearch } from '#page/search/use-search.ts';
+import { UnknownPageNotice } from '#page/sharing/unknown-page-notice.tsx';
+import { RoutePageHeader } from '#page/shell/route-page.tsx';
+import { RouteLink } from '#page/shell/top-bar.tsx';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { setRouteQuery, useRoute } from '#page/store/view/route.ts';
 import { SYMPTOMS, SYMPTOMS_PART, type Symptom, toSymptomPart } from '#scenario/library/demonstrations.ts';
 import { getLearnTexts } from '../texts/index.ts';
 import { CAUSES } from './catalog.ts';

@@ -1,8 +1,13 @@
 import { CHAPTERS, LIBRARY, type ListedScene } from 'virtual:library';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { persistedAnswers, seekToStop } from '#page/api/scene.ts';
-import { appStore, beginNavigation, closeRoute, type ScenarioOrigin, withLoadError } from '#page/api/state.ts';
+import { persistedAnswers } from '#page/scene/answers.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
+import { beginNavigation } from '#page/store/navigation.ts';
+import { withLoadError } from '#page/store/resource-loading.ts';
+import { appStore } from '#page/store/store.ts';
+import type { ScenarioOrigin } from '#page/store/types.ts';
+import { closeRoute } from '#page/store/view/route.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { listLanguages, loadTexts } from '#texts/index.ts';

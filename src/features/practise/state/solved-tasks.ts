@@ -1,4 +1,4 @@
-import { persistedValue } from '#page/api/state.ts';
+import { persistedValue } from '#page/store/persisted.ts';
 
 /** The fewest moves with which the user has solved each task, by task name. */
 export const bestMoveCountByTask = persistedValue<{ readonly [name: string]: number }>(

@@ -1,8 +1,11 @@
 import { usToMs } from '#base/time.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
-import { isCourseActive } from '#page/api/scene.ts';
-import { buildScenarioLinkHash, seekToLinkPosition, waitForSeekToFinish } from '#page/api/sharing.ts';
-import { type AppState, appStore, closeRoute, currentTimeline, type Feature, openRoute } from '#page/api/state.ts';
+import { isCourseActive } from '#page/scene/playlist.ts';
+import { buildScenarioLinkHash, seekToLinkPosition, waitForSeekToFinish } from '#page/sharing/share.ts';
+import type { Feature } from '#page/store/feature.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
+import { closeRoute, openRoute } from '#page/store/view/route.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { formatActionsShorthand } from '#scenario/links/action-shorthand.ts';
 import type { LinkFeatureRequest, LinkParamWarning } from '#scenario/links/handwritten-link.ts';

@@ -3,20 +3,16 @@ import '#page/styles/dialogs.css';
 import { useState } from 'react';
 import { at } from '#base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
-import {
-  type AppState,
-  appStore,
-  currentTimeline,
-  persistedValue,
-  restoreSession,
-  serializeSession,
-  showRuleInSummary,
-  toggleDebugger,
-  useAppState,
-  useFeatureTexts,
-  useLayout,
-} from '#page/api/state.ts';
-import { Button, SelectField } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { SelectField } from '#page/controls/fields.tsx';
+import { showRuleInSummary, toggleDebugger } from '#page/layout/panes.ts';
+import { useLayout } from '#page/layout/use-layout.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { persistedValue } from '#page/store/persisted.ts';
+import { restoreSession, serializeSession } from '#page/store/session.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import type { AppState } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { findFirstManualEditStep } from '#timeline/editing/edit.ts';
 import {

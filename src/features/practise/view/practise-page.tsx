@@ -1,18 +1,19 @@
 import './practise.css';
 import { LIBRARY, type ListedScene } from 'virtual:library';
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
-import { leaveCourse, persistedAnswers } from '#page/api/scene.ts';
-import { UnknownPageNotice } from '#page/api/sharing.ts';
-import {
-  closeRoute,
-  type FeatureSlotProps,
-  sceneHasQuestions,
-  startScriptFromLogs,
-  useAppState,
-  useFeatureTexts,
-  useSceneTextLocalizer,
-} from '#page/api/state.ts';
-import { Button, FeatureSlot, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { persistedAnswers } from '#page/scene/answers.ts';
+import { leaveCourse } from '#page/scene/playlist.ts';
+import { startScriptFromLogs } from '#page/script/open.ts';
+import { UnknownPageNotice } from '#page/sharing/unknown-page-notice.tsx';
+import { RoutePageHeader } from '#page/shell/route-page.tsx';
+import { RouteLink } from '#page/shell/top-bar.tsx';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { sceneHasQuestions } from '#page/store/scene/scene-stops.ts';
+import { useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
+import { closeRoute } from '#page/store/view/route.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';

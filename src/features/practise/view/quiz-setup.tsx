@@ -1,18 +1,15 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { withReplacedScenario } from '#page/api/scene.ts';
-import { buildQuizItems } from '#page/api/sharing.ts';
-import {
-  type AppState,
-  appStore,
-  getHostNamer,
-  type TextContext,
-  useAppState,
-  useFeatureTexts,
-  useTextContext,
-  withLoadError,
-} from '#page/api/state.ts';
-import { Button, SelectField } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { SelectField } from '#page/controls/fields.tsx';
+import { withReplacedScenario } from '#page/scene/quiz.ts';
+import { buildQuizItems } from '#page/sharing/quiz-items.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { withLoadError } from '#page/store/resource-loading.ts';
+import { appStore } from '#page/store/store.ts';
+import { type TextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
+import type { AppState } from '#page/store/types.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
 import { DIFFICULTY_LEVELS, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
 import {
   createRandomQuestionSource,

@@ -1,17 +1,15 @@
 import './practise.css';
 import { useEffect, useRef, useState } from 'react';
 import { usToMs } from '#base/time.ts';
-import { useFollowUp } from '#page/api/scene.ts';
-import { getPageBaseUrl } from '#page/api/sharing.ts';
-import {
-  appStore,
-  openRoute,
-  useAppState,
-  useCurrentTimeline,
-  useFeatureTexts,
-  useHostNamer,
-} from '#page/api/state.ts';
-import { Button, copyLinkToClipboard, TextField } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { TextField } from '#page/controls/fields.tsx';
+import { useFollowUp } from '#page/scene/follow-up.ts';
+import { copyLinkToClipboard } from '#page/shell/route-page.tsx';
+import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
+import { getPageBaseUrl } from '#page/store/view/page-url.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
 import {
   countMovesInBestSolution,

@@ -1,7 +1,8 @@
 import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import type { ScriptedCounterexample } from '#features/find-run/model/counterexample-script.ts';
 import type { RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
-import type { AppState, serializeSession } from '#page/api/state.ts';
+import type { serializeSession } from '#page/store/session.ts';
+import type { AppState } from '#page/store/types.ts';
 
 /** What is known about the rule as it was when it was tried. */
 export interface RuleTrial {
@@ -34,7 +35,7 @@ export interface RuleEditorState {
   readonly lecture: ReturnType<typeof serializeSession> | null;
 }
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/view/view-types.ts' {
   interface OverlayState {
     readonly ruleEditor?: RuleEditorState | undefined;
   }

@@ -1,24 +1,18 @@
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
 import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
-import { isCourseActive, takeWindowSyncLead } from '#page/api/scene.ts';
-import {
-  appStore,
-  closeRoute,
-  endFirstVisit,
-  getLayout,
-  isPresentationMode,
-  openBesideVariant,
-  openRoute,
-  openScriptInEditor,
-  openVariant,
-  restoreSession,
-  schedulePause,
-  serializeSession,
-  toggleDebugger,
-  updateOverlay,
-  withRaftRules,
-} from '#page/api/state.ts';
+import { toggleDebugger } from '#page/layout/panes.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
+import { takeWindowSyncLead } from '#page/scene/audience.ts';
+import { isCourseActive } from '#page/scene/playlist.ts';
+import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branches/variants.ts';
+import { schedulePause } from '#page/store/scene/scene-actions.ts';
+import { openScriptInEditor } from '#page/store/script/open-script.ts';
+import { restoreSession, serializeSession } from '#page/store/session.ts';
+import { appStore, isPresentationMode } from '#page/store/store.ts';
+import { endFirstVisit } from '#page/store/view/page-actions.ts';
+import { updateOverlay } from '#page/store/view/presentation-overlay.ts';
+import { closeRoute, openRoute } from '#page/store/view/route.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
 import { runWork } from '#scheduler/run-work.ts';

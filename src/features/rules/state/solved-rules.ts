@@ -1,5 +1,5 @@
 import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
-import { persistedValue } from '#page/api/state.ts';
+import { persistedValue } from '#page/store/persisted.ts';
 
 /** The user's solution of each exercise that they have solved. */
 export const solvedRules = persistedValue<{ readonly [N in CustomRuleName]?: string }>(

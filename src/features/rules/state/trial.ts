@@ -11,7 +11,7 @@ import {
   playCounterexample,
 } from '#features/find-run/model/played-counterexample.ts';
 import type { RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
-import type { FeatureQuestion } from '#page/api/state.ts';
+import type { FeatureQuestion } from '#page/store/view/view-types.ts';
 import { getFirstStep } from '#story/rows.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { RuleTexts } from '../texts/index.ts';

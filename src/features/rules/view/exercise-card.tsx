@@ -1,7 +1,7 @@
 import './rules.css';
 import { useSyncExternalStore } from 'react';
-import { useFeatureTexts } from '#page/api/state.ts';
-import { Button } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { EXERCISES } from '../model/exercises.ts';
 import { openExercise } from '../state/editor.ts';
 import { solvedRules } from '../state/solved-rules.ts';

@@ -1,7 +1,8 @@
 import './rules.css';
 import { useMemo } from 'react';
-import { useAppState, useCurrentTimeline, useFeatureTexts } from '#page/api/state.ts';
-import { Button } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { listNearbyRules } from '../model/decisions.ts';
 import { getRuleLabels } from '../texts/labels.ts';
 

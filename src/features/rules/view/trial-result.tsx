@@ -5,9 +5,13 @@ import { compareScriptRuns, compareTimedRuns } from '#features/find-run/describe
 import { explainCounterexample } from '#features/find-run/describe/scripted-counterexample.ts';
 import { RULE_SEARCH_EVENTS, type RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
 import { CounterexampleView } from '#features/find-run/view/counterexample-view.tsx';
-import { useFollowUp } from '#page/api/scene.ts';
-import { isPresentationMode, openDialog, useAppState, useFeatureTexts } from '#page/api/state.ts';
-import { Button, FeatureSlot } from '#page/api/ui.ts';
+import { Button } from '#page/controls/button.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { useFollowUp } from '#page/scene/follow-up.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { isPresentationMode } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
 import { describeEvidence, describeVerdict } from '../describe.ts';
 import { EXERCISES, isClauseMissing } from '../model/exercises.ts';
 import {
