@@ -59,9 +59,9 @@ function specUnderLoad(seconds: number, perSecond: number): ClusterSpec {
   const spec = toValidSpec({ ...RAFTSCOPE, clients: 1, network: { latencyMs: [10, 15], lossPercent: 1 } });
   const actions: ClusterPlacedAction[] = [];
   const client = CLIENT_ADDRESS_BASE + 1;
-  for (let nth = 0; nth < seconds * perSecond; nth++) {
-    const operation = { kind: 'set', key: `k${nth % 10}`, value: nth } as const;
-    const atUs = SECOND + Math.floor((nth * SECOND) / perSecond);
+  for (let index = 0; index < seconds * perSecond; index++) {
+    const operation = { kind: 'set', key: `k${index % 10}`, value: index } as const;
+    const atUs = SECOND + Math.floor((index * SECOND) / perSecond);
     actions.push({ place: { atUs }, action: { do: 'tell', address: client, order: { operation, server: null } } });
   }
   return { ...spec, actions };
@@ -242,11 +242,11 @@ function benchMillionSteps(): void {
 function benchSeeks(timeline: Timeline): void {
   const times: number[] = [];
   let key = 12345;
-  for (let nth = 0; nth < 6000; nth++) {
+  for (let index = 0; index < 6000; index++) {
     key = (Math.imul(key, 1103515245) + 12345) >>> 0;
     const step = key % timeline.steps;
     const { ms } = timed(() => timeline.worldAt(step));
-    if (nth >= 1000) times.push(ms);
+    if (index >= 1000) times.push(ms);
   }
   print(
     `seek in ${timeline.steps} steps, median / 99th percentile (ms)`,
@@ -305,7 +305,7 @@ function benchStory(): void {
       return [story, story.items.map((item) => describeStoryItem(item, context))];
     };
     // Each window crosses the boundary of a block, and is far from the others.
-    const times = Array.from({ length: 31 }, (_, nth) => timed(() => tell(30_000 * nth + 10_750, 500)).ms);
+    const times = Array.from({ length: 31 }, (_, index) => timed(() => tell(30_000 * index + 10_750, 500)).ms);
     const figure = `${median(times).toFixed(1)} / ${percentile(times, 1).toFixed(1)}`;
     print(`story, ${name}: 500 events around the cursor, median / worst (ms)`, figure);
     // Memory is not measured: a story evicts cached blocks of earlier ones, which skews the heap's growth.
@@ -371,7 +371,7 @@ function benchScripts(): void {
   benchLogTable('Figure 7', FIGURE_7, 201);
   benchLogTable('nine servers with 100 entries each', writeDivergentLogs(), 21);
   for (const length of [100, 1000]) {
-    const commits = Array.from({ length: length - 1 }, (_, nth) => `S1 commits x=${nth}`);
+    const commits = Array.from({ length: length - 1 }, (_, index) => `S1 commits x=${index}`);
     measure(`${length} lines`, ['S1 becomes leader', ...commits].join('\n'), 7);
   }
 }

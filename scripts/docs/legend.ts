@@ -40,8 +40,8 @@ export function drawLegendPicture(): string {
   const kinds = Object.keys(SAMPLES) as MarkKind[];
   const rows = Math.ceil(kinds.length / COLUMNS);
 
-  const marks = kinds.map((kind, nth) => {
-    const position = { x: Math.floor(nth / rows) * COLUMN_WIDTH + width * 0.6, y: ((nth % rows) + 1) * height };
+  const marks = kinds.map((kind, index) => {
+    const position = { x: Math.floor(index / rows) * COLUMN_WIDTH + width * 0.6, y: ((index % rows) + 1) * height };
     return groupAt(position, [...SAMPLES[kind], captionAt(width * 0.6, 0, en.markKinds[kind].name, { ink: 'text' })]);
   });
   return figureToSvg(

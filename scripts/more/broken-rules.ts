@@ -60,9 +60,9 @@ function report(name: BrokenRuleName, foundRun: FoundRun, times: string): void {
 
 function checkCorrectRaft(events: number): void {
   const starts = listStartPointsForBrokenRule('voteTwice', defaultSpec).map(({ spec }) => ({ ...spec, broken: [] }));
-  for (const [nth, spec] of starts.entries()) {
+  for (const [index, spec] of starts.entries()) {
     const seconds = startCpuTimer();
-    const search = createRandomSearch({ spec, step: 0 }, (_, { length }) => length > 0, nth);
+    const search = createRandomSearch({ spec, step: 0 }, (_, { length }) => length > 0, index);
     const share = events / starts.length;
     while (search.progress.foundRun === null && search.progress.events < share) search.advance(10_000);
     const { foundRun, events: played, states } = search.progress;

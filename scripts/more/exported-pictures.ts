@@ -111,9 +111,9 @@ function measureWordsInLibrsvg(name: string): Word[] {
 /** Checks that each word is where Chromium places it, and that there are no extra words. */
 function compare(program: string, found: readonly Word[][]): void {
   let farthest = 0;
-  const problems = names.flatMap((name, nth) => {
-    const left = [...(found[nth] ?? [])];
-    const missing = (expected[nth] ?? []).filter(({ text, x, y }) => {
+  const problems = names.flatMap((name, index) => {
+    const left = [...(found[index] ?? [])];
+    const missing = (expected[index] ?? []).filter(({ text, x, y }) => {
       const distances = left.map((other) => (other.text === text ? Math.hypot(other.x - x, other.y - y) : Infinity));
       const nearest = Math.min(...distances);
       if (nearest > MAX_OFFSET_PX) return true;

@@ -80,4 +80,6 @@ const play = kind === 'interrupted' ? interruptReplication : playFreely;
 if (kind === 'rules') writeCounterexamples(Number(amount ?? 20));
 else if (kind === 'scenes') writeAll(await listRaftSceneRuns());
 else
-  writeAll(Array.from({ length: Number(amount ?? 100) }, (_, nth) => ({ name: `seed ${nth + 1}`, ...play(nth + 1) })));
+  writeAll(
+    Array.from({ length: Number(amount ?? 100) }, (_, index) => ({ name: `seed ${index + 1}`, ...play(index + 1) })),
+  );

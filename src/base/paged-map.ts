@@ -134,8 +134,8 @@ export class PagedMap<T> implements Iterable<T> {
 
 function countValues<T>(pages: readonly Page<T>[], from: number, to: number): number {
   let count = 0;
-  for (let nth = from; nth < to; nth++) {
-    const page = pages[nth] ?? EMPTY_PAGE;
+  for (let index = from; index < to; index++) {
+    const page = pages[index] ?? EMPTY_PAGE;
     for (let slot = 0; slot < WIDTH; slot++) if (page[slot] !== undefined) count++;
   }
   return count;

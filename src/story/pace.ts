@@ -62,7 +62,7 @@ function createPace(run: Timeline, firstStep: number, lastStep: number): Pace {
   const headlines = listHeadlines(run, firstStep, lastStep);
   const limits = [
     ...listFlightLimits(run, firstStep, lastStep),
-    ...headlines.flatMap((headline, nth) => listHeadlineLimits(headline, headlines[nth + 1])),
+    ...headlines.flatMap((headline, index) => listHeadlineLimits(headline, headlines[index + 1])),
   ];
 
   // Playback hurries towards a headline that is in sight, and until the last planned action.

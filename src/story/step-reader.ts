@@ -155,6 +155,6 @@ function listNewlyHeldSends({ before, after }: ClusterStep): StoryStep['sent'] {
 
 function selectByStep(violations: readonly Violation[], step: number): readonly Violation[] {
   const findFirst = (from: number): number =>
-    lowerBound(0, violations.length, (nth) => at(violations, nth).step < from);
+    lowerBound(0, violations.length, (index) => at(violations, index).step < from);
   return violations.slice(findFirst(step), findFirst(step + 1));
 }

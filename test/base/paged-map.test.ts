@@ -19,11 +19,11 @@ const mapOperations = array(
 function play(sequence: readonly MapOperation[]): { pages: PagedMap<string>; map: Map<number, string> }[] {
   let pages = PagedMap.empty<string>();
   let map = new Map<number, string>();
-  return sequence.map((operation, nth) => {
+  return sequence.map((operation, index) => {
     map = new Map(map);
     if (operation.do === 'with') {
-      pages = pages.with(operation.number, `${operation.number}.${nth % 3}`);
-      map.set(operation.number, `${operation.number}.${nth % 3}`);
+      pages = pages.with(operation.number, `${operation.number}.${index % 3}`);
+      map.set(operation.number, `${operation.number}.${index % 3}`);
     } else if (operation.do === 'without') {
       pages = pages.without(operation.number);
       map.delete(operation.number);

@@ -5,7 +5,7 @@ import { bitsToChance, bitsToRange, RandomPurpose, randomBits } from '#base/rand
 const COUNT = 20_000;
 
 function samples(seed: number, purpose: RandomPurpose, owner: number, other: number): number[] {
-  return Array.from({ length: COUNT }, (_, nth) => randomBits(seed, purpose, owner, other, nth));
+  return Array.from({ length: COUNT }, (_, index) => randomBits(seed, purpose, owner, other, index));
 }
 
 describe('draws', () => {
@@ -86,7 +86,7 @@ describe('draws', () => {
       samples(1, RandomPurpose.loss, 1, 2),
       samples(1, RandomPurpose.latency, 2, 1),
     ]) {
-      const bothHigh = some.filter((bits, nth) => bits >= 0x80000000 && (others[nth] ?? 0) >= 0x80000000).length;
+      const bothHigh = some.filter((bits, index) => bits >= 0x80000000 && (others[index] ?? 0) >= 0x80000000).length;
       expect(Math.abs(bothHigh / COUNT - 0.25)).toBeLessThan(0.02);
     }
   });

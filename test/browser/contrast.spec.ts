@@ -27,7 +27,7 @@ const MODES: readonly (readonly [what: string, hash: string, stops: number, leas
 
 async function goTo(page: Page, hash: string, stops: number, hasPanels: boolean): Promise<void> {
   await openScenePage(page, hash);
-  for (let nth = 0; nth < stops; nth++) await page.keyboard.press('PageDown');
+  for (let index = 0; index < stops; index++) await page.keyboard.press('PageDown');
   if (hasPanels) await page.keyboard.press('p');
   await waitUntilIdle(page);
   await page.mouse.move(0, 0);

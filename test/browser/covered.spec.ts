@@ -65,7 +65,7 @@ function createRandom(seed: number): () => number {
 async function randomMoment(seed: number, view: View): Promise<Moment> {
   const draw = createRandom(seed);
   const count = 3 + (seed % 7);
-  const names = Array.from({ length: count }, (_, nth) => `S${nth + 1}`);
+  const names = Array.from({ length: count }, (_, index) => `S${index + 1}`);
   const some = (): string => names[Math.floor(draw() * count)] ?? 'S1';
   const half = 1 + Math.floor(draw() * (count - 1));
   const actions: ScheduledActionJson[] = [
@@ -89,11 +89,11 @@ async function randomMoment(seed: number, view: View): Promise<Moment> {
 
 async function stopsOf(scene: string, variant: string | null, view: View): Promise<Moment[]> {
   const { timeline, stops } = await simulateSceneToLastStop(scene, variant);
-  return stops.map(({ step, atUs }, nth) => {
+  return stops.map(({ step, atUs }, itemIndex) => {
     const position = { step, offsetUs: atUs - timeline.index.atUs(step) };
     const world = timeline.worldAt(step);
     const hash = formatSceneLink({ scene, variant, position, fingerprint: stateHash(world), view });
-    return { said: `${scene} ${variant ?? ''}, stop ${nth + 1}`, hash, world };
+    return { said: `${scene} ${variant ?? ''}, stop ${itemIndex + 1}`, hash, world };
   });
 }
 

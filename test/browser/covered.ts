@@ -79,8 +79,8 @@ function findCrossedLabels(): string[] {
   const contains = ({ left, right, top, bottom }: DOMRect, { x, y }: DOMPoint): boolean =>
     x > left && x < right && y > top && y < bottom;
   const listPoints = (path: SVGPathElement): DOMPoint[] =>
-    Array.from({ length: Math.floor(path.getTotalLength() / 2) }, (_, nth) =>
-      path.getPointAtLength(2 * nth).matrixTransform(path.getScreenCTM() ?? undefined),
+    Array.from({ length: Math.floor(path.getTotalLength() / 2) }, (_, index) =>
+      path.getPointAtLength(2 * index).matrixTransform(path.getScreenCTM() ?? undefined),
     );
 
   const problems: string[] = [];
@@ -127,8 +127,8 @@ function findCutTableTexts(): string[] {
   const texts = [...document.querySelectorAll('.log-table text, .columns-button')]
     .filter((text) => text.closest('.leaving-entry') === null)
     .map((text) => ({ said: text.textContent, box: text.getBoundingClientRect(), isButton: text.matches('button') }));
-  for (const [nth, { said, box }] of texts.entries()) {
-    for (const other of texts.slice(nth + 1)) {
+  for (const [index, { said, box }] of texts.entries()) {
+    for (const other of texts.slice(index + 1)) {
       const width = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
       const apart = Math.abs(box.top + box.bottom - other.box.top - other.box.bottom) / 2;
       if (width > (other.isButton ? 8 : 1) && apart < 9) problems.push(`"${said}" lies on "${other.said}"`);
@@ -179,12 +179,12 @@ function overlapsDisc({ left, right, top, bottom }: Box, { x, y, radius }: Disc)
 }
 
 function findOverlaps({ parts, names, discs }: DrawnCluster): string[] {
-  return parts.flatMap((part, nth) => [
+  return parts.flatMap((part, index) => [
     ...discs
       .filter((disc) => disc.thing !== part.thing && disc.thing !== part.owner && overlapsDisc(part.box, disc))
       .map((disc) => `${part.said} is on ${disc.name}`),
     ...parts
-      .slice(nth + 1)
+      .slice(index + 1)
       .filter((other) => other.thing !== part.thing && overlap(part.box, other.box))
       .map((other) => `${part.said} touches ${other.said}`),
     ...names

@@ -109,12 +109,12 @@ function listOutcomes(events: readonly TraceLine[]): (readonly [step: number, wo
 /** Returns for how long the words stay in the headline, from when they first appear at or after the step. */
 function measureReadingMs(frames: readonly Frame[], step: number, words: RegExp): number {
   const start = frames.findIndex((frame) => frame.step >= step && words.test(frame.all));
-  const end = frames.find((frame, nth) => nth > start && !words.test(frame.all)) ?? frames.at(-1);
+  const end = frames.find((frame, index) => index > start && !words.test(frame.all)) ?? frames.at(-1);
   return start < 0 ? 0 : (end?.ms ?? 0) - (frames[start]?.ms ?? 0);
 }
 
 /** Seed 10 is that of a new cluster. With 109, the old leader's last heartbeat arrives after the erasure. */
-const SEEDS = new Set([10, 109, ...Array.from({ length: sampleSize(0, 10) }, (_, nth) => firstSeed(100) + nth)]);
+const SEEDS = new Set([10, 109, ...Array.from({ length: sampleSize(0, 10) }, (_, index) => firstSeed(100) + index)]);
 
 for (const seed of SEEDS) {
   test(`with seed ${seed}, consequences come within six seconds and outcomes stay for two`, {

@@ -105,7 +105,7 @@ for (const viewport of atLevel('release') ? [PHONE, LAPTOP, WIDE] : [PHONE, LAPT
       await expect(page.locator('#first-frame')).toHaveCount(0);
       const after = await measure();
       expect(after).toHaveLength(before.length);
-      const shift = Math.max(...after.map((value, nth) => Math.abs(value - (before[nth] ?? 0))));
+      const shift = Math.max(...after.map((value, index) => Math.abs(value - (before[index] ?? 0))));
       expect(shift, 'the largest shift in px: update the sizes in scripts/vite/first-frame.ts').toBeLessThan(6);
     });
   });

@@ -143,9 +143,9 @@ class TouchInput implements InputMethod {
     await this.dispatchTouch('touchStart', from, start);
     // Hold the finger still before lifting it, because a fling would swallow the next tap. Uses timestamps instead of
     // waiting.
-    for (const [nth, fraction] of [0.3, 0.6, 0.9, 1, 1, 1].entries()) {
+    for (const [index, fraction] of [0.3, 0.6, 0.9, 1, 1, 1].entries()) {
       const point = { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
-      await this.dispatchTouch('touchMove', point, start + 0.1 * (nth + 1));
+      await this.dispatchTouch('touchMove', point, start + 0.1 * (index + 1));
     }
     await this.dispatchTouch('touchEnd', undefined, start + 1);
   }
@@ -222,7 +222,7 @@ class KeyboardInput implements InputMethod {
       await this.tabTo(this.page.locator('.story-scroll'));
       const distance = subject.step - (await getCursorStep(this.page));
       const key = distance < 0 ? 'ArrowUp' : 'ArrowDown';
-      for (let nth = 0; nth < Math.abs(distance); nth++) await this.page.keyboard.press(key);
+      for (let index = 0; index < Math.abs(distance); index++) await this.page.keyboard.press(key);
     } else {
       const inRing = await this.page.evaluate(() => document.activeElement?.matches('[data-server],[data-client]'));
       if (inRing !== true) await this.tabTo(this.page.locator('.cluster-drawing [data-server][tabindex="0"]'));

@@ -72,7 +72,7 @@ test.describe('scenes', () => {
   // presentation.spec.ts opens every scene in presentation mode, and the engine tests simulate them all.
   test('a variant of a scene opens by its short link and plays', { tag: '@release' }, async ({ page }) => {
     const all = SCENES.flatMap(({ id, variants = [] }) => variants.map((variant) => `${id}/${variant}`));
-    const links = all.filter((link, nth) => !SAME.includes(link) && nth % VARIANT_STRIDE === 0);
+    const links = all.filter((link, index) => !SAME.includes(link) && index % VARIANT_STRIDE === 0);
     await openPage(page, '');
     let before = JSON.stringify(await getPageScenario(page));
     for (const link of links) {

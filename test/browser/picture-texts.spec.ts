@@ -4,7 +4,7 @@ import { expect, test } from './fixture.ts';
 
 test('with this browser’s fonts, no text overflows a picture or overlaps other text', async ({ page }) => {
   const pictures: string[] = [];
-  for (const [id, atMs] of SAMPLE_SCENE_MOMENTS.filter((_, nth) => nth % 3 === 0)) {
+  for (const [id, atMs] of SAMPLE_SCENE_MOMENTS.filter((_, index) => index % 3 === 0)) {
     const subject = createFigureInputAt(await loadTestScene(id), atMs);
     for (const view of ['cluster', 'diagram', 'logs'] as const) {
       pictures.push(FIGURE_EXPORTERS.svg(subject, { view, theme: 'light' }));
@@ -23,10 +23,10 @@ test('with this browser’s fonts, no text overflows a picture or overlaps other
         box: text.getBoundingClientRect(),
       }));
       const title = svg.querySelector('title')?.textContent;
-      return texts.flatMap(({ text, box }, nth) => [
+      return texts.flatMap(({ text, box }, index) => [
         ...(box.left < paper.left || box.right > paper.right ? [`${title}: ${text} leaves the picture`] : []),
         ...texts
-          .slice(nth + 1)
+          .slice(index + 1)
           .filter((other) => !isApart(box, other.box))
           .map((other) => `${title}: ${text} covers ${other.text}`),
       ]);

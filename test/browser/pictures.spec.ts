@@ -16,7 +16,7 @@ test('the pictures of scenes appear beside the cluster and are accessible', { ta
   for (const [hash, stops, seen] of PICTURES) {
     await page.setViewportSize({ width: 1366, height: 768 });
     await openScenePage(page, hash);
-    for (let nth = 0; nth < stops; nth++) await page.keyboard.press('ArrowRight');
+    for (let index = 0; index < stops; index++) await page.keyboard.press('ArrowRight');
     await expect(page.locator(seen).first()).toBeVisible();
     expect.soft(await findAxeViolations(page), `${hash}, light`).toEqual([]);
     await page.setViewportSize({ width: 390, height: 844 });

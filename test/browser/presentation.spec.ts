@@ -105,7 +105,7 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
     return log
       .toArray()
       .slice(0, commitIndex - log.baseIndex)
-      .map(({ term }, nth) => `${log.baseIndex + nth + 1} ${term}`);
+      .map(({ term }, index) => `${log.baseIndex + index + 1} ${term}`);
   });
   const { hosts, links } = world;
   const between = messagesInFlight(world);
@@ -148,13 +148,13 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
 async function findProblemsInScene(page: Page, id: string): Promise<string[]> {
   const problems: string[] = [];
   const { scenario, timeline, stops } = await simulateSceneToLastStop(id);
-  for (const [nth, stop] of stops.entries()) {
+  for (const [itemIndex, stop] of stops.entries()) {
     const stopJson = scenario.beats?.[stop.stopIndex];
     if (stopJson === undefined) continue;
     const position = { step: stop.step, offsetUs: stop.atUs - timeline.index.atUs(stop.step) };
     const fingerprint = stateHash(timeline.worldAt(stop.step));
     const link = formatSceneLink({ scene: id, variant: null, position, fingerprint, view: { mode: 'presentation' } });
-    const said = `${id}, stop ${nth + 1}`;
+    const said = `${id}, stop ${itemIndex + 1}`;
     await page.evaluate((to) => location.assign(to), link);
     await expect.poll(() => getStateHash(page), said).toBe(fingerprint);
     const context = { scenario, timeline, stop, stopJson };

@@ -95,8 +95,8 @@ function readPicture(): { readonly texts: string; readonly overlaps: string[] } 
   const touch = (a: DOMRect, b: DOMRect): boolean =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 0.35 * Math.min(a.height, b.height);
-  const overlaps = shown.flatMap((a, nth) =>
-    shown.slice(0, nth).flatMap((b) => (touch(a.box, b.box) ? `“${a.text}” covers “${b.text}”` : [])),
+  const overlaps = shown.flatMap((a, index) =>
+    shown.slice(0, index).flatMap((b) => (touch(a.box, b.box) ? `“${a.text}” covers “${b.text}”` : [])),
   );
   return { texts: shown.map(({ text }) => text).join(' '), overlaps };
 }
@@ -126,8 +126,8 @@ for (const { width, height, mode } of SCREENS) {
       await openScenePage(page, `${link}?event=0${mode}`);
       const headline = page.getByRole('region', { name: en.narration.region });
       await expect(headline).toContainText(/^[^.]+\?/.exec(about ?? '')?.[0] ?? 'a question');
-      for (const [nth, { text }] of beats.entries()) {
-        await page.evaluate((to) => location.assign(to), `${link}?stop=${nth + 1}${mode}`);
+      for (const [index, { text }] of beats.entries()) {
+        await page.evaluate((to) => location.assign(to), `${link}?stop=${index + 1}${mode}`);
         await expect(headline).toContainText(text.en.slice(0, 12));
         await waitUntilIdle(page);
         const names = text.en.match(/\b[PpNSR]\d\b/g) ?? [];
@@ -135,7 +135,7 @@ for (const { width, height, mode } of SCREENS) {
           const { texts, overlaps } = await page.evaluate(readPicture);
           return [...overlaps, ...names.filter((name) => !texts.includes(name))];
         };
-        await expect.soft.poll(findProblems, { message: `${link}, stop ${nth + 1}`, timeout: 3000 }).toEqual([]);
+        await expect.soft.poll(findProblems, { message: `${link}, stop ${index + 1}`, timeout: 3000 }).toEqual([]);
       }
     }
   });

@@ -31,10 +31,10 @@ async function encodeGif(input: { source: string; frames: string[]; size: typeof
   const module = (await import(url)) as { createGifEncoder: typeof createGifEncoder };
   const canvas = Object.assign(document.createElement('canvas'), input.size);
   const gif = await module.createGifEncoder(canvas);
-  for (const [nth, png] of input.frames.entries()) {
+  for (const [index, png] of input.frames.entries()) {
     const image = await createImageBitmap(await (await fetch(`data:image/png;base64,${png}`)).blob());
     canvas.getContext('2d')?.drawImage(image, 0, 0);
-    await gif.add(nth);
+    await gif.add(index);
   }
   return [...new Uint8Array(await (await gif.finish()).arrayBuffer())];
 }

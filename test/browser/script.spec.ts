@@ -343,7 +343,7 @@ test('a broken rule is found by what it does, and a mistake in the last line sho
 
 test('the page keeps drawing while it compiles a script with many questions', { tag: '@release' }, async ({ page }) => {
   await openPage(page, '');
-  const rounds = Array.from({ length: 400 }, (_, nth) => `S1 appends y=${nth}\ncan k be lost?`);
+  const rounds = Array.from({ length: 400 }, (_, index) => `S1 appends y=${index}\ncan k be lost?`);
   const hash = toHash(['servers: 9', 'S1 wins', 'S1 appends k', ...rounds].join('\n'));
 
   const frames = await page.evaluate(async (link) => {

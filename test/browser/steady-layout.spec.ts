@@ -42,9 +42,9 @@ function visit(page: Page, moment: { readonly hash: string; readonly step: numbe
   }, moment);
 }
 
-for (let nth = 0; nth < (atLevel('release') ? 8 : 1); nth++) {
-  const seed = 500 + nth;
-  const { name, view, ...size } = SCREENS[nth % SCREENS.length] ?? SCREENS[0];
+for (let index = 0; index < (atLevel('release') ? 8 : 1); index++) {
+  const seed = 500 + index;
+  const { name, view, ...size } = SCREENS[index % SCREENS.length] ?? SCREENS[0];
 
   test(`with seed ${seed} on ${name}, nothing shifts and every headline fits`, async ({ page }) => {
     await page.setViewportSize(size);

@@ -120,7 +120,7 @@ class Lecture {
 
   /** Holds a key down with auto-repeat, which must count as one press. */
   async press(key: string, repeats: number): Promise<Shown> {
-    for (let nth = 0; nth <= repeats; nth++) await this.page.keyboard.down(key);
+    for (let index = 0; index <= repeats; index++) await this.page.keyboard.down(key);
     await this.page.keyboard.up(key);
     return this.look();
   }
@@ -184,7 +184,7 @@ async function giveLecture(browser: Browser, url: string, list: Playlist): Promi
   const lecture = new Lecture(context, page);
   const draw = createRandom(SEED);
   const last = wanted[wanted.length - 1];
-  for (let nth = 0; nth < MAX_PRESSES; nth++) {
+  for (let index = 0; index < MAX_PRESSES; index++) {
     const now = await lecture.press(draw(4) === 0 ? 'Space' : 'PageDown', draw(3));
     if (now.title === last?.title && now.step === last.step && !now.playing) break;
     // At the end of a scene the next one may be loading, which would look like an effect of the disturbance.

@@ -128,11 +128,11 @@ beforeAll(() => {
     if (target !== null) write(target, 'export const a = 1;\n');
     write(file, `import '${imported}';\n`);
   }
-  impure.forEach((code, nth) => {
-    write(`src/raft/impure${nth}.ts`, code);
+  impure.forEach((code, index) => {
+    write(`src/raft/impure${index}.ts`, code);
   });
-  pure.forEach((code, nth) => {
-    write(`src/raft/pure${nth}.ts`, code);
+  pure.forEach((code, index) => {
+    write(`src/raft/pure${index}.ts`, code);
   });
   for (const layer of [...pureLayers, 'page']) write(`src/${layer}/chance.ts`, 'export const x = Date.now();');
   write('plugins/class/src/model/chance.ts', 'export const x = Date.now();');
@@ -169,11 +169,11 @@ it.each(pureLayers)('src/%s is a pure layer', (layer) => {
   expect(errorsByFile.get(`src/${layer}/chance.ts`)).toMatch(/no clock here/);
 });
 
-it.each(impure.map((code, nth) => [code, nth] as const))('a pure layer must not contain: %s', (_, nth) => {
+it.each(impure.map((code, index) => [code, index] as const))('a pure layer must not contain: %s', (_, nth) => {
   expect([...errorsByFile.keys()]).toContain(`src/raft/impure${nth}.ts`);
 });
 
-it.each(pure.map((code, nth) => [code, nth] as const))('a pure layer may contain: %s', (_, nth) => {
+it.each(pure.map((code, index) => [code, index] as const))('a pure layer may contain: %s', (_, nth) => {
   expect(errorsByFile.get(`src/raft/pure${nth}.ts`)).toBeUndefined();
 });
 

@@ -78,7 +78,7 @@ export function seekToFirstEvent(type: FactType): void {
 }
 
 export function goToNextStop(count = 1): void {
-  for (let nth = 0; nth < count; nth++) act(() => app().jumpToStop(1));
+  for (let index = 0; index < count; index++) act(() => app().jumpToStop(1));
 }
 
 export function applyActions(...actions: readonly ClusterAction[]): void {
@@ -130,7 +130,7 @@ export async function replaceFieldText(field: HTMLElement, text: string): Promis
 /** Runs animation frames until playback stops. */
 export function playUntilPaused(): void {
   act(() => {
-    for (let nth = 0; nth < 4000 && app().playing; nth++) appStore.playhead.frame(50);
+    for (let index = 0; index < 4000 && app().playing; index++) appStore.playhead.frame(50);
   });
 }
 

@@ -23,9 +23,9 @@ function boxOf({ x, y, text, size, anchor = 'start' }: TextMark) {
 /** Returns the overlapping texts, each pair formatted as `one/other`. */
 function findOverlappingTexts(marks: readonly FigureMark[]): string[] {
   const texts = collectTexts(marks).map((mark) => ({ text: mark.text, box: boxOf(mark) }));
-  return texts.flatMap(({ text, box }, nth) =>
+  return texts.flatMap(({ text, box }, index) =>
     texts
-      .slice(nth + 1)
+      .slice(index + 1)
       .filter(({ box: other }) => {
         return box.left < other.right && other.left < box.right && box.top < other.bottom && other.top < box.bottom;
       })

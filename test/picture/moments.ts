@@ -62,7 +62,7 @@ export async function loadTestScene(id: string, variant: string | null = null): 
 
 /** Returns a cluster whose servers all start an election at the same time. */
 export function allTimeOutAt(atMs: number, servers: number): Scenario {
-  const timeouts = Array.from({ length: servers }, (_, nth) => [`S${nth + 1}`, [atMs]] as const);
+  const timeouts = Array.from({ length: servers }, (_, index) => [`S${index + 1}`, [atMs]] as const);
   return { ...defaultScenario, servers, timers: { scriptMs: Object.fromEntries(timeouts) } };
 }
 

@@ -27,7 +27,7 @@ function createScenario(seed: number): Scenario {
     return state % count;
   };
   const servers = 3 + 2 * (seed % 2);
-  const names = Array.from({ length: servers }, (_, nth) => `S${nth + 1}`);
+  const names = Array.from({ length: servers }, (_, index) => `S${index + 1}`);
 
   const actions: object[] = [];
   for (let at = 300; at < DURATION_MS; at += 10 + draw(50))
@@ -78,8 +78,8 @@ function createScenario(seed: number): Scenario {
   return scenario.value;
 }
 
-const RUNS = Array.from({ length: sampleSize(3, 36) }, (_, nth) => {
-  const scenario = createScenario(firstSeed() + nth);
+const RUNS = Array.from({ length: sampleSize(3, 36) }, (_, index) => {
+  const scenario = createScenario(firstSeed() + index);
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ atUs: DURATION_MS * 1000 });
   const events: TraceEvent[] = [];
@@ -94,7 +94,7 @@ function isInside(timeline: Timeline, kind: Period['kind'], { server, atUs }: Tr
 }
 
 function listSampledSteps({ steps }: Timeline): number[] {
-  return Array.from({ length: Math.floor(steps / STRIDE) }, (_, nth) => (nth + 1) * STRIDE);
+  return Array.from({ length: Math.floor(steps / STRIDE) }, (_, index) => (index + 1) * STRIDE);
 }
 
 it('has a lease bar exactly where a leader with a commit of its term serves a read from its lease', () => {
@@ -255,9 +255,9 @@ it('has every recent truncation and rejection in the trail, and only what the tr
         kinds.add('timer');
       }
 
-      for (const [nth, { to, message }] of (deposal?.path ?? []).entries()) {
+      for (const [index, { to, message }] of (deposal?.path ?? []).entries()) {
         expect(message).toMatchObject({ term: deposal?.term });
-        expect(to).toBe(deposal?.path[nth + 1]?.from ?? deposal?.address);
+        expect(to).toBe(deposal?.path[index + 1]?.from ?? deposal?.address);
         kinds.add('deposal');
       }
     }

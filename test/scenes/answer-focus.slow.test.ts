@@ -21,11 +21,11 @@ async function listAnswerLabels(id: string, variant: string | null): Promise<str
 
   const { timeline } = await simulateWholeScene(scenario, id, variant);
   const positions = locateStops(timeline, stops);
-  return stops.flatMap((stop, nth) => {
-    const step = positions[nth]?.decided?.step;
+  return stops.flatMap((stop, index) => {
+    const step = positions[index]?.decided?.step;
     if (stop.question === undefined || step === undefined) return [];
 
-    const place = `${id}${variant === null ? '' : `/${variant}`}, stop ${nth + 1}`;
+    const place = `${id}${variant === null ? '' : `/${variant}`}, stop ${index + 1}`;
     const input = { timeline, step, stops, topic: { kind: 'answer', stop } } as const;
     const view = deriveMomentView({ ...input, hidden: NOTHING_HIDDEN });
     const { event, tally = {} } = stop.answerFocus ?? {};

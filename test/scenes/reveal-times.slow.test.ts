@@ -22,7 +22,7 @@ test('no scene with a speed of its own keeps a student waiting long for a verdic
         // Playback also pauses, and offers Continue, at the stops on the way.
         const [fromUs, toUs] = [asked?.atUs ?? 0, verdict?.atUs ?? timeline.endUs];
         const pauses = [...stops.map(({ atUs }) => atUs).filter((atUs) => atUs > fromUs && atUs < toUs), toUs];
-        const longestUs = Math.max(...pauses.map((atUs, nth) => atUs - (pauses[nth - 1] ?? fromUs)));
+        const longestUs = Math.max(...pauses.map((atUs, position) => atUs - (pauses[position - 1] ?? fromUs)));
         const seconds = Math.round(longestUs / speed / 1e6);
         if (seconds > MAX_WAIT_SECONDS)
           longWaits.push(`${id}/${variant ?? ''} stop ${index + 1}: ${seconds} s at ${speed}`);

@@ -157,13 +157,13 @@ function listClaimsOutsideRaft(a: number, b: number, value: number): Claim[] {
 function pickClaims(dice: RandomStream, ids: readonly number[], leavesRaft: boolean, followsRaft: boolean): Claim[] {
   const claims: Claim[] = [];
   let actor = 1;
-  for (let nth = 0; nth < 40; nth++) {
-    if (nth % 8 === 0) actor = dice.pick(ids);
+  for (let index = 0; index < 40; index++) {
+    if (index % 8 === 0) actor = dice.pick(ids);
     const other = dice.pick(ids.filter((id) => id !== actor));
-    let choices = listClaims(actor, other, nth);
-    if (nth % 8 > 0 && dice.chance(25)) choices = listOperatorClaims(actor, other, ids.length + 1, followsRaft);
-    if (nth % 8 > 0 && leavesRaft && dice.chance(25)) choices = listClaimsOutsideRaft(actor, other, nth);
-    claims.push(dice.pick(nth % 8 === 0 ? choices.slice(0, 1) : choices));
+    let choices = listClaims(actor, other, index);
+    if (index % 8 > 0 && dice.chance(25)) choices = listOperatorClaims(actor, other, ids.length + 1, followsRaft);
+    if (index % 8 > 0 && leavesRaft && dice.chance(25)) choices = listClaimsOutsideRaft(actor, other, index);
+    claims.push(dice.pick(index % 8 === 0 ? choices.slice(0, 1) : choices));
   }
   return claims;
 }

@@ -65,8 +65,9 @@ export function findRowProblems(steps: readonly TracedStep[], rows: readonly (re
   for (const [position, row] of rows.entries()) {
     const [first = 0] = row;
     if (first <= (rows[position - 1]?.[0] ?? 0)) problems.push(`row ${position} starts too early`);
-    for (const [nth, step] of row.entries()) {
-      if (rowOfStep.has(step) || step <= (row[nth - 1] ?? 0)) problems.push(`step ${step} is repeated or out of order`);
+    for (const [index, step] of row.entries()) {
+      if (rowOfStep.has(step) || step <= (row[index - 1] ?? 0))
+        problems.push(`step ${step} is repeated or out of order`);
       rowOfStep.set(step, position);
     }
     const spanned = steps.slice(first, (row.at(-1) ?? 0) + 1);

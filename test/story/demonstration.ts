@@ -66,7 +66,7 @@ export function demonstrate(seed: number): Measurements {
     atUs = Math.ceil(atUs);
     timeline.extendTo({ atUs });
     measured.waits.push(changes.find((ms) => ms > 0) ?? Infinity);
-    measured.readings.push(...changes.slice(1).map((ms, nth) => ms - (changes[nth] ?? 0)));
+    measured.readings.push(...changes.slice(1).map((ms, index) => ms - (changes[index] ?? 0)));
   };
   const write = (server: number, value: number): ClusterAction => ({
     do: 'tell',

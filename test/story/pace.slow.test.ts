@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { sampleSize } from '../level.ts';
 import { demonstrate } from './demonstration.ts';
 
-const SEEDS = Array.from({ length: sampleSize(1, 20) }, (_, nth) => 500 + nth);
+const SEEDS = Array.from({ length: sampleSize(1, 20) }, (_, index) => 500 + index);
 
 test.each(SEEDS)(
   'with seed %i, headlines are short, stand for two seconds, and follow an action within six',

@@ -33,8 +33,8 @@ function findLogProblems(story: Story, marks: readonly FigureMark[], steps: read
       const drawn = shown.map((cell) =>
         [cell.attributes?.['data-index'], getFirstText(cell.marks), cell.attributes?.['data-look']].join(),
       );
-      const real = shown.map((cell, nth) => {
-        const index = log.lastIndex - shown.length + 1 + nth;
+      const real = shown.map((cell, itemIndex) => {
+        const index = log.lastIndex - shown.length + 1 + itemIndex;
         const entry = log.entryAt(index);
         // A narrow cell of a configuration shows its servers in place of its term.
         const members = entry?.command.kind === 'configuration' ? formatCommandLabel(entry.command).slice(2) : null;

@@ -28,8 +28,8 @@ export function playRandomRun(seed: number): Timeline {
     if (seed % 4 === 0) return spec;
     const rules = CUSTOM_RULES[(seed >> 3) % CUSTOM_RULES.length];
     const custom = seed % 4 === 3 && rules && scenarioToSpec({ raftlight: 1, servers: 3, rules }).rules;
-    const nth = (seed >> 1) % BROKEN_RULE_NAMES.length;
-    return custom ? { ...spec, rules: custom } : { ...spec, broken: BROKEN_RULE_NAMES.slice(nth, nth + 1) };
+    const index = (seed >> 1) % BROKEN_RULE_NAMES.length;
+    return custom ? { ...spec, rules: custom } : { ...spec, broken: BROKEN_RULE_NAMES.slice(index, index + 1) };
   };
   const { spec, faultySteps } = runSwarm(seed, change);
   return runTimeline(spec, { steps: Math.min(MAX_STEPS, faultySteps) });

@@ -57,7 +57,7 @@ it('cuts one of two crossing elections in two, and names the split vote', () => 
 
 it('tells a read with its round of heartbeats, and a snapshot with its chunks, in one row each', () => {
   const raft = { reads: 'readIndex', snapshotEntries: 3, snapshotChunk: 1 };
-  const writes = ['a', 'b', 'c'].map((key, nth) => submit(50 + 50 * nth, `set ${key} 1`));
+  const writes = ['a', 'b', 'c'].map((key, index) => submit(50 + 50 * index, `set ${key} 1`));
   const actions = [
     { at: 45, do: 'crash', server: 'S3' },
     ...writes,

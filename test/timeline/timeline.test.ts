@@ -61,8 +61,8 @@ describe('seeking', () => {
     const timeline = run(spec);
     expect(timeline.steps).toBe(expected.length - 1);
     let step = 0;
-    for (let nth = 0; nth < sampleSize(40, 300); nth++) {
-      step = (step * 31 + nth * 17 + 7) % expected.length;
+    for (let index = 0; index < sampleSize(40, 300); index++) {
+      step = (step * 31 + index * 17 + 7) % expected.length;
       expectSame(timeline.worldAt(step), expected[step]);
     }
     for (let near = 0; near < expected.length; near += CHECKPOINT_INTERVAL_STEPS) {

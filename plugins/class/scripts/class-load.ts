@@ -102,7 +102,7 @@ async function checkFiveQuestions(phones: readonly SimulatedPhone[]) {
   const before = readResourceUsage();
   const startMs = performance.now();
   const asked = [];
-  for (const [nth, view] of VIEWS.entries()) asked.push(await ask(phones, `question ${nth}`, view));
+  for (const [index, view] of VIEWS.entries()) asked.push(await ask(phones, `question ${index}`, view));
   const { seconds, peakMb } = readResourceUsage();
   const percent = (100_000 * (seconds - before.seconds)) / (performance.now() - startMs);
   const times = phones.flatMap(({ answerTimesMs }) => answerTimesMs).sort((a, b) => a - b);
@@ -178,8 +178,8 @@ async function checkInvalidRequests(code: string, token: string, screen: ClassSc
   const bodies = createInvalidRequestBodies(code, token, screen.poll);
   const agent = new Agent({ keepAlive: true });
   let refused = 0;
-  for (let nth = 0; nth < INVALID_REQUEST_COUNT; nth++) {
-    if ((await postJson(`${server.phones}phone`, bodies[nth % bodies.length], agent)).status >= 400) refused++;
+  for (let index = 0; index < INVALID_REQUEST_COUNT; index++) {
+    if ((await postJson(`${server.phones}phone`, bodies[index % bodies.length], agent)).status >= 400) refused++;
   }
   agent.destroy();
   const isSame = isDeepStrictEqual((await sendAsLecturer(screen)).counts, before);

@@ -162,6 +162,6 @@ export class SimulatedPhone {
 export function createSimulatedPhones(server: ClassServerProcess, code: string, count: number): SimulatedPhone[] {
   return Array.from(
     { length: count },
-    (_, nth) => new SimulatedPhone(server, { class: code }, (nth * PHONE_POLL_INTERVAL_MS) / count),
+    (_, index) => new SimulatedPhone(server, { class: code }, (index * PHONE_POLL_INTERVAL_MS) / count),
   );
 }

@@ -137,7 +137,7 @@ describe('after a server restart', () => {
     ]);
     const { code } = hall.lead(screen);
     const phones = await hall.phones(4, code);
-    await Promise.all(phones.map((phone, nth) => phone.choose(nth % 2)));
+    await Promise.all(phones.map((phone, index) => phone.choose(index % 2)));
     hall.restart();
     expect(hall.lead(screen, LECTURER_KEY, false)).toMatchObject({ code, counts: [{}, {}] });
     for (const phone of phones.reverse()) await phone.sync();
@@ -206,7 +206,7 @@ describe('the limits', () => {
     const hall = new ClassFixture();
     const codes = Array.from(
       { length: CLASS_SERVER_LIMITS.classes },
-      (_, nth) => hall.lead(createPollScreen('one'), `${LECTURER_KEY}${nth}`).code,
+      (_, index) => hall.lead(createPollScreen('one'), `${LECTURER_KEY}${index}`).code,
     );
     expect(new Set(codes).size).toBe(CLASS_SERVER_LIMITS.classes);
     expect(
@@ -216,8 +216,8 @@ describe('the limits', () => {
       error: 'full',
     });
     codes.forEach(
-      (_, nth) =>
-        void hall.classes.handleLecturerRequest({ key: `${LECTURER_KEY}${nth}`, isDoorOpen: true, screen: null }),
+      (_, index) =>
+        void hall.classes.handleLecturerRequest({ key: `${LECTURER_KEY}${index}`, isDoorOpen: true, screen: null }),
     );
     expect(hall.classes.size).toBe(0);
   });

@@ -50,7 +50,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 async function takeScreenshots(name: string, ...pages: readonly Page[]): Promise<void> {
   if (!MAKES_PICTURES) return;
-  for (const [nth, page] of pages.entries()) await page.screenshot({ path: `.cache/class/${name}-${nth}.png` });
+  for (const [index, page] of pages.entries()) await page.screenshot({ path: `.cache/class/${name}-${index}.png` });
 }
 
 /** Opens a class for a scene, and returns its code. */
@@ -289,8 +289,8 @@ test.describe('a whole lecture', { tag: '@release' }, () => {
     await expect(projector.locator('.class-large')).toContainText(words.nobody);
     const fox = await launchFirefox();
     const phones = await Promise.all(
-      [browser, browser, browser, fox].map((phoneBrowser, nth) =>
-        openPhone(phoneBrowser, server.phones + (nth === 0 ? '' : code)),
+      [browser, browser, browser, fox].map((phoneBrowser, index) =>
+        openPhone(phoneBrowser, server.phones + (index === 0 ? '' : code)),
       ),
     );
     const [typing, reloading, sleeping] = phones as [Page, Page, Page];
@@ -301,9 +301,9 @@ test.describe('a whole lecture', { tag: '@release' }, () => {
     for (const question of [1, 2, 3]) {
       await advanceToQuestion(projector);
       const asked = (await projector.locator('.headline-main').innerText()).slice(0, 20);
-      for (const [nth, phone] of phones.entries()) {
+      for (const [index, phone] of phones.entries()) {
         await expect(phone.getByRole('heading')).toContainText(asked);
-        await answer(phone, nth % 2);
+        await answer(phone, index % 2);
       }
       await expect(projector.locator('.class-head')).toContainText(words.answers(4));
       await expect(bars(projector)).toHaveCount(0);
@@ -318,8 +318,8 @@ test.describe('a whole lecture', { tag: '@release' }, () => {
         await setAsleep(sleeping, false);
         await expect(projector.locator('.class-head')).toContainText(words.answers(4));
       }
-      for (const [nth, phone] of phones.entries())
-        await expect(phone.locator(`#option${nth % 2}`)).toHaveAttribute('aria-pressed', 'true');
+      for (const [index, phone] of phones.entries())
+        await expect(phone.locator(`#option${index % 2}`)).toHaveAttribute('aria-pressed', 'true');
       await takeScreenshots(`asked-${question}`, projector, speaker, ...phones);
       await projector.keyboard.press('PageDown');
       await expect(headline(speaker)).toContainText(words.talk);
@@ -361,15 +361,15 @@ test.describe('a whole lecture', { tag: '@release' }, () => {
       const dice = new RandomStream(1);
       try {
         await expect(projector.locator('.class-large')).toContainText(words.here(401));
-        for (const [nth, round] of planned.rounds.entries()) {
+        for (const [index, round] of planned.rounds.entries()) {
           if ((round[0]?.step ?? 0) > (broken?.step ?? Infinity)) break;
           await answerInGroups(projector, phones, dice, round, wrong);
-          await takeScreenshots(`${name} ${nth}-asked`, projector, seen);
+          await takeScreenshots(`${name} ${index}-asked`, projector, seen);
           // In one round, the lecturer lets the timer run out instead of advancing.
-          if (mistake !== null || nth > 0) await projector.keyboard.press('PageDown');
+          if (mistake !== null || index > 0) await projector.keyboard.press('PageDown');
           const isLikeRaft = round.every((choice) => !wrong.includes(formatServerDecision(choice)));
           await expect(headline(projector)).toContainText(isLikeRaft ? words.likeRaft : words.unlikeRaft);
-          await takeScreenshots(`${name} ${nth}-decided`, projector);
+          await takeScreenshots(`${name} ${index}-decided`, projector);
         }
         await pressUntil(projector, 'PageDown', async () => {
           const { atUs, step } = await getCursorPosition(projector);

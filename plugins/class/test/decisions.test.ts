@@ -106,7 +106,7 @@ describe('the class as the cluster', () => {
     ).toEqual(scenarioToSpec(scene).actions);
   });
 
-  const seeds = Array.from({ length: sampleSize(6, 24) }, (_, nth) => nth + 1);
+  const seeds = Array.from({ length: sampleSize(6, 24) }, (_, index) => index + 1);
   it.each(seeds)(
     'attributes each violation to a decision, and replays from its link, with random mistakes %i',
     async (seed) => {

@@ -101,16 +101,17 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
     await expect(speaker.getByRole('region', { name: lectureTexts.speaker.notes })).toContainText(NOTE);
     await expect(projector.getByText(NOTE)).toHaveCount(0);
 
-    for (const [nth, phone] of phones.entries()) await phone.getByRole('button', { name: CHOICES[nth] ?? '' }).click();
+    for (const [index, phone] of phones.entries())
+      await phone.getByRole('button', { name: CHOICES[index] ?? '' }).click();
     await expect(projector.locator('.class-head')).toContainText('2 answers');
     await expect(speaker.getByText(en.theClass.percentRight(50))).toBeVisible();
     await speaker.getByRole('button', { name: en.theClass.showBars }).click();
     await expect(projector.locator('.class-bars strong')).toHaveText([/1$/, /1$/, /0$/]);
     await button(speaker, lectureTexts.speaker.next).click();
     await expect(projector.locator('.class-bars .right')).toContainText(CHOICES[1] ?? '');
-    for (const [nth, phone] of phones.entries())
+    for (const [index, phone] of phones.entries())
       await expect(phone.getByRole('status')).toContainText(
-        nth === 1 ? en.theClass.phone.right : en.theClass.phone.wrong,
+        index === 1 ? en.theClass.phone.right : en.theClass.phone.wrong,
       );
     await button(speaker, lectureTexts.speaker.next).click();
     await expect(projector.locator('.presentation-box .headline-main')).toHaveText('The first election');

@@ -47,9 +47,9 @@ test('a lecturer answers “why not let the longer log win?” from the speaker�
 
     await field.press('Enter');
     await expect(pane(projector)).toContainText(rules.predict);
-    for (const [nth, phone] of phones.entries()) {
+    for (const [index, phone] of phones.entries()) {
       await expect(phone.getByText(LONGER_LOG_WINS)).toBeVisible();
-      await phone.locator(`#option${2 * nth}`).click();
+      await phone.locator(`#option${2 * index}`).click();
       await expect(phone.getByRole('status')).toHaveText(en.theClass.phone.counted);
     }
     await expect(speaker.locator('.class-notes')).toContainText(en.theClass.percentRight(50));

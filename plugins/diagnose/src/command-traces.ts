@@ -42,7 +42,7 @@ export async function checkFilesIfTraces(
   const others: TraceFileReader[] = [];
   for (const source of sources) if (!(await runToCompletionAsync(source.begin()))) others.push(source);
 
-  const unread = new Map(files.map((path, nth) => [path, sources[nth]?.allParts()]));
+  const unread = new Map(files.map((path, index) => [path, sources[index]?.allParts()]));
   if (others.length === sources.length) return { ...io, readChunks: (path) => unread.get(path) ?? io.readChunks(path) };
   for (const { name } of others) printDiagnostics([fillTemplate(messages.noTrace, { file: name })], io);
   if (others.length > 0) return ExitCode.badInput;
@@ -63,7 +63,7 @@ function withNumberedServers(cluster: ClusterTraceResult): ClusterTraceResult {
   const { names } = cluster;
   return names.every((name) => /^\d\d?$/.test(name))
     ? cluster
-    : { ...cluster, names: names.map((_, nth) => `${nth + 1}`) };
+    : { ...cluster, names: names.map((_, index) => `${index + 1}`) };
 }
 
 /** At most this many symptoms are printed. The later ones usually follow from the first. */
@@ -73,7 +73,7 @@ const MAX_STALLS = 3;
 function formatOutcome(cluster: ClusterTraceResult, name: string, includesTraceText: boolean): string[] {
   const [first] = cluster.stalls;
   const ending = describeEnding(cluster, texts);
-  if (first === undefined) return ending.map((line, nth) => (nth === 0 ? `${name}: ${line}` : `  ${line}`));
+  if (first === undefined) return ending.map((line, index) => (index === 0 ? `${name}: ${line}` : `  ${line}`));
   const details = [
     ...cluster.stalls
       .slice(0, MAX_STALLS)

@@ -151,17 +151,17 @@ function toJsonReport(report: ClusterLogReport, text: LocalizedLogReport) {
     outages: outagesToJson(report),
     showsEveryGap,
     areClocksKnown,
-    findings: findings.map(({ fromUs: beginUs, toUs: endUs, evidence, ...finding }, nth) => ({
+    findings: findings.map(({ fromUs: beginUs, toUs: endUs, evidence, ...finding }, index) => ({
       from: formatIsoTimestamp(beginUs),
       to: formatIsoTimestamp(endUs),
-      text: text.findings[nth]?.text,
-      ...(text.findings[nth]?.isInferred && { isInferred: true }),
+      text: text.findings[index]?.text,
+      ...(text.findings[index]?.isInferred && { isInferred: true }),
       ...finding,
       evidence: toLocations(evidence),
     })),
-    violations: safety.violations.map(({ atUs, evidence, ...violation }, nth) => ({
+    violations: safety.violations.map(({ atUs, evidence, ...violation }, index) => ({
       at: formatIsoTimestamp(atUs),
-      text: text.violations[nth]?.text,
+      text: text.violations[index]?.text,
       ...violation,
       evidence: toLocations(evidence),
     })),

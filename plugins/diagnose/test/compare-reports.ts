@@ -33,9 +33,9 @@ export interface FalseReportClaim {
 export function findFalseReportClaims(less: ClusterLogReport, whole: FullLogReport): FalseReportClaim[] {
   const truth = alignLogReports(less, whole);
   const summary = checkSummary(truth).map((kind) => ({ kind, nth: -1 }));
-  const findings = truth.less.findings.flatMap((finding, nth) => {
+  const findings = truth.less.findings.flatMap((finding, index) => {
     const kind = checkFinding(finding, truth);
-    return kind === null ? [] : [{ kind, nth }];
+    return kind === null ? [] : [{ kind, nth: index }];
   });
   return [...summary, ...findings];
 }
@@ -151,8 +151,8 @@ function checkLeaderChange(finding: LeaderChange, truth: AlignedLogReports): str
 
 /** Whether the full report confirms that the previous leader's leadership had ended by `endUs`. */
 function hasEndedBefore({ before }: LeaderChange, endUs: number, { whole, nearUs }: AlignedLogReports): boolean {
-  const isOver = whole.leaderPeriods.some(({ leader }, nth) => {
-    const next = whole.leaderPeriods[nth + 1];
+  const isOver = whole.leaderPeriods.some(({ leader }, index) => {
+    const next = whole.leaderPeriods[index + 1];
     return leader === before && next !== undefined && next.fromUs < endUs + nearUs;
   });
   return (

@@ -8,7 +8,7 @@ function mapLogs(
   logs: readonly SampleLogFile[],
   change: (lines: readonly string[], nth: number) => readonly string[],
 ): SampleLogFile[] {
-  return logs.map(({ name, lines }, nth) => ({ name, lines: change(lines, nth) }));
+  return logs.map(({ name, lines }, index) => ({ name, lines: change(lines, index) }));
 }
 
 function dropLines(tenths: number) {
@@ -25,8 +25,8 @@ const DAMAGES = {
     }),
   'one log ends in the middle of a line': (logs, randomInt) => {
     const cut = randomInt(0, logs.length - 1);
-    return logs.map(({ name, lines }, nth) => {
-      if (nth !== cut) return { name, lines };
+    return logs.map(({ name, lines }, index) => {
+      if (index !== cut) return { name, lines };
       const last = randomInt(0, lines.length - 1);
       const text = lines[last] ?? '';
       return { name, lines: [...lines.slice(0, last), text.slice(0, randomInt(0, text.length))], isCut: true };
@@ -45,7 +45,7 @@ const DAMAGES = {
   'lines are out of order': (logs, randomInt) =>
     mapLogs(logs, (lines) =>
       lines
-        .map((line, nth) => ({ line, place: nth + randomInt(0, 8) }))
+        .map((line, index) => ({ line, place: index + randomInt(0, 8) }))
         .sort((a, b) => a.place - b.place)
         .map(({ line }) => line),
     ),

@@ -66,17 +66,18 @@ it.each([
 
 it('distinguishes servers by Loki labels, not by the timestamp before a line', () => {
   const lines = ['a', 'b', 'a'].map(
-    (pod, nth) =>
-      `2026-01-02T03:04:0${nth}Z {pod="${pod}", x="${nth}"} 2026-01-02T03:04:0${nth}.000Z [INFO]  raft: vote granted: from=c term=4 tally=1`,
+    (pod, index) =>
+      `2026-01-02T03:04:0${index}Z {pod="${pod}", x="${index}"} 2026-01-02T03:04:0${index}.000Z [INFO]  raft: vote granted: from=c term=4 tally=1`,
   );
   expect(read(...lines).observations.map(({ server }) => server)).toEqual(['a', 'b', 'a']);
-  const since = lines.map((line, nth) => `17673230${nth}5.678 ${line.slice(line.indexOf('}') + 2)}`);
+  const since = lines.map((line, index) => `17673230${index}5.678 ${line.slice(line.indexOf('}') + 2)}`);
   expect(new Set(read(...since).observations.map(({ server }) => server))).toEqual(new Set(['some']));
 });
 
 it('distinguishes servers by syslog host name, and reads their timestamps', () => {
   const lines = ['a', 'b', 'a'].map(
-    (host, nth) => `<14>1 2026-01-02T03:04:0${nth}.678Z ${host} consul 7 - - raft: vote granted: from=c term=4 tally=1`,
+    (host, index) =>
+      `<14>1 2026-01-02T03:04:0${index}.678Z ${host} consul 7 - - raft: vote granted: from=c term=4 tally=1`,
   );
   const { observations } = read(...lines);
   expect(observations.map(({ server }) => server)).toEqual(['a', 'b', 'a']);

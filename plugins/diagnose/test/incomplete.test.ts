@@ -28,7 +28,7 @@ const SAVED_VARIANTS: Readonly<Record<string, (logs: SampleLogFile[]) => SampleL
   'in another order': (logs) => logs.toReversed(),
   'with the colours of a terminal': (logs) => mapLines(logs, (line) => `${ESCAPE}[32m${line}${ESCAPE}[0m`),
   'with the line ends of Windows': (logs) => mapLines(logs, (line) => `${line}\r`),
-  'with line numbers': (logs) => mapLines(logs, (line, nth) => `${String(nth + 1).padStart(6)}\t${line}`),
+  'with line numbers': (logs) => mapLines(logs, (line, index) => `${String(index + 1).padStart(6)}\t${line}`),
   'with each file twice': (logs) => [...logs, ...logs],
   'in one file, one after the other': (logs) => [{ name: 'all.log', lines: logs.flatMap(({ lines }) => lines) }],
   'as Docker keeps them': (logs) =>
@@ -92,8 +92,8 @@ describe.each(sampleCases(SAMPLE_CLUSTERS, 4, 'release'))('the report about %s',
   });
 
   it('makes no false claim if one file interleaves the lines of two servers, without names', () => {
-    for (let nth = 1; nth < logs.length; nth++)
-      expect(wrongAbout(logs.toSpliced(nth - 1, 2, mergeLogs(logs.slice(nth - 1, nth + 1))))).toEqual([]);
+    for (let index = 1; index < logs.length; index++)
+      expect(wrongAbout(logs.toSpliced(index - 1, 2, mergeLogs(logs.slice(index - 1, index + 1))))).toEqual([]);
   });
 
   it.each(LOG_DAMAGE_KINDS)('makes no false claim if %s', (damage) => {
@@ -131,7 +131,7 @@ it('words counts as what the log reports, not what happened, in both languages',
     .slice(0, 1)
     .map(({ name, lines }) => ({
       name,
-      lines: lines.filter((line, nth) => !line.includes('slow fdatasync') || nth % 2 === 0),
+      lines: lines.filter((line, index) => !line.includes('slow fdatasync') || index % 2 === 0),
     }));
   const textIn = (texts: DiagnoseTexts): string =>
     localizeLogReport(analyzeSampleLogs(log), texts)

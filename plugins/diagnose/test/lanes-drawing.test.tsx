@@ -9,7 +9,9 @@ import { localizeReportForTicket } from '../src/view/copy-report.tsx';
 import { computeLogDiagramFrame, LogDiagramSvg } from '../src/view/lanes.tsx';
 import { en } from './texts.ts';
 
-const SERVERS = ['s1', 's2', 's3'].map((id, nth) => `{Suffrage:Voter ID:${id} Address:10.0.0.${nth + 1}:83}`).join(' ');
+const SERVERS = ['s1', 's2', 's3']
+  .map((id, index) => `{Suffrage:Voter ID:${id} Address:10.0.0.${index + 1}:83}`)
+  .join(' ');
 const LEADS = [
   `10.0Z [INFO]  raft: initial configuration: index=1 servers="[${SERVERS}]"`,
   '12.0Z [INFO]  raft: entering candidate state: node="Node at 10.0.0.1:83 [Candidate]" term=2',
@@ -57,7 +59,9 @@ it('copies for a ticket the 500 events around the visible time, and notes that t
   const startUs = report.fromUs ?? 0;
   const findings = report.findings
     .slice(0, 1)
-    .flatMap((first) => Array.from({ length: 2000 }, (_, nth) => ({ ...first, fromUs: startUs + nth * 1_000_000 })));
+    .flatMap((first) =>
+      Array.from({ length: 2000 }, (_, index) => ({ ...first, fromUs: startUs + index * 1_000_000 })),
+    );
   const copied = (fromUs: number) =>
     localizeReportForTicket({ report: { ...report, findings }, window: { fromUs, spanUs: 2_000_000 } }, en);
   const times = copied(999_000_000).findings.map(({ time }) => time);

@@ -17,7 +17,7 @@ describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
   const startUs = report.fromUs ?? 0;
 
   it('show at any time the leader that the report names', () => {
-    const addresses = new Map(report.servers.map(({ key }, nth) => [key, nth + 1]));
+    const addresses = new Map(report.servers.map(({ key }, index) => [key, index + 1]));
     expect(report.leaderPeriods.length > 0).toBe(!/alone|certificates/.test(cluster));
     for (const { leader, fromUs, term } of report.leaderPeriods) {
       const standing = getLaneStatesAt(lanes, fromUs - startUs).get(addresses.get(leader) ?? 0);

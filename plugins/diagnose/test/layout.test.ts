@@ -21,7 +21,14 @@ describe('a day of logs', () => {
   const changes = [1, 2].flatMap((address) =>
     Array.from(
       { length: 50_000 },
-      (_, nth): LaneChange => ({ step: nth, atUs: nth * 1_000_000, address, state: 'up', term: nth, role: 'follower' }),
+      (_, index): LaneChange => ({
+        step: index,
+        atUs: index * 1_000_000,
+        address,
+        state: 'up',
+        term: index,
+        role: 'follower',
+      }),
     ),
   );
 
@@ -79,8 +86,8 @@ it.each([
   const { centres, scale } = layOutServerGrid(size, 6);
   expect(new Set(centres.map(({ y }) => y)).size).toBe(rows);
   expect(scale).toBeGreaterThan(0.6);
-  for (const [nth, { x, y }] of centres.entries()) {
-    for (const other of centres.slice(nth + 1)) {
+  for (const [index, { x, y }] of centres.entries()) {
+    for (const other of centres.slice(index + 1)) {
       expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThan(2 * 36 * scale);
     }
   }

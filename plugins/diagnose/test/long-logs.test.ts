@@ -29,21 +29,21 @@ function flappingLogs() {
     write(server, `became candidate at term ${term}`);
     write(server, `received MsgVoteResp from ${IDS[server]} at term ${term}`);
   };
-  for (let nth = 0; nth < ELECTIONS; nth++) {
-    for (let lost = 0; nth === LATE_ELECTION && lost < LOST; lost++) {
+  for (let index = 0; index < ELECTIONS; index++) {
+    for (let lost = 0; index === LATE_ELECTION && lost < LOST; lost++) {
       ms = ms + 1500;
       term = term + 1;
       for (const server of IDS.keys()) ask(server);
     }
-    ms = ms + (nth === LATE_ELECTION ? 1500 : 5000);
+    ms = ms + (index === LATE_ELECTION ? 1500 : 5000);
     term = term + 1;
-    const leader = nth % IDS.length;
+    const leader = index % IDS.length;
     ask(leader);
     for (const server of IDS.keys()) {
       write(server, `became ${server === leader ? 'leader' : 'follower'} at term ${term}`);
       write(server, `elected leader ${IDS[leader]} at term ${term}`);
     }
-    if (nth === ELECTIONS - LATE_ELECTION) write(2, 'A tick missed to fire');
+    if (index === ELECTIONS - LATE_ELECTION) write(2, 'A tick missed to fire');
   }
   return lines.map((own, server) => ({ name: `n${server + 1}.log`, lines: own }));
 }

@@ -12,7 +12,7 @@ const endedFor = (server: string, reason: string): RegExp =>
   anyOf(patternOf(found.endedFor, { servers: server, reason }), patternOf(causes.endedFor, { leader: server, reason }));
 
 const each = (count: number, lines: (nth: number) => string[]): string[] =>
-  Array.from({ length: count }, (_, nth) => lines(nth)).flat();
+  Array.from({ length: count }, (_, index) => lines(index)).flat();
 
 /**
  * Public bug reports on github.com, the diagnosis reached there, and synthetic log lines in the layout of the posted
@@ -191,8 +191,8 @@ const REPORTS: readonly (readonly [address: string, says: RegExp, lines: readonl
       'aa01 [term: 8] received a MsgAppResp message with higher term from bb02 [term: 9]',
       'aa01 became follower at term 9',
     ].map(
-      (text, nth) =>
-        `Mar 01 08:00:10 box-1 dockerd[51]: time="2026-03-01T08:00:10.1${nth}0000000Z" level=info msg="${text}" module=raft node.id=x`,
+      (text, index) =>
+        `Mar 01 08:00:10 box-1 dockerd[51]: time="2026-03-01T08:00:10.1${index}0000000Z" level=info msg="${text}" module=raft node.id=x`,
     ),
   ],
   [

@@ -83,7 +83,7 @@ function listServerFiles({
     ),
     ...findings.flatMap((finding) =>
       finding.type === 'started'
-        ? finding.servers.map((server, nth) => [server, nameOf(finding.evidence[nth])] as const)
+        ? finding.servers.map((server, index) => [server, nameOf(finding.evidence[index])] as const)
         : [],
     ),
   ];

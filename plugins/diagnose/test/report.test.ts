@@ -343,8 +343,8 @@ describe('the Kafka log', () => {
   const logOf = (texts: readonly string[]): SampleLogFile => ({
     name: 'server.log',
     lines: texts.map(
-      (text, nth) =>
-        `[2026-01-02 03:04:${String(10 + nth)},000] INFO [RaftManager id=1] ${text} (org.apache.kafka.raft)`,
+      (text, index) =>
+        `[2026-01-02 03:04:${String(10 + index)},000] INFO [RaftManager id=1] ${text} (org.apache.kafka.raft)`,
     ),
   });
 

@@ -40,7 +40,7 @@ it.each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>(
 it('finds nothing in runs that follow all rules, even if lines are missing', () => {
   for (let seed = 1; seed <= sampleSize(1, 25); seed++) {
     const lines = traceOf(seed);
-    const halves = [lines.filter((_, nth) => (nth * 7 + seed) % 5 > 0), lines.slice(lines.length / 3)];
+    const halves = [lines.filter((_, index) => (index * 7 + seed) % 5 > 0), lines.slice(lines.length / 3)];
     for (const some of [lines, ...halves]) expect(violationsIn(some), `seed ${seed}`).toEqual([]);
   }
 });

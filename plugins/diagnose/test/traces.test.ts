@@ -70,7 +70,7 @@ it('distinguishes servers that have the same name in two traces', () => {
 
 describe('a log for ShiViz', () => {
   const CLOCKS = ['a {"a":1}', 'b {"b":1}', 'b {"b":2,"a":1}', 'c {"c":1,"b":2,"a":1}'];
-  const lines = CLOCKS.flatMap((clock, nth) => [`event ${nth}`, clock]);
+  const lines = CLOCKS.flatMap((clock, index) => [`event ${index}`, clock]);
   const messagesIn = (log: readonly string[]): string[] => {
     const { observations } = parseSampleLogs([{ name: 'some.log', lines: log }]);
     return observations.flatMap(({ line, fact }) =>

@@ -271,7 +271,7 @@ function toJsonReport(
     runs,
     ...(advice !== null && { recommended: advice.recommended, cliffs: advice.cliffs }),
     points: combinations.map(({ values }, index) => ({
-      settings: Object.fromEntries(vary.map(({ setting }, nth) => [setting, values[nth]])),
+      settings: Object.fromEntries(vary.map(({ setting }, position) => [setting, values[position]])),
       ...finite(summaries[index]),
     })),
   };

@@ -95,7 +95,7 @@ export function layOutLinePlot(plot: LinePlot, { width, height }: Size): Figure 
     text({ x: edges[1], y: height - 6 }, plot.x, 'end', 'text-2'),
     ...zones.grounds,
     ...gridMarks(x, y, edges, [top, bottom]),
-    ...plot.curves.flatMap((curve, nth) => curveMarks(curve, nth, x, y, top)),
+    ...plot.curves.flatMap((curve, index) => curveMarks(curve, index, x, y, top)),
     ...zones.labels,
     ...markerMarks(plot, x, y, [top, bottom], edges[1]),
     ...clickTargetMarks(plot, x, [top, bottom]),
@@ -154,15 +154,15 @@ type Span = readonly [top: number, bottom: number];
 /** Returns a shaded background for each zone, and the longest of its labels that fits. */
 function zoneMarks({ zones = [] }: LinePlot, x: PlotAxis, left: number, [top, bottom]: Span) {
   const ends = zones.map(({ between: [from, to] }) => (x.toPixel(from) + x.toPixel(to)) / 2);
-  const grounds = ends.map((end, nth): FigureMark => {
-    const begin = ends[nth - 1] ?? left;
-    const fill = (zones.length - nth) % 2 === 0 ? 'line' : 'region';
+  const grounds = ends.map((end, index): FigureMark => {
+    const begin = ends[index - 1] ?? left;
+    const fill = (zones.length - index) % 2 === 0 ? 'line' : 'region';
     return { kind: 'rect', x: begin, y: top, width: end - begin, height: bottom - top, fill };
   });
 
-  const labels = zones.flatMap(({ labels: forms }, nth) => {
-    const begin = ends[nth - 1] ?? left;
-    const end = ends[nth] ?? left;
+  const labels = zones.flatMap(({ labels: forms }, index) => {
+    const begin = ends[index - 1] ?? left;
+    const end = ends[index] ?? left;
     const fits = (lines: readonly string[]): boolean =>
       lines.length <= MAX_LABEL_LINES &&
       lines.every((labelLine) => estimateMaxTextWidth(labelLine, FONT_SIZE) <= end - begin - 8);
@@ -197,9 +197,9 @@ function markerMarks(
   if (marked === undefined) return [];
   const at = x.toPixel(marked.value);
   const dots = curves
-    .map(({ points }, nth) => {
+    .map(({ points }, index) => {
       const value = points.find((point) => point.x === marked.value)?.y ?? 0;
-      return { y: Math.max(top, y.toPixel(value)), label: marked.beside[nth] ?? '' };
+      return { y: Math.max(top, y.toPixel(value)), label: marked.beside[index] ?? '' };
     })
     .sort((a, b) => a.y - b.y);
 
@@ -221,10 +221,10 @@ function markerMarks(
 
 /** If the plot has a marked value, returns invisible click targets for selecting another one. */
 function clickTargetMarks({ marked, values = [] }: LinePlot, x: PlotAxis, [top, bottom]: Span): FigureMark[] {
-  return (marked === undefined ? [] : values).map((value, nth): FigureMark => {
+  return (marked === undefined ? [] : values).map((value, index): FigureMark => {
     const halfwayTo = (other = value): number => (x.toPixel(value) + x.toPixel(other)) / 2;
-    const from = halfwayTo(values[nth - 1]);
-    const to = halfwayTo(values[nth + 1]);
+    const from = halfwayTo(values[index - 1]);
+    const to = halfwayTo(values[index + 1]);
     const attributes = { 'data-value': value, pointerEvents: 'all', cursor: 'pointer' };
     return { kind: 'rect', x: from, y: top, width: to - from, height: bottom - top + LINE_HEIGHT, attributes };
   });
@@ -235,8 +235,8 @@ function clickTargetMarks({ marked, values = [] }: LinePlot, x: PlotAxis, [top, 
  */
 function clipToTop(points: readonly Point[], top: number): readonly (readonly Point[])[] {
   const parts: Point[][] = [[]];
-  for (const [nth, point] of points.entries()) {
-    const before = points[nth - 1] ?? point;
+  for (const [index, point] of points.entries()) {
+    const before = points[index - 1] ?? point;
     const isSeen = point.y >= top - 1;
     const wasSeen = before.y >= top - 1;
     if (isSeen && !wasSeen) parts.push([]);
@@ -280,7 +280,7 @@ function layOutLegend(
   }
 
   const samples = [
-    ...curves.map(({ label }, nth) => ({ label, ...CURVE_STYLES[nth % CURVE_STYLES.length], thickness: 3 })),
+    ...curves.map(({ label }, index) => ({ label, ...CURVE_STYLES[index % CURVE_STYLES.length], thickness: 3 })),
     ...(marked === undefined ? [] : [{ label: marked.label, ...MARKER_STYLE }]),
   ];
   for (const { label, ...style } of samples) {
@@ -329,11 +329,11 @@ export function buildExperimentPlot(measured: ExperimentPlotData, texts: Experim
   const showsDistribution = vary.length < 2 && isDistributionMeasure(measure);
   const series = showsDistribution || vary.length === 2 ? vary[0] : undefined;
   const toCurves = (points: readonly (readonly Point[])[]): Curve[] =>
-    points.map((own, nth) => {
-      const value = series?.values[nth];
+    points.map((own, index) => {
+      const value = series?.values[index];
       const label =
         series === undefined || value === undefined ? title : formatCurveLabel(series.setting, value, texts);
-      return { label, points: own, published: published[nth] ?? [] };
+      return { label, points: own, published: published[index] ?? [] };
     });
   const legend = series === undefined ? undefined : formatLegendCaption(series.setting, texts);
   const note = published.length > 0 ? publishedPoints : undefined;
@@ -343,7 +343,7 @@ export function buildExperimentPlot(measured: ExperimentPlotData, texts: Experim
   const along = vary.at(-1);
   const values = along?.values ?? [0];
   const areNumbers = values.every((value) => typeof value === 'number');
-  const means = (series?.values ?? [0]).map((_, nth) => computeMeans(numbers, values, nth * values.length));
+  const means = (series?.values ?? [0]).map((_, index) => computeMeans(numbers, values, index * values.length));
   return {
     title,
     legend,

@@ -56,7 +56,10 @@ const COMPARED_TAIL_LENGTH = 20;
 function isEqualAtTail(a: LazyJson | undefined, b: LazyJson | undefined): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
   if (a instanceof LazyList && b instanceof LazyList) {
-    const indexes = Array.from({ length: Math.min(COMPARED_TAIL_LENGTH, a.length) }, (_, nth) => a.length - 1 - nth);
+    const indexes = Array.from(
+      { length: Math.min(COMPARED_TAIL_LENGTH, a.length) },
+      (_, position) => a.length - 1 - position,
+    );
     return a.length === b.length && indexes.every((index) => isEqualAtTail(a.at(index), b.at(index)));
   }
   const own = a as LazyRecord;

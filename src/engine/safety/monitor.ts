@@ -99,8 +99,8 @@ export class InvariantMonitor {
     }
 
     if (after !== null) {
-      for (let nth = 0; nth < sent.length; nth++) {
-        const envelope = sent[nth] as (typeof sent)[number];
+      for (let index = 0; index < sent.length; index++) {
+        const envelope = sent[index] as (typeof sent)[number];
         // No invariant checks AppendEntries requests, and most messages are such requests.
         if (envelope.message.type !== 'AppendEntriesRequest') this.checkSent(envelope, after);
       }
@@ -224,8 +224,8 @@ export class InvariantMonitor {
 
   private checkSent(envelope: ClusterRun['record']['sent'][number], sender: ClusterHost): void {
     const { facts, report } = this;
-    for (let nth = 0; nth < this.checks.sent.length; nth++) {
-      const { name, checkSent } = this.checks.sent[nth] as Checks['sent'][number];
+    for (let index = 0; index < this.checks.sent.length; index++) {
+      const { name, checkSent } = this.checks.sent[index] as Checks['sent'][number];
       this.checking = name;
       checkSent(envelope, sender, facts, report);
     }

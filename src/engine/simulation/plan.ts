@@ -43,9 +43,9 @@ function expandRepeats<Order>(placed: TimedAction<Order>): readonly TimedAction<
 /** Returns the indexes in `byTime` of every one-off action and of the first occurrence of every repeating one. */
 const firstOccurrenceIndexes = weakMemoize(({ byTime }: ActionPlan<unknown>) => {
   const indexes: number[] = [];
-  for (let nth = 0; nth < byTime.length; nth++) {
-    const { repeated, place } = byTime[nth] as TimedAction<unknown>;
-    if (repeated === undefined || repeated.place.atUs === place.atUs) indexes.push(nth);
+  for (let index = 0; index < byTime.length; index++) {
+    const { repeated, place } = byTime[index] as TimedAction<unknown>;
+    if (repeated === undefined || repeated.place.atUs === place.atUs) indexes.push(index);
   }
   return indexes;
 });
@@ -57,7 +57,7 @@ export function listTakenActionsUnexpanded<Order>(
 ): ScheduledAction<Order>[] {
   const times = firstOccurrenceIndexes(plan)
     .filter((nth) => nth < done.byTime)
-    .map((nth) => plan.byTime[nth] as TimedAction<Order>);
+    .map((index) => plan.byTime[index] as TimedAction<Order>);
   const timed = times.map((time) => time.repeated ?? time);
   const untimed = listTakenActions(plan, { ...done, byTime: 0 });
   return [...timed, ...untimed];

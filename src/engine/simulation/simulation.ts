@@ -321,8 +321,8 @@ export class Simulation<State, Disk, Message, Note, Order>
     let persisted: Disk | null = null;
     let waiting: { to: Address; message: Message }[] | null = null;
     // Hot loops use indexes: before the JIT compiler optimizes them, iterators make a first run 8% slower.
-    for (let nth = 0; nth < effects.length; nth++) {
-      const effect = effects[nth] as SimEffect<Message, Note>;
+    for (let index = 0; index < effects.length; index++) {
+      const effect = effects[index] as SimEffect<Message, Note>;
       switch (effect.type) {
         case 'Send':
           if (waiting === null && this.settings.sendsWaitForDisk && this.host(address).writes.length > 0) waiting = [];

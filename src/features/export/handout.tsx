@@ -105,8 +105,8 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
       {paper.kind === 'key' && parts.flat().map((question) => <PrintedAnswer key={question.number} {...question} />)}
       {paper.kind === 'key' && paper.scenes.map((scene) => <SceneStory key={scene.title} {...scene} />)}
       {paper.kind === 'handout' &&
-        parts.map((part, nth) => (
-          <QuestionSheet key={part[0]?.number} questions={part} nth={nth} hasOwnPage={paper.scenes.length > 1} />
+        parts.map((part, index) => (
+          <QuestionSheet key={part[0]?.number} questions={part} nth={index} hasOwnPage={paper.scenes.length > 1} />
         ))}
     </PrintOnlyContent>
   );
@@ -155,10 +155,10 @@ function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
   const { spacetime } = useFeatureTexts(getPicturesTexts);
   return (
     <ol className="printed-stops">
-      {stops.map(({ stopIndex, time, text, pictures }, nth) => (
+      {stops.map(({ stopIndex, time, text, pictures }, index) => (
         <li key={stopIndex}>
           <p className="printed-text">
-            <b>{nth + 1}.</b> <small>{spacetime.now(time)}</small> {text}
+            <b>{index + 1}.</b> <small>{spacetime.now(time)}</small> {text}
           </p>
           <Pictures pictures={pictures} />
         </li>
@@ -192,9 +192,9 @@ function QuestionSheet({ questions, nth, hasOwnPage }: QuestionSheetProps) {
 
 function SceneStory({ title, story: parts }: PrintedScene) {
   const { story, common } = useFeatureTexts(getPicturesTexts);
-  return parts.map((svg, nth) => (
+  return parts.map((svg, index) => (
     <section key={svg} className="printed-story">
-      {nth === 0 && <h2>{story.name + common.signs.colon + title}</h2>}
+      {index === 0 && <h2>{story.name + common.signs.colon + title}</h2>}
       <InlineSvg className="printed-story-picture" svg={svg} />
     </section>
   ));

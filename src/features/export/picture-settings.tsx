@@ -59,7 +59,7 @@ export function usePictureExportSettings() {
       <SelectField
         label={picture.of}
         value={String(selectedIndex)}
-        options={choices.map(({ name }, nth) => ({ value: String(nth), label: name }))}
+        options={choices.map(({ name }, index) => ({ value: String(index), label: name }))}
         onChange={(value) => setSelectedIndex(Number(value))}
       />
       {choice.source !== SCENE_PICTURE && (

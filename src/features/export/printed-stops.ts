@@ -56,14 +56,14 @@ export async function buildPrintedStops(
   };
 
   const printed: PrintedStop[] = [];
-  for (const [nth, { stopIndex, step, atUs }] of stops.entries()) {
+  for (const [index, { stopIndex, step, atUs }] of stops.entries()) {
     const json = getRunStops(scene)[stopIndex];
     if (json === undefined) continue;
 
     // A diagram covers the time since the previous stop, or a default span if almost nothing has happened since then. A
     // short run of one of the small teaching protocols is shown from its start.
-    const before = stops[nth - 1]?.atUs ?? 0;
-    const hasNews = before < atUs && step - (stops[nth - 1]?.step ?? 0) > 2;
+    const before = stops[index - 1]?.atUs ?? 0;
+    const hasNews = before < atUs && step - (stops[index - 1]?.step ?? 0) > 2;
     const isShortLesson = words.name.isLesson === true && step <= MAX_DIAGRAM_STEPS;
     const recentUs = hasNews ? before : getSpanStartUs(atUs);
     const fromUs = isShortLesson ? 0 : recentUs;
@@ -163,11 +163,11 @@ export function splitQuestionsIntoSheets(
 ): readonly (readonly NumberedQuestion[])[] {
   const sheets: Omit<NumberedQuestion, 'number'>[][] = [];
   for (const { title, stops } of scenes) {
-    let nth = 0;
+    let index = 0;
     for (const { item, ...stop } of stops) {
       if (item === null) continue;
-      sheets[nth] = [...(sheets[nth] ?? []), { ...stop, item, title }];
-      nth++;
+      sheets[index] = [...(sheets[index] ?? []), { ...stop, item, title }];
+      index++;
     }
   }
 

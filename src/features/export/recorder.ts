@@ -107,8 +107,8 @@ export interface AnimationLayout {
 /** Computes a frame size that fits the whole time range leading to the subject's moment. */
 export function computeAnimationLayout(whole: FigureInput, view: FigureName): AnimationLayout {
   const { timeline, fromUs, atUs } = whole;
-  const moments = Array.from({ length: SAMPLES + 1 }, (_, nth) =>
-    momentAt(whole, Math.round(fromUs + ((atUs - fromUs) * nth) / SAMPLES)),
+  const moments = Array.from({ length: SAMPLES + 1 }, (_, index) =>
+    momentAt(whole, Math.round(fromUs + ((atUs - fromUs) * index) / SAMPLES)),
   );
   const lengthAt = ({ step }: RunPosition): number =>
     Math.max(0, ...listLogRows(timeline.worldAt(step)).map(({ member }) => member.raft.log.lastIndex));

@@ -50,11 +50,11 @@ function convertAnswers(now: Answers, mode: AnswerMode, draft: Answers = {}): An
       choices: texts,
       ...(draft.answer !== undefined && draft.answer < texts.length && { answer: draft.answer }),
     };
-  const choices = texts.map((says, nth) => {
-    const before = draft.choices?.[nth];
+  const choices = texts.map((says, index) => {
+    const before = draft.choices?.[index];
     return before !== undefined && isClaimChoice(before)
       ? { ...before, says }
-      : { says, holds: String(nth === now.answer) };
+      : { says, holds: String(index === now.answer) };
   });
   return { choices };
 }
@@ -133,13 +133,13 @@ function ChoiceListEditor(props: {
 
   return (
     <>
-      {choices.map((choice, nth) => {
-        const letter = presentation.letter(nth);
-        const set = (next: AnswerChoiceJson): void => change(choices.with(nth, next), answer);
+      {choices.map((choice, index) => {
+        const letter = presentation.letter(index);
+        const set = (next: AnswerChoiceJson): void => change(choices.with(index, next), answer);
         return (
           // The key includes the count, so that a choice that moves up does not inherit a half-typed formula.
           // biome-ignore lint/suspicious/noArrayIndexKey: a choice is identified by its index
-          <div key={`${nth} of ${choices.length}`} className="author-choice">
+          <div key={`${index} of ${choices.length}`} className="author-choice">
             {hasFormulas ? (
               <b>{letter}</b>
             ) : (
@@ -147,14 +147,14 @@ function ChoiceListEditor(props: {
                 type="radio"
                 name={group}
                 aria-label={author.isRight(letter)}
-                checked={answer === nth}
+                checked={answer === index}
                 onKeyDown={keepKeys}
-                onChange={() => change(choices, nth)}
+                onChange={() => change(choices, index)}
               />
             )}
             <SceneTextField
               isInline
-              autoFocus={nth === addedIndex}
+              autoFocus={index === addedIndex}
               label={author.choice(letter)}
               text={getChoiceText(choice)}
               onChange={(says) => set(isClaimChoice(choice) ? { ...choice, says } : says)}
@@ -162,7 +162,7 @@ function ChoiceListEditor(props: {
             <Button
               aria-label={author.removeChoice(letter)}
               disabled={choices.length <= MIN_CHOICES}
-              onClick={() => remove(nth)}
+              onClick={() => remove(index)}
             >
               <Icon name="close" size={16} />
             </Button>
@@ -231,16 +231,16 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
           onChange={(written) => onChange({ ...tap, [isIndex ? 'index' : 'servers']: written })}
         />
       </div>
-      {replies.map((reply, nth) => (
+      {replies.map((reply, position) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a reply is identified by its index
-        <div key={`${nth} of ${replies.length}`}>
-          <WrongAnswerField reply={reply} isIndex={isIndex} onChange={(next) => set(replies.with(nth, next))} />
+        <div key={`${position} of ${replies.length}`}>
+          <WrongAnswerField reply={reply} isIndex={isIndex} onChange={(next) => set(replies.with(position, next))} />
           <SceneTextField
             label={author.replyToIt}
             text={reply.says}
-            onChange={(says) => set(replies.with(nth, { ...reply, says }))}
+            onChange={(says) => set(replies.with(position, { ...reply, says }))}
           />
-          <Button className="quiet" onClick={() => set(replies.toSpliced(nth, 1))}>
+          <Button className="quiet" onClick={() => set(replies.toSpliced(position, 1))}>
             {author.removeReply}
           </Button>
         </div>

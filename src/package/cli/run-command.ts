@@ -306,8 +306,8 @@ class ActionTracker {
 
   constructor(scenario: Scenario, { actions }: ClusterSpec, run: ClusterRun) {
     const indexes = (scenario.actions ?? []).flatMap((json, index) => scheduledActionsFromJson(json).map(() => index));
-    for (const [nth, { action, off }] of actions.entries())
-      if (off !== true) this.unreached.set(action, indexes[nth] ?? 0);
+    for (const [position, { action, off }] of actions.entries())
+      if (off !== true) this.unreached.set(action, indexes[position] ?? 0);
     this.name = (address) => getHostLabel(scenario, address);
     this.explains = run.explaining;
   }

@@ -45,9 +45,9 @@ export function* findSplitVoteActions(snapshot: UndoSnapshot): Work<readonly Clu
   const withCrash =
     server === undefined ? [] : timeouts.map((actions): ClusterAction[] => [{ do: 'crash', server }, ...actions]);
   const trials = [...timeouts, ...withCrash];
-  for (const [nth, actions] of trials.entries()) {
+  for (const [index, actions] of trials.entries()) {
     if (splitsVote(snapshot, actions)) return actions;
-    yield nth / trials.length;
+    yield index / trials.length;
   }
   return null;
 }

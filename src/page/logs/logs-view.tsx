@@ -246,9 +246,9 @@ function Row({
   if (!options.hidden.commitment) labelParts.push(text.short(commitIndex, lastApplied));
   return (
     <g {...ariaRoleProps('row', labelParts.join(common.signs.part))}>
-      {cells.map(({ x, y, ...cell }, nth) => (
+      {cells.map(({ x, y, ...cell }, position) => (
         <g key={cell.index} data-index={cell.index} transform={`translate(${x} ${y})`}>
-          <Cell {...cell} row={row} isTabStop={cells[nth] === focus} />
+          <Cell {...cell} row={row} isTabStop={cells[position] === focus} />
         </g>
       ))}
     </g>

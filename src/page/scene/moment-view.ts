@@ -41,8 +41,8 @@ export function countSceneTallyColumns(survey: SceneSurvey, { view }: Scenario):
   };
 
   return cacheColumns(survey, [], () => {
-    const counts = positions.flatMap(({ asked, decided }, nth) => {
-      const stop = stops[nth];
+    const counts = positions.flatMap(({ asked, decided }, index) => {
+      const stop = stops[index];
       if (stop?.question === undefined) return countAt(decided?.step, false);
       return [countAt(decided?.step, false, { kind: 'answer', stop }), countAt(asked?.step, true)];
     });

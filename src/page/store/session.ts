@@ -68,7 +68,7 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
     const matchesScenario =
       actions.length > 0 &&
       actions.length === scenario.actions?.length &&
-      scenario.actions.every((written, nth) => isSameAction(written, actions[nth]));
+      scenario.actions.every((written, index) => isSameAction(written, actions[index]));
     const stored = renameKey(branch, 'stops', 'beats');
     return matchesScenario ? stored : { ...stored, actions };
   });

@@ -273,7 +273,7 @@ function addPartitionLabels(
   const getClearance = (point: Point): number =>
     Math.min(...[...scene.places.values()].map((host) => distance(host, point)));
   for (const { points, isCircle } of cuts) {
-    const ends = points.filter((_, nth) => (isCircle ? nth % 6 === 0 : nth === 0 || nth === points.length - 1));
+    const ends = points.filter((_, index) => (isCircle ? index % 6 === 0 : index === 0 || index === points.length - 1));
     ends
       .sort((a, b) => getClearance(b) - getClearance(a))
       .some((end) => notes.add(end, 'cut-word', forms, { kind: 'partition' }));

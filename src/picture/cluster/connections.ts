@@ -88,8 +88,8 @@ export function buildNetworkFigure(
   const taken = getAreasOccupiedByHosts(scene);
   const isCut = (from: Address, to: Address): boolean => getLinkBetween({ links }, scene, from, to)?.cut === true;
 
-  const connections = scene.servers.flatMap((from, nth) =>
-    scene.servers.slice(nth + 1).map((to): LinkFigure => {
+  const connections = scene.servers.flatMap((from, index) =>
+    scene.servers.slice(index + 1).map((to): LinkFigure => {
       const [sender, receiver] = isCut(from, to) ? [from, to] : [to, from];
       const isBothWays = isCut(receiver, sender);
       const route = getPathBetweenHosts(scene, sender, receiver);
@@ -311,7 +311,7 @@ export function getRingPointerPath(scene: ClusterLayout, from: Address, to: Addr
 
 /** Draws the circle on which the processes of Chord or of a ring election stand. */
 export function drawRing({ ring: { center, radius } }: ClusterLayout): FigureMark {
-  const points = Array.from({ length: 73 }, (_, nth) => polarToPoint(ORIGIN, 1, (nth * Math.PI) / 36));
+  const points = Array.from({ length: 73 }, (_, index) => polarToPoint(ORIGIN, 1, (index * Math.PI) / 36));
   return {
     kind: 'line',
     points: points.map(({ x, y }) => ({ x: center.x + x * radius.x, y: center.y + y * radius.y })),

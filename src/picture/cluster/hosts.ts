@@ -350,8 +350,8 @@ function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMa
     case 'follower':
       return [circle(SERVER_RADIUS, filled), circle(inner, hollow)];
     case 'learner':
-      return [filled, hollow].map((style, nth) => {
-        const half = LEARNER_HALF_SIZE * scale - nth * thickness;
+      return [filled, hollow].map((style, index) => {
+        const half = LEARNER_HALF_SIZE * scale - index * thickness;
         const box = boxAround(ORIGIN, { width: half, height: half });
         return { kind: 'rect', ...box, radius: half - 18 * scale, ...style };
       });

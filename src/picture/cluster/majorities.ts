@@ -14,10 +14,10 @@ export interface LabelledMajority {
 
 /** Outlines each majority. The outlines differ in radius and dash, so that both show around a shared server. */
 export function drawMajorityOutlines(scene: ClusterLayout, majorities: readonly LabelledMajority[]): FigureMark[] {
-  return majorities.map(({ servers, label }, nth) => {
-    const radius = OUTER_RADIUS * scene.ring.scale + 1 + 4 * nth;
+  return majorities.map(({ servers, label }, index) => {
+    const radius = OUTER_RADIUS * scene.ring.scale + 1 + 4 * index;
     const outline = buildOutlineAround(scene, servers, radius);
-    const style = { fill: 'accent', stroke: 'accent', thickness: 1.5, ...(nth > 0 && { dash: [6, 4] }) } as const;
+    const style = { fill: 'accent', stroke: 'accent', thickness: 1.5, ...(index > 0 && { dash: [6, 4] }) } as const;
     return {
       kind: 'path',
       d: `${buildPolylinePath(outline, false)}Z`,

@@ -11,7 +11,7 @@ const PADDING = 4;
 const CLASS_NAME = 'subject-outcome';
 /** Where no place touches the server, the label's centre may be this far from its rim. */
 const FALLBACK_DISTANCES = [30, 45, 60, 75, 90];
-const FALLBACK_ANGLES = Array.from({ length: 24 }, (_, nth) => (nth * Math.PI) / 12);
+const FALLBACK_ANGLES = Array.from({ length: 24 }, (_, index) => (index * Math.PI) / 12);
 
 /** Writes beside a server what it has decided, in the style of a comparison in the table. Returns the line that joins them. */
 export function addOutcomeLabel(

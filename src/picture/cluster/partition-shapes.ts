@@ -31,7 +31,7 @@ export function buildPartitionRegionPath(points: readonly Point[]): string {
 }
 
 /** The fractions from 0 to 1 at which a partition line is sampled. */
-const SAMPLE_FRACTIONS = Array.from({ length: 49 }, (_, nth) => nth / 48);
+const SAMPLE_FRACTIONS = Array.from({ length: 49 }, (_, index) => index / 48);
 
 /** Returns the convex outline that keeps a distance of `radius` from the servers' centres. */
 export function buildOutlineAround(scene: ClusterLayout, servers: readonly number[], radius: number): Point[] {

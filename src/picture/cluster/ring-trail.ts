@@ -93,8 +93,8 @@ function addTimerReset(
   const marks = [drawTimerTick(centre, radius, from)];
   if (isClosest && beforeUs < CLOSE_CALL_SHARE * lowUs && to > from) {
     const count = Math.max(1, Math.floor(((to - from) * 2 * Math.PI * radius) / ARC_SEGMENT_LENGTH));
-    const points = Array.from({ length: count + 1 }, (_, nth) =>
-      getPointOnTimer(centre, radius + TICK_REACH, from + ((to - from) * nth) / count),
+    const points = Array.from({ length: count + 1 }, (_, index) =>
+      getPointOnTimer(centre, radius + TICK_REACH, from + ((to - from) * index) / count),
     );
     marks.push({ kind: 'line', points, hasArrow: true, stroke: 'accent', thickness: 2.2, isRound: true });
     notes.add(

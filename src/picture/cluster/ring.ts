@@ -162,10 +162,10 @@ export function positionClients(ring: RingLayout, clients: number): Point[] {
   const { center, radius, scale, width, height } = ring;
   const own = clientBox(ORIGIN, ring);
   const half = { width: own.width / 2 + 6, height: own.height / 2 + 6 };
-  const grid = Array.from({ length: SEARCH_GRID_SIZE * SEARCH_GRID_SIZE }, (_, nth) => {
+  const grid = Array.from({ length: SEARCH_GRID_SIZE * SEARCH_GRID_SIZE }, (_, index) => {
     const position = {
-      x: ((nth % SEARCH_GRID_SIZE) * width) / (SEARCH_GRID_SIZE - 1),
-      y: (Math.floor(nth / SEARCH_GRID_SIZE) * height) / (SEARCH_GRID_SIZE - 1),
+      x: ((index % SEARCH_GRID_SIZE) * width) / (SEARCH_GRID_SIZE - 1),
+      y: (Math.floor(index / SEARCH_GRID_SIZE) * height) / (SEARCH_GRID_SIZE - 1),
     };
     return clampInsideBounds(position, half, ring);
   });
@@ -173,8 +173,8 @@ export function positionClients(ring: RingLayout, clients: number): Point[] {
   const linkMiddles = listGapMiddles(ring);
 
   const places: Point[] = [];
-  for (let nth = 0; nth < clients; nth++) {
-    const { x, y } = polarToPoint(ORIGIN, 1, CLIENT_ANGLES[nth] ?? nth);
+  for (let index = 0; index < clients; index++) {
+    const { x, y } = polarToPoint(ORIGIN, 1, CLIENT_ANGLES[index] ?? index);
     const preferred = {
       x: center.x + x * (radius.x + CLIENT_DISTANCE * scale),
       y: center.y + y * (radius.y + CLIENT_DISTANCE * scale),
@@ -187,7 +187,7 @@ export function positionClients(ring: RingLayout, clients: number): Point[] {
       const isInRing = Math.hypot((position.x - center.x) / radius.x, (position.y - center.y) / radius.y) < 0.9;
       const isOnLink = linkMiddles.some((middle) => distanceToBox(middle, box) < CUT_SIGN_RADIUS);
       // A client keeps its corner at every size, so that clients do not swap places when the picture is resized.
-      const isInOtherCorner = nth < CORNERS && ((position.x - center.x) * x <= 0 || (position.y - center.y) * y <= 0);
+      const isInOtherCorner = index < CORNERS && ((position.x - center.x) * x <= 0 || (position.y - center.y) * y <= 0);
       const penalty =
         (isInOtherCorner ? OTHER_CORNER_PENALTY : 0) +
         (gap < 0 || isNear(MIN_CLIENT_GAP) ? OVERLAP_PENALTY : 0) +

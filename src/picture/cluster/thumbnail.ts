@@ -43,7 +43,7 @@ function listMoments(scenario: Scenario, texts: Texts): Moment[] {
 
   if (stops.length > 0) {
     const positions = simulateToLastStop(timeline, stops);
-    return positions.flatMap(({ asked }, nth) => (asked ? toMoment(asked.step, asked.atUs, stops[nth]) : []));
+    return positions.flatMap(({ asked }, position) => (asked ? toMoment(asked.step, asked.atUs, stops[position]) : []));
   }
 
   const steps = [0, ...listScriptLines(timeline.spec).map(({ lastStep }) => lastStep)];

@@ -99,8 +99,8 @@ const TIMER = strokedPathMark(
   getTimerArcStyle(1),
 );
 const PAUSE = strokedPathMark('M-2.5 -4v8m5 -8v8');
-const TALLY = (['counted', 'counted', 'open'] as const).map((state, nth) =>
-  groupAt({ x: 0, y: 10 * (nth - 1) }, drawSeat(state, TERM, 4)),
+const TALLY = (['counted', 'counted', 'open'] as const).map((state, index) =>
+  groupAt({ x: 0, y: 10 * (index - 1) }, drawSeat(state, TERM, 4)),
 );
 
 /** In the order of the legend. */

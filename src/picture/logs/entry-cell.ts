@@ -139,8 +139,8 @@ function drawEntryLabels(cell: EntryCell, style: Partial<TextMark>): FigureMark[
   // A change such as "old+new" can take two lines instead.
   const parts = isConfiguration && isTall && shown === '' ? command.split(/ |(?=[+−])/) : [];
   if (parts.length === 2 && parts.every((part) => countDisplayColumns(part) * MONO_LETTER_WIDTH <= width))
-    return parts.map((part, nth) =>
-      captionAt(width / 2, height * (nth === 0 ? 0.27 : 0.71), part, { ...code, anchor: 'middle' }),
+    return parts.map((part, index) =>
+      captionAt(width / 2, height * (index === 0 ? 0.27 : 0.71), part, { ...code, anchor: 'middle' }),
     );
 
   if (shown === '') {

@@ -201,8 +201,8 @@ export function drawStoredCounts(
       if (second !== '') inside.push(captionAt(centre, y + CAPTION_LINE_HEIGHT - 3, second, { anchor: 'middle' }));
     } else if (isLocked && reserve(middle - LOCK_HALF_WIDTH, 2 * LOCK_HALF_WIDTH)) addLock(middle);
 
-    const labels = Array.from({ length: lastIndex - index + 1 }, (_, nth) =>
-      texts.table.stored(index + nth, term, whole, isLocked),
+    const labels = Array.from({ length: lastIndex - index + 1 }, (_, position) =>
+      texts.table.stored(index + position, term, whole, isLocked),
     );
     const attributes = {
       role: 'img',

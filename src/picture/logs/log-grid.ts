@@ -171,9 +171,9 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
 
   const sumWidths = (some: readonly MeasuredColumn[]): number => some.reduce((sum, column) => sum + column.width, 0);
   const left = sumWidths(shown.filter(({ side }) => side === 'left'));
-  const sideColumns = shown.map((column, nth) => ({
+  const sideColumns = shown.map((column, index) => ({
     id: column.id,
-    x: sumWidths(shown.slice(0, nth)) + (column.side === 'left' ? 0 : used),
+    x: sumWidths(shown.slice(0, index)) + (column.side === 'left' ? 0 : used),
     width: column.width,
   }));
   return { ...vertical, ...columns, left, right: left + used, width: sumWidths(shown) + used, sideColumns };

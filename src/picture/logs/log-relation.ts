@@ -37,8 +37,8 @@ function drawInTwoLines(lines: readonly [noun: string, relation: string], cell: 
   const width = Math.max(...lines.map((line) => estimateTextWidth(line, FontSize.caption))) + padding;
   const middle = { x: cell.x + width / 2, y: cell.y + cell.height / 2 };
   const box = boxAround(middle, { width: width / 2, height: lineHeight + 1 });
-  const labels = lines.map((line, nth) =>
-    labelAt({ x: middle.x, y: middle.y + (nth - 0.5) * lineHeight }, line, FontSize.caption, {
+  const labels = lines.map((line, index) =>
+    labelAt({ x: middle.x, y: middle.y + (index - 0.5) * lineHeight }, line, FontSize.caption, {
       ink: 'paper',
       className: 'log-relation',
     }),

@@ -85,7 +85,9 @@ function drawCard(box: Box, titles: readonly string[], hatchedShare = 0): Figure
   const x = box.x + box.width / 2;
   const y = box.y + (box.height - height) / 2;
   const frame: FigureMark = { kind: 'rect', ...box, radius: 4, stroke: 'line-strong' };
-  const words = lines.map((line, nth) => captionAt(x, y + (nth + 0.5) * CARD_TITLE_HEIGHT, line, { anchor: 'middle' }));
+  const words = lines.map((line, index) =>
+    captionAt(x, y + (index + 0.5) * CARD_TITLE_HEIGHT, line, { anchor: 'middle' }),
+  );
   if (hatchedShare === 0) return [frame, ...words];
 
   const hatching: FigureMark = { ...frame, width: hatchedShare * box.width, pattern: 'hatch' };

@@ -158,7 +158,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   const context = createColumnContext(options, rows, size.width);
   const needs = computeGridRequirements(options, rows, committed, context);
   const grid = layOutLogGrid(size, needs);
-  const indexes = Array.from({ length: grid.last - grid.first + 1 }, (_, nth) => grid.first + nth);
+  const indexes = Array.from({ length: grid.last - grid.first + 1 }, (_, index) => grid.first + index);
   const tallies = options.tallies?.draw(grid) ?? null;
   const counts = hidden.commitment || options.isNeutral ? [] : countStoredEntries(options, committed, indexes);
   const table = { ...options, grid, rows, counts, leader: context.leader, tallyDrawing: tallies, width: size.width };
@@ -546,7 +546,7 @@ function drawFocusBands({ grid, focus, tallyDrawing, subjectIndex }: Table): Fig
 function listFreeCaptionLines({ grid, counts, tallyDrawing }: Table): number[] {
   const lines = Array.from(
     { length: grid.notes },
-    (_, nth) => grid.bottom + COUNT_LINE_HEIGHT + (nth + 0.5) * CAPTION_LINE_HEIGHT,
+    (_, index) => grid.bottom + COUNT_LINE_HEIGHT + (index + 0.5) * CAPTION_LINE_HEIGHT,
   );
   if (tallyDrawing !== null) return tallyDrawing.pairLine === null ? lines.slice(1) : [];
   if (counts.length === 0) return grid.hasCountLine ? [grid.bottom + COUNT_LINE_HEIGHT / 2 + 3, ...lines] : [];

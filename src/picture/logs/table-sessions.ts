@@ -116,11 +116,11 @@ function drawSessionItems(
 
   const top = middle - ((Math.ceil(shown.length / perLine) - 1) * LINE_HEIGHT) / 2;
   const placeWidth = width / perLine;
-  return shown.flatMap(({ forms, isExpired }, nth) => {
+  return shown.flatMap(({ forms, isExpired }, index) => {
     const label = forms.find((form) => measure(form) <= placeWidth - 2) ?? '…';
     return drawSessionLabel(
-      x + (nth % perLine) * placeWidth,
-      top + Math.floor(nth / perLine) * LINE_HEIGHT,
+      x + (index % perLine) * placeWidth,
+      top + Math.floor(index / perLine) * LINE_HEIGHT,
       label,
       isExpired,
     );

@@ -40,11 +40,11 @@ export function drawSearch(
 
   const scale = Math.min(1, grid.columnWidth / MIN_SIGNED_CELL_WIDTH);
   const points = indexes.map((index) => getSignPosition(getLogCellBox(grid, row, index)));
-  const marks = points.flatMap((point, nth) => {
-    const index = at(indexes, nth);
+  const marks = points.flatMap((point, position) => {
+    const index = at(indexes, position);
     const outcome = index === matched ? 'matched' : 'rejected';
     const meaning: Meaning = { kind: `${outcome}Index`, server: search.follower, index };
-    const arrow = withMeaning(inGeneral('rejectedIndex'), drawStepBack(points[nth - 1], point));
+    const arrow = withMeaning(inGeneral('rejectedIndex'), drawStepBack(points[position - 1], point));
     return [...arrow, { ...drawCellSign(outcome, point), scale, meaning }];
   });
   // Between narrow cells, the signs alone do not show which row they belong to.

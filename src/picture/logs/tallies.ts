@@ -89,13 +89,13 @@ function drawTallies(majorities: Majorities, grid: LogGrid, options: TallyOption
   const context = { ...options, grid, pair, columnWidth, radius: clamp(grid.rowHeight * 0.3, 4.5, 11) };
   const columns = tallies
     .flatMap((tally) => tally.halves.map((half) => ({ ...half, tally })))
-    .map((column, nth): Column => ({ ...column, x: area.x + (nth + 0.5) * columnWidth }));
+    .map((column, position): Column => ({ ...column, x: area.x + (position + 0.5) * columnWidth }));
   const byTally = tallies.map((tally) => columns.filter((column) => column.tally === tally));
 
   const marks = [
     ...columns.flatMap((column) => drawTracks(column, context)),
     ...drawTies(byTally, context),
-    ...byTally.map((own, nth) => drawTally(own, nth, context)),
+    ...byTally.map((own, position) => drawTally(own, position, context)),
   ];
   const index = tallies[0]?.subject?.index;
   const words = { name: options.name, texts: options.texts };
@@ -125,7 +125,9 @@ function drawTracks({ voters, x }: Column, { grid, radius: seatRadius }: Context
   const firsts = voters.filter((id) => !voters.includes(id - 1));
   const lasts = voters.filter((id) => !voters.includes(id + 1));
 
-  return firsts.map((first, nth) => drawSeatTrack(x, getSeatY(grid, first), getSeatY(grid, at(lasts, nth)), radius));
+  return firsts.map((first, index) =>
+    drawSeatTrack(x, getSeatY(grid, first), getSeatY(grid, at(lasts, index)), radius),
+  );
 }
 
 function blamesTiedServers(pair: Pair | null): boolean {
@@ -237,14 +239,14 @@ function drawTally(columns: readonly Column[], position: number, context: Contex
 
   const resultStyle = pair?.kind === 'olderTerm' && position === 0 ? RED : ({ anchor: 'middle' } as const);
   const words = hidden.outcomes ? [] : describeTallyResult(tally, texts);
-  const results = words.map((word, nth) =>
-    captionAt(words.length > 1 ? at(columns, nth).x : middle, getFooterY(grid, 1), word, resultStyle),
+  const results = words.map((word, index) =>
+    captionAt(words.length > 1 ? at(columns, index).x : middle, getFooterY(grid, 1), word, resultStyle),
   );
 
   const { part, colon, saying } = texts.common.signs;
   const { subject, kind } = describeTallyHeading(tally, { name, texts });
-  const spokenHalves = columns.flatMap((column, nth) => [
-    [at(counts, nth).text, ...words.slice(Math.min(nth, words.length - 1), nth + 1)].join(part),
+  const spokenHalves = columns.flatMap((column, index) => [
+    [at(counts, index).text, ...words.slice(Math.min(index, words.length - 1), index + 1)].join(part),
     ...listSeated(column, context).map(
       (id) => name(id) + colon + texts.markKinds[`${getSeatState(column, id, context)}Seat`].name.toLowerCase(),
     ),
@@ -283,6 +285,6 @@ function drawPairLine(sentence: string, areaX: number, { grid, pair }: Context):
   if (lines.length > 2) return { marks: [], pairLine: null };
 
   const offset = lines.length === 1 ? 0.5 : 0;
-  const marks = lines.map((line, nth) => captionAt(right, getFooterY(grid, nth + offset), line, style));
+  const marks = lines.map((line, index) => captionAt(right, getFooterY(grid, index + offset), line, style));
   return { marks, pairLine: 'counts' };
 }

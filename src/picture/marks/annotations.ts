@@ -53,7 +53,7 @@ const DISK_FILL_SIZE = 12;
 
 /** Candidate positions around an owner, best first: close to it, and close to the outward direction. */
 const CANDIDATE_OFFSETS = [3, 10]
-  .flatMap((further) => Array.from({ length: 24 }, (_, nth) => ({ further, turn: ((nth - 12) * Math.PI) / 12 })))
+  .flatMap((further) => Array.from({ length: 24 }, (_, index) => ({ further, turn: ((index - 12) * Math.PI) / 12 })))
   .sort((a, b) => a.further + TURN_COST * Math.abs(a.turn) - b.further - TURN_COST * Math.abs(b.turn));
 
 /** Places a picture's annotations without overlap. Those added first get the best positions. */
@@ -170,8 +170,8 @@ export function buildTextAnnotationVariants(content: string, style: Partial<Text
   // A narrow form breaks at a comma if it can, so that "waits for x=1, retry 2" keeps its phrases whole.
   const phrases = content.split(PHRASE_BOUNDARY);
   return [170, 110, 70, 44]
-    .map((maxWidth, nth) =>
-      nth === 0 ? wrapWholeWords(content, maxWidth) : phrases.flatMap((phrase) => wrapWholeWords(phrase, maxWidth)),
+    .map((maxWidth, index) =>
+      index === 0 ? wrapWholeWords(content, maxWidth) : phrases.flatMap((phrase) => wrapWholeWords(phrase, maxWidth)),
     )
     .filter((lines) => lines.length <= 4)
     .map((lines) => buildTextLines(lines, style));
@@ -188,8 +188,8 @@ export function buildTextLines(lines: readonly string[], style: Partial<TextMark
   return {
     width: Math.max(...lines.map((line) => estimateTextWidth(line.trim(), FONT_SIZE))),
     height: lines.length * LINE_HEIGHT,
-    marks: lines.map((line, nth) => {
-      const position = { x: 0, y: (nth - (lines.length - 1) / 2) * LINE_HEIGHT };
+    marks: lines.map((line, index) => {
+      const position = { x: 0, y: (index - (lines.length - 1) / 2) * LINE_HEIGHT };
       return labelAt(position, line, FONT_SIZE, { ink: 'text-2', isStrong: false, hasHalo: true, ...style });
     }),
   };
@@ -329,7 +329,7 @@ export function addDiskAnnotation(notes: AnnotationLayout, { address, writes }: 
 
   const bars = queued
     .slice(0, MAX_QUEUE_BARS)
-    .map((_, nth) => strokedPathMark(`M11 ${7 - 4 * nth}h4`, { className: 'disk-queued' }));
+    .map((_, index) => strokedPathMark(`M11 ${7 - 4 * index}h4`, { className: 'disk-queued' }));
   const disk = [strokedPathMark(DISK_ICON_PATH, { thickness: 1.5 }), ...bars];
   const forms: Annotation[] = [{ width: DISK_BADGE_WIDTH, height: 22, marks: disk }];
 

@@ -241,7 +241,9 @@ function toShapeNodes(
 }
 
 export function buildPolylinePath(points: readonly Point[], hasArrow: boolean): string {
-  const path = points.map(({ x, y }, nth) => `${nth === 0 ? 'M' : 'L'}${roundToTenth(x)} ${roundToTenth(y)}`).join('');
+  const path = points
+    .map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${roundToTenth(x)} ${roundToTenth(y)}`)
+    .join('');
   const [before, end] = points.slice(-2);
   if (!hasArrow || before === undefined || end === undefined) return path;
   const length = Math.hypot(end.x - before.x, end.y - before.y);

@@ -50,7 +50,7 @@ function createLane(layout: ClusterLayout, from: Address, to: Address, aside: nu
     path = createPath(GAP_TO_HOST - Math.min(MAX_OVERREACH, (MIN_LENGTH - path.length) / 2));
 
   const count = Math.ceil(path.length / POINT_SPACING) || 1;
-  return { ...path, points: Array.from({ length: count + 1 }, (_, nth) => getPointOnPath(path, nth / count)) };
+  return { ...path, points: Array.from({ length: count + 1 }, (_, index) => getPointOnPath(path, index / count)) };
 }
 
 /** Returns the lanes between a host and the servers, in both directions. */

@@ -151,8 +151,8 @@ function getRank({ envelopes, look }: PlacedMessage, { isSubject }: MessageMomen
 
 /** Makes plain marks of all messages, or of all but the first. */
 function keepFirstLabel(messages: readonly PlacedMessage[], keepsFirst: boolean): PlacedMessage[] {
-  return messages.map((message, nth) =>
-    keepsFirst && nth === 0 ? message : { ...message, look: toPlainMark(message.look) },
+  return messages.map((message, index) =>
+    keepsFirst && index === 0 ? message : { ...message, look: toPlainMark(message.look) },
   );
 }
 

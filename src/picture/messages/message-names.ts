@@ -88,7 +88,7 @@ function listUnnamed(messages: readonly PlacedMessage[], context: ClusterDrawCon
 }
 
 function keepFirstOfEachName(names: readonly PlacedName[]): PlacedName[] {
-  return names.filter(({ name }, nth) => names.findIndex((other) => other.name === name) === nth);
+  return names.filter(({ name }, index) => names.findIndex((other) => other.name === name) === index);
 }
 
 /** Leaves out each name that would touch an annotation, or touch or repeat an earlier name. */

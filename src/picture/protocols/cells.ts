@@ -49,8 +49,8 @@ export function buildCellRow(cells: readonly Cell[], caption = ''): Annotation {
   const bottom = height / 2 - noteHeight;
   const top = bottom - CELL_HEIGHT;
 
-  const marks = cells.flatMap(({ label, look, note }, nth): FigureMark[] => {
-    const x = nth * cellWidth - rowWidth / 2;
+  const marks = cells.flatMap(({ label, look, note }, index): FigureMark[] => {
+    const x = index * cellWidth - rowWidth / 2;
     const middle = { x: x + cellWidth / 2, y: top + CELL_HEIGHT / 2 };
     const cell: FigureMark[] = [
       { kind: 'rect', x: x + 1, y: top, width: cellWidth - 2, height: CELL_HEIGHT, radius: 3, ...LOOKS[look] },

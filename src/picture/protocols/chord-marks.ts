@@ -109,12 +109,12 @@ function addKeys(
 
 /** A hop to a successor covers the pointer that it follows. */
 function addHops(notes: AnnotationLayout, way: readonly Address[], scene: ClusterLayout): FigureMark[] {
-  return way.slice(1).flatMap((to, nth): FigureMark[] => {
-    const from = way[nth] ?? to;
+  return way.slice(1).flatMap((to, index): FigureMark[] => {
+    const from = way[index] ?? to;
     if (from === to) return [];
 
     const { start, end } = getRingPointerPath(scene, from, to);
-    addHopNumber(notes, interpolatePoint(start, end, 0.5), nth + 1);
+    addHopNumber(notes, interpolatePoint(start, end, 0.5), index + 1);
     notes.taken.arrows.push(
       ...Array.from({ length: HOP_POINTS }, (_, point) => interpolatePoint(start, end, point / HOP_POINTS)),
     );
@@ -125,7 +125,7 @@ function addHops(notes: AnnotationLayout, way: readonly Address[], scene: Cluste
         stroke: 'accent',
         thickness: HOP_THICKNESS,
         hasArrow: true,
-        meaning: { kind: 'hop', count: nth + 1 },
+        meaning: { kind: 'hop', count: index + 1 },
       },
     ];
   });
@@ -160,8 +160,8 @@ function drawArc(scene: ClusterLayout, first: Address, last: Address): FigureMar
 
   const start = getAngle(first);
   const sweep = (getAngle(last) - start + 2 * Math.PI) % (2 * Math.PI);
-  const points = Array.from({ length: RANGE_SEGMENTS + 1 }, (_, nth) => {
-    const angle = start + (sweep * nth) / RANGE_SEGMENTS;
+  const points = Array.from({ length: RANGE_SEGMENTS + 1 }, (_, index) => {
+    const angle = start + (sweep * index) / RANGE_SEGMENTS;
     return { x: center.x + radius.x * Math.cos(angle), y: center.y + radius.y * Math.sin(angle) };
   });
   return {

@@ -58,9 +58,9 @@ function sampleClocks({ timeline, step, atUs, fromUs }: ChartInput): Sample[][] 
   for (let current = first; current <= step; current++) {
     const { hosts, nowUs } = timeline.worldAt(current);
     const ends = [Math.max(fromUs, nowUs), current === step ? atUs : timeline.index.atUs(current + 1)];
-    for (const [nth, host] of hosts.entries()) {
+    for (const [position, host] of hosts.entries()) {
       const samples = ends.map((us) => ({ atUs: us, aheadUs: (readProcessClock(host, us) ?? us) - us }));
-      clocks[nth] = [...(clocks[nth] ?? []), ...samples];
+      clocks[position] = [...(clocks[position] ?? []), ...samples];
     }
   }
   return clocks;
@@ -105,10 +105,10 @@ function spreadLabels(heights: readonly number[], bottom: number): number[] {
   const order = [...heights.keys()].sort((a, b) => (heights[a] ?? 0) - (heights[b] ?? 0));
   const spread = [...heights];
   let floor = -Infinity;
-  for (const [rank, nth] of order.entries()) {
+  for (const [rank, index] of order.entries()) {
     const lowest = bottom - (order.length - 1 - rank) * LINE_HEIGHT;
-    floor = Math.min(lowest, Math.max(heights[nth] ?? 0, floor + LINE_HEIGHT));
-    spread[nth] = floor;
+    floor = Math.min(lowest, Math.max(heights[index] ?? 0, floor + LINE_HEIGHT));
+    spread[index] = floor;
   }
   return spread;
 }
@@ -160,17 +160,17 @@ export function buildClockChart(input: ChartInput, size: Size, untilUs = input.a
       ...small,
       anchor: 'end',
     }),
-    ...lines.flatMap((points, nth): FigureMark[] => {
-      const dash = DASHES[nth % DASHES.length];
-      const end = ends[nth] as Point;
+    ...lines.flatMap((points, index): FigureMark[] => {
+      const dash = DASHES[index % DASHES.length];
+      const end = ends[index] as Point;
       return withMeaning({ kind: 'clockLine' }, [
         { kind: 'line', points, stroke: 'text', thickness: 2, ...(dash && { dash }) },
         { kind: 'circle', ...end, radius: 3.5, fill: 'text' },
       ]);
     }),
-    ...labels.map(({ clock, words, ink }, nth) => {
+    ...labels.map(({ clock, words, ink }, index) => {
       const style = { size: FONT_SIZE, ink, isStrong: ink === 'text', hasHalo: true, className: 'clock-name' };
-      return captionAt((ends[clock] as Point).x + 10, labelYs[nth] ?? zero, words, style);
+      return captionAt((ends[clock] as Point).x + 10, labelYs[index] ?? zero, words, style);
     }),
     ...drawAverage(input, [...averaged.keys()], latest, toPoint),
     ...withMeaning({ kind: 'processReason' }, drawNamedEvents(input, toPoint, zero, box.bottom)),

@@ -78,7 +78,7 @@ function addReplicaValues(notes: AnnotationLayout, moment: LessonMoment, context
   }
 
   const copies = replicas.map(({ values }) => String(values['x']));
-  const comparison = copies.map((x, nth) => (nth === 0 ? x : `${x === copies[nth - 1] ? '=' : '≠'} ${x}`));
+  const comparison = copies.map((x, index) => (index === 0 ? x : `${x === copies[index - 1] ? '=' : '≠'} ${x}`));
   addReason(notes, [context.scene.ring.center], comparison.join(' '), context);
 }
 

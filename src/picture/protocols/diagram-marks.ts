@@ -187,11 +187,11 @@ function drawCard(
   const table = [
     write(CARD_COLUMNS.left, 0, first.event, 'text'),
     write(CARD_COLUMNS.right, 0, second.event, 'text'),
-    ...rows.flatMap(({ label, left, right }, nth) => [
-      write(CARD_COLUMNS.name, nth + 1, label, 'text-2'),
-      write(CARD_COLUMNS.left, nth + 1, String(left), left > right ? 'accent-text' : 'text-2'),
-      write(CARD_COLUMNS.sign, nth + 1, formatOrder(left, right), 'accent-text'),
-      write(CARD_COLUMNS.right, nth + 1, String(right), right > left ? 'accent-text' : 'text-2'),
+    ...rows.flatMap(({ label, left, right }, index) => [
+      write(CARD_COLUMNS.name, index + 1, label, 'text-2'),
+      write(CARD_COLUMNS.left, index + 1, String(left), left > right ? 'accent-text' : 'text-2'),
+      write(CARD_COLUMNS.sign, index + 1, formatOrder(left, right), 'accent-text'),
+      write(CARD_COLUMNS.right, index + 1, String(right), right > left ? 'accent-text' : 'text-2'),
     ]),
   ];
 
@@ -199,7 +199,7 @@ function drawCard(
   const marks = [
     { ...REASON_FRAME, x: 0, y: 0, width: CARD.width, height },
     groupAt({ x: shift, y: 0 }, table),
-    ...verdict.map((words, nth) => write(CARD.width / 2, 1 + rows.length + nth, words, 'accent-text')),
+    ...verdict.map((words, index) => write(CARD.width / 2, 1 + rows.length + index, words, 'accent-text')),
   ];
   return { marks, height };
 }

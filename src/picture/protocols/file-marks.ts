@@ -96,8 +96,8 @@ function addRoute(
   );
   const route = hits.map(({ step }) => traceQuery(events, step)).find(([first]) => first?.from === asker) ?? [];
 
-  for (const [nth, { from, to }] of route.entries())
-    addHopNumber(notes, getPointOnPath(getMessageLane(context.scene, from, to), 0.5), nth + 1);
+  for (const [index, { from, to }] of route.entries())
+    addHopNumber(notes, getPointOnPath(getMessageLane(context.scene, from, to), 0.5), index + 1);
   const arrows = [
     ...addAccentArrows(notes, 'QUERY', route, context),
     ...addMessageTrail(

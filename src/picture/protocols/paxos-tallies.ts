@@ -74,7 +74,10 @@ export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
   const bottom = top + servers.length * rowHeight;
   const context = { ...input, ...majorities, servers, rowHeight, columnWidth, radius, top, bottom };
 
-  const marks = [...drawRows(context, size), ...majorities.tallies.map((tally, nth) => drawTally(tally, nth, context))];
+  const marks = [
+    ...drawRows(context, size),
+    ...majorities.tallies.map((tally, index) => drawTally(tally, index, context)),
+  ];
   const reason = hidden.outcomes ? '' : describeReason(context);
   if (!hidden.outcomes) marks.push(...headingLines, ...majorities.shared.map((server) => drawTie(server, context)));
   if (reason !== '') {

@@ -180,8 +180,8 @@ export function buildSpaceTimeFigure(
     ...picture.labels,
     ...(accents?.tags ?? []),
     ...addresses.map((address) => drawLaneLabel(frame, address, name(address))),
-    ...notes.map((note, nth) =>
-      captionAt(left, frame.bottom + NOTES_OFFSET + nth * NOTE_LINE_HEIGHT, note, { meaning: 'decoration' }),
+    ...notes.map((note, position) =>
+      captionAt(left, frame.bottom + NOTES_OFFSET + position * NOTE_LINE_HEIGHT, note, { meaning: 'decoration' }),
     ),
   ];
   const times = texts.spacetime.now(`${formatFixedMs(fromUs)}–${formatFixedMs(atUs)}`);
@@ -220,9 +220,9 @@ const MIN_LINE_TICK_GAP = 36;
 function listTicks(frame: SpaceTimeFrame, texts: FigureInput['texts']): Tick[] {
   const { lineStarts } = frame.scale;
   if (lineStarts === undefined)
-    return getTimeAxisTicks(frame).map((us, nth) => ({
+    return getTimeAxisTicks(frame).map((us, index) => ({
       x: timeToX(frame, us),
-      label: texts.spacetime.tick(formatMs(us), nth === 0),
+      label: texts.spacetime.tick(formatMs(us), index === 0),
     }));
 
   const groups: { x: number; first: number; last: number }[] = [];
@@ -234,9 +234,9 @@ function listTicks(frame: SpaceTimeFrame, texts: FigureInput['texts']): Tick[] {
     if (previous !== undefined && x - previous.x < MIN_LINE_TICK_GAP) previous.last = line;
     else groups.push({ x, first: line, last: line });
   }
-  return groups.map(({ x, first, last }, nth) => {
+  return groups.map(({ x, first, last }, index) => {
     const lines = first === last ? String(first) : `${first}–${last}`;
-    return { x, label: nth === 0 ? texts.transport.line(lines) : lines };
+    return { x, label: index === 0 ? texts.transport.line(lines) : lines };
   });
 }
 

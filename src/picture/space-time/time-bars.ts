@@ -296,9 +296,9 @@ class BarPainter implements TimeBars {
     const { frame } = this;
     const { name, texts } = this.source;
 
-    for (const [nth, setting] of clocks.entries()) {
+    for (const [index, setting] of clocks.entries()) {
       const { address, clock } = setting;
-      const next = clocks.find((other, position) => position > nth && other.address === address);
+      const next = clocks.find((other, position) => position > index && other.address === address);
       const fromUs = Math.max(setting.fromUs, getTimeAtFraction(frame, 0));
       const untilUs = Math.min(next?.fromUs ?? Infinity, getTimeAtFraction(frame, 1));
       if (untilUs <= fromUs || !frame.addresses.includes(address)) continue;
@@ -327,8 +327,8 @@ function listClockTicks(frame: SpaceTimeFrame, { clock, fromUs }: ClockSetting, 
   const first = Math.ceil(readClockAt(clock, fromUs) / intervalUs);
   const count = Math.floor(readClockAt(clock, untilUs) / intervalUs) - first + 1;
   if (count * MIN_TICK_GAP > frame.right - frame.left) return [];
-  return Array.from({ length: count }, (_, nth) =>
-    timeToX(frame, localToVirtualTime(clock, (first + nth) * intervalUs)),
+  return Array.from({ length: count }, (_, index) =>
+    timeToX(frame, localToVirtualTime(clock, (first + index) * intervalUs)),
   );
 }
 

@@ -97,8 +97,8 @@ export class LanePainter {
     this.lines.push(...walls.map((x) => drawPartitionWall(x, since, y)));
     if (walls.length > 0) return;
     const width = this.layout.laneWidth - 2;
-    for (const [nth, group] of groups.filter(({ length }) => length > 1).entries()) {
-      const band = { kind: 'rect', y: since, width, height: y - since, fill: GROUP_TINTS[nth] ?? 'region' } as const;
+    for (const [index, group] of groups.filter(({ length }) => length > 1).entries()) {
+      const band = { kind: 'rect', y: since, width, height: y - since, fill: GROUP_TINTS[index] ?? 'region' } as const;
       this.tints.push(...group.map((server) => ({ ...band, x: getLaneX(this.layout, server) - width / 2 })));
     }
   }

@@ -465,6 +465,6 @@ export function drawParagraph(
   const lineHeight = style.size + 5;
   const size = style.size * (style.isStrong === true ? 1.04 : 1);
   const lines = text.split('\n').flatMap((paragraph) => wrapText(paragraph, size, width));
-  const marks = lines.map((line, nth) => captionAt(x, top + (nth + 0.5) * lineHeight, line, style));
+  const marks = lines.map((line, index) => captionAt(x, top + (index + 0.5) * lineHeight, line, style));
   return { marks: withMeaning('decoration', marks), height: lines.length * lineHeight };
 }

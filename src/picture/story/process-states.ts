@@ -37,7 +37,7 @@ export function drawProcessStates(
     const lines = JSON.stringify(was) === JSON.stringify(is) ? [] : (is ?? []);
     const x = getLaneX(layout, after.address);
     const meaning: Meaning = { kind: 'processState', server: after.address };
-    return lines.map((marks, nth) => groupAt({ x, y: top + (nth + 0.5) * (HEIGHT + 2) }, marks, { meaning }));
+    return lines.map((marks, index) => groupAt({ x, y: top + (index + 0.5) * (HEIGHT + 2) }, marks, { meaning }));
   });
   return { marks: lanes.flat(), height: Math.max(0, ...lanes.map(({ length }) => length)) * (HEIGHT + 2) };
 }

@@ -62,8 +62,8 @@ const appliedAttributes = new WeakMap<Element, SvgAttributes>();
 
 /** Reuses elements and writes only changed attributes, because setting a colour is expensive for the browser. */
 function patch(parent: Element, nodes: readonly SvgNode[]): void {
-  for (const [nth, { tag, looks, onPage, inside = [] }] of nodes.entries()) {
-    const old = parent.children.item(nth);
+  for (const [index, { tag, looks, onPage, inside = [] }] of nodes.entries()) {
+    const old = parent.children.item(index);
     const element = old?.localName === tag ? old : parent.insertBefore(createSvgElement(tag, {}), old);
     const before = appliedAttributes.get(element) ?? {};
     const next: SvgAttributes = { class: onPage.className, ...looks, ...meaningProps(onPage.meaning) };

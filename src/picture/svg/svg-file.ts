@@ -26,8 +26,8 @@ export function inlineComputedStyles(svg: SVGSVGElement): void {
     if (style.display === 'none') return null;
     return INLINED_PROPERTIES.map((property) => [property, style.getPropertyValue(property)] as const);
   });
-  for (const [nth, node] of elements.entries()) {
-    const own = styles[nth] ?? null;
+  for (const [index, node] of elements.entries()) {
+    const own = styles[index] ?? null;
     if (own === null) node.remove();
     for (const [property, value] of own ?? []) {
       if (value !== '' && !(property === 'transform' && value === 'none')) node.setAttribute(property, value);
@@ -63,8 +63,8 @@ export function captureAsSvg(node: HTMLElement): SVGSVGElement {
     combined.innerHTML = `<rect width="100%" height="100%" fill="${paper}"/>`;
 
     drawings[0]?.insertAdjacentHTML('afterbegin', SVG_PATTERN_DEFS);
-    drawings.forEach((svg, nth) => {
-      const box = boxes[nth] as DOMRect;
+    drawings.forEach((svg, index) => {
+      const box = boxes[index] as DOMRect;
       inlineComputedStyles(svg);
       for (const name of svg.getAttributeNames()) if (name !== 'viewBox') svg.removeAttribute(name);
       setAttributes(svg, {

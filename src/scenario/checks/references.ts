@@ -306,8 +306,8 @@ function checkEmphasis(
 ): void {
   if (event !== undefined) checkTrigger(event, [...path, 'event'], known, problems);
 
-  for (const [nth, { first, last }] of ranges.entries()) {
-    if (last < first) problems.add([...path, 'ranges', nth, 'last'], `expected an index of at least ${first}`);
+  for (const [position, { first, last }] of ranges.entries()) {
+    if (last < first) problems.add([...path, 'ranges', position, 'last'], `expected an index of at least ${first}`);
   }
 
   const { index, candidate, possible = [], term } = tally;

@@ -22,8 +22,8 @@ const MIN_SERVERS = 3;
 export function createMessyLogsScenario(servers: number): Scenario {
   return {
     ...emptyClusterScenario(servers),
-    servers: LOGS.slice(0, Math.max(MIN_SERVERS, servers)).map((terms, nth) => ({
-      id: `S${nth + 1}`,
+    servers: LOGS.slice(0, Math.max(MIN_SERVERS, servers)).map((terms, index) => ({
+      id: `S${index + 1}`,
       state: {
         currentTerm: 4,
         log: terms.map((term, position) => ({ term, command: `set ${'xyzw'.charAt(term - 1)} ${position + 1}` })),

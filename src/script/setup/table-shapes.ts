@@ -64,7 +64,7 @@ export function rejectOwnTerm(source: SourceLine): void {
 function countTabs({ cells = [], value }: SetupLine): number[] {
   const filled = [...cells.keys()].filter((position) => /\d/.test(cells[position] ?? '') && position > 0);
   if (filled.length !== splitItems(value).filter((item) => /\d/.test(item)).length) return [];
-  return filled.map((position, nth) => position - (filled[nth - 1] ?? 0));
+  return filled.map((position, index) => position - (filled[index - 1] ?? 0));
 }
 
 /** Whether a row with tabs has an empty cell before a term. Several tabs can also just line up the columns. */

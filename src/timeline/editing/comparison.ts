@@ -46,9 +46,9 @@ export class DifferenceFinder {
     const from = this.next;
     const to = Math.min(end, from + maxSteps - 1);
     const facing = listWorlds(b, from, to);
-    for (const [nth, world] of listWorlds(a, from, to).entries()) {
-      const step = from + nth;
-      const values = diffWorlds(world, facing[nth] ?? world);
+    for (const [index, world] of listWorlds(a, from, to).entries()) {
+      const step = from + index;
+      const values = diffWorlds(world, facing[index] ?? world);
       const isSame = isSameStep(a, b, step);
       if (isSame && values.length === 0) continue;
       this.found = this.describe(step, isSame ? values : []);

@@ -166,8 +166,10 @@ export function previewActionEvents(timeline: Timeline, step: number, action: Cl
  * runs that are identical so far can diverge only by an action, or by a step's time, host or kind.
  */
 export function findDivergenceStep(a: Timeline, b: Timeline): number | null {
-  const nth = a.appliedActions.findIndex((applied, index) => !isSameAppliedAction(applied, b.appliedActions[index]));
-  const differing = nth < 0 ? a.appliedActions.length : nth;
+  const position = a.appliedActions.findIndex(
+    (applied, index) => !isSameAppliedAction(applied, b.appliedActions[index]),
+  );
+  const differing = position < 0 ? a.appliedActions.length : position;
   const end = Math.min(...[a, b].map(({ appliedActions, steps }) => appliedActions[differing]?.step ?? steps + 1));
   for (let step = 1; step < end; step++) if (!isSameStep(a, b, step)) return step;
   return end > Math.max(a.steps, b.steps) ? null : end;

@@ -69,7 +69,7 @@ export function shareActions(spec: ClusterSpec, originals: readonly ClusterPlace
   const shared = new Map<ClusterAction, ClusterAction | undefined>();
   for (const [key, own] of group(spec.actions)) {
     const twins = theirs.get(key);
-    if (twins?.length === own.length) for (const [nth, action] of own.entries()) shared.set(action, twins[nth]);
+    if (twins?.length === own.length) for (const [index, action] of own.entries()) shared.set(action, twins[index]);
   }
   const actions = spec.actions.map((placed) => ({ ...placed, action: shared.get(placed.action) ?? placed.action }));
   return { ...spec, actions };

@@ -67,7 +67,7 @@ export function createVariant(
   return ok({
     scenario: actions.length === 0 ? parsed : { ...parsed, actions: actions.map(scheduledActionToJson) },
     timeline: variant,
-    leftOut: wanted.filter((_placed, nth) => !fits.has(at(adapted, nth))).map(({ action }) => action),
+    leftOut: wanted.filter((_placed, index) => !fits.has(at(adapted, index))).map(({ action }) => action),
   });
 }
 

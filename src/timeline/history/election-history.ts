@@ -94,7 +94,8 @@ export class ElectionHistory {
   /** Returns the results of the steps after `from`, up to and including `to`. */
   listResultsBetween(from: number, to: number): ElectionResult[] {
     const { results } = this;
-    const countUpTo = (step: number): number => lowerBound(0, results.length, (nth) => at(results, nth).step <= step);
+    const countUpTo = (step: number): number =>
+      lowerBound(0, results.length, (index) => at(results, index).step <= step);
     return results.slice(countUpTo(from), countUpTo(to));
   }
 }

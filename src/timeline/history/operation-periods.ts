@@ -21,8 +21,8 @@ function listFinished(
   anomalies: readonly Violation[],
 ): OperationPeriod[] {
   const periods: OperationPeriod[] = [];
-  for (let nth = finished.length - 1; nth >= 0; nth--) {
-    const call = finished.get(nth);
+  for (let index = finished.length - 1; index >= 0; index--) {
+    const call = finished.get(index);
     if (call === undefined || call.finishedAtUs < sinceUs) break;
     const anomaly = anomalies.find(({ step }) => step === call.finishedStep);
     periods.push({ address, operation: call.operation, fromUs: call.startedAtUs, finished: call, anomaly });

@@ -208,9 +208,9 @@ export function listLeaseOverlaps(
   const leases = periods.filter(({ kind }) => kind === 'lease');
 
   return leases.flatMap((lease) =>
-    changes.flatMap(({ address, role, state, term, atUs }, nth) => {
+    changes.flatMap(({ address, role, state, term, atUs }, index) => {
       if (role !== 'leader' || state === 'down' || term <= lease.term || atUs >= lease.untilUs) return [];
-      const endUs = changes.find((later, other) => other > nth && later.address === address)?.atUs ?? nowUs;
+      const endUs = changes.find((later, other) => other > index && later.address === address)?.atUs ?? nowUs;
       const fromUs = Math.max(lease.fromUs, atUs);
       const untilUs = Math.min(lease.untilUs, endUs);
       return fromUs <= untilUs ? { ...lease, leader: address, fromUs, untilUs } : [];

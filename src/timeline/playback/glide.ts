@@ -77,7 +77,7 @@ function listKeyframes(timeline: Timeline, first: DrawnMoment, last: DrawnMoment
 }
 
 function interpolate(keyframes: readonly Keyframe[], ms: number): DrawnMoment {
-  const next = lowerBound(1, keyframes.length - 1, (nth) => at(keyframes, nth).ms < ms);
+  const next = lowerBound(1, keyframes.length - 1, (index) => at(keyframes, index).ms < ms);
   const before = at(keyframes, next - 1);
   const after = at(keyframes, next);
   const share = clamp((ms - before.ms) / (after.ms - before.ms), 0, 1);

@@ -77,8 +77,8 @@ export class Evidence {
   /** Returns the index of the entry with this label, such as "x=1" or "entry 2", or 0 if the log does not have it. */
   findEntry(id: number, label: string): number {
     const { log } = this.is(id);
-    const offset = log.toArray().findLastIndex(({ command, term }, nth) => {
-      const position = `entry ${log.baseIndex + nth + 1}`;
+    const offset = log.toArray().findLastIndex(({ command, term }, index) => {
+      const position = `entry ${log.baseIndex + index + 1}`;
       return [formatCommandLabel(command), position, `${position} of term ${term}`].includes(label);
     });
     return offset < 0 ? 0 : log.baseIndex + offset + 1;

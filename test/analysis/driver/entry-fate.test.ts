@@ -128,7 +128,7 @@ test('no safe entry is lost, no doomed one is committed, and each ending ends as
       // The continuations favour the servers that would prove the verdict wrong.
       const isSafe = fate.verdict === 'safe';
       const favourites = names.map((_, index) => index + 1).filter((id) => fate.entry.holders.includes(id) !== isSafe);
-      for (let nth = 0; nth < CONTINUATIONS && favourites.length > 0; nth++) {
+      for (let position = 0; position < CONTINUATIONS && favourites.length > 0; position++) {
         const term = findCommittedTerm(continueAtRandom(timeline, dice, 30, favourites), entry.index);
         if (term !== undefined) expect(term === entry.term, place).toBe(isSafe);
       }

@@ -23,9 +23,9 @@ export interface FilmedMark extends Point {
 /** The visible marks of one frame, by an ID such as `name RequestVote`. */
 export type Frame = Readonly<Record<string, FilmedMark>>;
 
-function measureMove(frames: readonly Frame[], nth: number, id: string): number | null {
-  const before = frames[nth - 1]?.[id];
-  const after = frames[nth]?.[id];
+function measureMove(frames: readonly Frame[], index: number, id: string): number | null {
+  const before = frames[index - 1]?.[id];
+  const after = frames[index]?.[id];
   return before === undefined || after === undefined ? null : distance(before, after);
 }
 
@@ -33,15 +33,15 @@ function measureMove(frames: readonly Frame[], nth: number, id: string): number 
 export function listJumps(frames: readonly Frame[]): string[] {
   const jumps = new Map<string, string>();
 
-  for (const [nth, frame] of frames.entries()) {
+  for (const [index, frame] of frames.entries()) {
     for (const [id, { kind }] of Object.entries(frame)) {
-      const length = measureMove(frames, nth, id) ?? 0;
-      const around = [nth - 1, nth + 1].flatMap((other) => measureMove(frames, other, id) ?? []);
+      const length = measureMove(frames, index, id) ?? 0;
+      const around = [index - 1, index + 1].flatMap((other) => measureMove(frames, other, id) ?? []);
       // A mark that lasts for two frames has no other move to compare with.
       if (around.length === 0 || length <= MIN_JUMP_PX[kind] || length <= JUMP_RATIO * Math.max(...around)) continue;
 
       const subject = kind === 'cell' || kind === 'server' ? kind : id;
-      jumps.set(`${nth} ${subject}`, `frame ${nth}: ${id} jumps by ${Math.round(length)} px`);
+      jumps.set(`${index} ${subject}`, `frame ${index}: ${id} jumps by ${Math.round(length)} px`);
     }
   }
   return [...jumps.values()];
@@ -50,11 +50,11 @@ export function listJumps(frames: readonly Frame[]): string[] {
 /** Lists the names that appear and disappear within the film, with the time for which they stand. */
 export function listNames(frames: readonly Frame[]): { id: string; frame: number; ms: number }[] {
   const names = [];
-  for (const [nth, frame] of frames.entries()) {
+  for (const [position, frame] of frames.entries()) {
     for (const [id, { kind }] of Object.entries(frame)) {
-      if (kind !== 'name' || nth === 0 || frames[nth - 1]?.[id] !== undefined) continue;
-      const end = frames.findIndex((later, index) => index > nth && later[id] === undefined);
-      if (end >= 0) names.push({ id, frame: nth, ms: Math.round((end - nth) * FRAME_MS) });
+      if (kind !== 'name' || position === 0 || frames[position - 1]?.[id] !== undefined) continue;
+      const end = frames.findIndex((later, index) => index > position && later[id] === undefined);
+      if (end >= 0) names.push({ id, frame: position, ms: Math.round((end - position) * FRAME_MS) });
     }
   }
   return names;
@@ -70,14 +70,14 @@ export function listFleetingNames(frames: readonly Frame[]): string[] {
 export function listBackwardMoves(frames: readonly Frame[]): string[] {
   const moves = new Map<string, string>();
 
-  for (const [nth, frame] of frames.entries()) {
+  for (const [index, frame] of frames.entries()) {
     for (const [id, mark] of Object.entries(frame)) {
-      const before = frames[nth - 1]?.[id];
+      const before = frames[index - 1]?.[id];
       if (before?.target === undefined || mark.target === undefined) continue;
       if (distance(before.target, mark.target) > TOLERANCE_PX) continue;
 
       const lostPx = distance(mark, mark.target) - distance(before, before.target);
-      if (lostPx > TOLERANCE_PX) moves.set(id, `frame ${nth}: ${id} moves back by ${lostPx.toFixed(1)} px`);
+      if (lostPx > TOLERANCE_PX) moves.set(id, `frame ${index}: ${id} moves back by ${lostPx.toFixed(1)} px`);
     }
   }
   return [...moves.values()];

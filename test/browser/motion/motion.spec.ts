@@ -45,7 +45,7 @@ test.describe(() => {
     test(`each request of ${servers} simultaneous candidates can be selected and dropped on a phone`, async ({
       page,
     }) => {
-      const ids = Array.from({ length: servers }, (_, nth) => nth + 1);
+      const ids = Array.from({ length: servers }, (_, index) => index + 1);
       await openPage(page, `#/run?servers=${servers}&do=${ids.map((id) => `time-out-S${id}@20ms`).join()}&at=26ms`);
       await expect(page.locator('.message')).toHaveCount(servers * (servers - 1));
 

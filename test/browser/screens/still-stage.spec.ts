@@ -137,7 +137,7 @@ for (const { size, query, sample } of STAGES) {
 
 /** Has an election, a pair with a missing entry, a question, and a joint configuration, for any odd number of servers. */
 function writeTallyScript(size: number): string {
-  const servers = Array.from({ length: size }, (_, nth) => `S${nth + 1}`);
+  const servers = Array.from({ length: size }, (_, index) => `S${index + 1}`);
   return [
     `servers: ${size}`,
     'S1 wins',

@@ -58,7 +58,7 @@ describe('the action shorten', () => {
     ['a reply', shorten(12, 'S2>S1#1', 0)],
   ])('is ignored, with the reason, for %s', (_, action) => {
     const timeline = simulate(25, action);
-    const facts = Array.from({ length: timeline.steps }, (_, nth) => timeline.eventsOf(nth + 1)[0]?.fact);
+    const facts = Array.from({ length: timeline.steps }, (_, index) => timeline.eventsOf(index + 1)[0]?.fact);
     expect(facts).toContainEqual({
       type: 'ActionIgnored',
       action: 'shorten',

@@ -83,7 +83,7 @@ test('the checker reports that it gave up when the search is too large', () => {
 });
 
 test('a long valid history is checked quickly', () => {
-  const calls = Array.from({ length: 3000 }, (_, nth) => `${2 * nth}-${2 * nth + 1} add x 1 = ${nth + 1}`);
+  const calls = Array.from({ length: 3000 }, (_, index) => `${2 * index}-${2 * index + 1} add x 1 = ${index + 1}`);
   expect(checkLinearizable(history(calls.join(', ')), 3001).verdict).toBe('linearizable');
 });
 

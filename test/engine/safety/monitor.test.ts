@@ -62,8 +62,8 @@ test('a fork knows which commands already ran, and does not mistake a duplicate 
   const plain = createTestSpec({ servers: 3, clients: 2, clientTimeoutUs: 50_000 });
   const links = plain.links.map((link) => ({ ...link, lossPpm: 100_000, duplicatePpm: 200_000 }));
   const raft = { ...plain.raft, sessions: 'sessions', clientRetries: 10 } as const;
-  const actions = Array.from({ length: 200 }, (_, nth) =>
-    submitAtMs(300 + 10 * nth, CLIENT_ADDRESS_BASE + 1 + (nth % 2), 'add x 1'),
+  const actions = Array.from({ length: 200 }, (_, index) =>
+    submitAtMs(300 + 10 * index, CLIENT_ADDRESS_BASE + 1 + (index % 2), 'add x 1'),
   );
   const spec = { ...plain, links, raft, actions };
   const run = openClusterRun(spec);

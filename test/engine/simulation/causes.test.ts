@@ -26,8 +26,8 @@ describe('causes of a majority', () => {
   it.each([
     ['an election names the votes', 0],
     ['a commit names the acknowledgements', 1],
-  ])('%s', (_, nth) => {
-    const { event, receivedSteps: until } = at(decided, nth);
+  ])('%s', (_, index) => {
+    const { event, receivedSteps: until } = at(decided, index);
     const earlier = event.causes.filter(({ step }) => step !== event.step);
     // The response that completes the majority arrives in this step, and the server's own vote needs no message.
     expect(earlier.length).toBeGreaterThanOrEqual(1);

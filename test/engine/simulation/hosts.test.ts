@@ -154,9 +154,9 @@ describe('a busy disk', () => {
   const join = { ...persistEffect, joins: true } as const;
   /** Returns how many of S1's inputs each write stored, and when S2 received the messages that waited for a write. */
   const runOrders = (...orders: readonly (typeof persistEffect)[]): readonly (readonly string[])[] => {
-    const script = orders.map((order, nth): ToyScript[number] => [
-      atTime(10 * nth),
-      orderAction(1, order, sendEffect(2, `${nth}`)),
+    const script = orders.map((order, index): ToyScript[number] => [
+      atTime(10 * index),
+      orderAction(1, order, sendEffect(2, `${index}`)),
     ]);
     const sim = runToyScript(script, { writeUs: [50, 50] });
     return [getRecordedInputs(sim, 1), getRecordedInputs(sim, 2)];

@@ -17,7 +17,7 @@ const runs = new Map<string, FigureRun[]>();
 export async function listRuns(name: string): Promise<FigureRun[]> {
   const file = await loadFigure(name);
   const isSampled = file.figure.picture.kind === 'groups' && !atLevel('release');
-  const settings = listSettings(file).filter((_, nth) => !isSampled || nth % 7 === 0);
+  const settings = listSettings(file).filter((_, index) => !isSampled || index % 7 === 0);
   const own = runs.get(name) ?? settings.map((setting) => runFigure(file, setting));
   runs.set(name, own);
   return own;

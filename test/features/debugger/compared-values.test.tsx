@@ -11,7 +11,7 @@ const SCENES = ['repairing-logs', 'snapshot', 'joint-consensus', 'one-at-a-time'
 
 async function simulate(scene: string) {
   const { timeline, stops } = await simulateSceneToLastStop(scene);
-  const steps = Array.from({ length: Math.min(400, stops.at(-1)?.step ?? 0) }, (_, nth) => nth + 1);
+  const steps = Array.from({ length: Math.min(400, stops.at(-1)?.step ?? 0) }, (_, index) => index + 1);
   return { timeline, steps };
 }
 

@@ -19,7 +19,7 @@ test('a plot is a step function, scaled to its values, up to the end of the run'
 test('booleans are drawn at the bottom and top, other values on their own levels, and a constant at the bottom', () => {
   const of = (...values: (string | boolean | null)[]): string =>
     buildStepPlotPath(
-      values.map((value, nth) => ({ atUs: nth * 500, value })),
+      values.map((value, index) => ({ atUs: index * 500, value })),
       SIZE,
       1000,
     );
@@ -29,6 +29,6 @@ test('booleans are drawn at the bottom and top, other values on their own levels
 });
 
 test('a thousand changes in a pixel are drawn once', () => {
-  const points = Array.from({ length: 1000 }, (_, nth) => ({ atUs: nth, value: nth }));
+  const points = Array.from({ length: 1000 }, (_, index) => ({ atUs: index, value: index }));
   expect(buildStepPlotPath(points, SIZE, 1_000_000).split('L').length).toBeLessThan(5);
 });

@@ -11,7 +11,7 @@ import { patternOf } from '../../text-patterns.ts';
 const NAMES = ['a_b{1}$5', '<b>&"x";', 'end; #1 %%', '东京一号机房', '\u202eabc|\\`'];
 
 function named() {
-  const servers = NAMES.map((label, nth) => ({ id: `S${nth + 1}`, label }));
+  const servers = NAMES.map((label, index) => ({ id: `S${index + 1}`, label }));
   const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 3' }];
   const read = parseScenario({ raftlight: 1, seed: 4, servers, actions });
   if (!read.ok) throw new Error(JSON.stringify(read.error));
@@ -133,7 +133,7 @@ describe('TikZ', () => {
 
   it('keeps the names of lanes distinct, and their hyphens apart', () => {
     const labels = ['consul-virginia1', 'consul-virginia2', 'a--b'];
-    const servers = labels.map((label, nth) => ({ id: `S${nth + 1}`, label }));
+    const servers = labels.map((label, index) => ({ id: `S${index + 1}`, label }));
     const tex = FIGURE_EXPORTERS.tex(createFigureInputAt({ raftlight: 1, servers }, 10), { ...LIGHT, view: 'story' });
     expect(tex).toMatch(/consul.*1\};\n.*consul.*2\};\n.* a-\\kern0pt-b\};/);
   });

@@ -138,9 +138,9 @@ it('opens from a file without replacing the user’s own, and stays in the link 
 });
 
 it('links to the moment alone if the list is too long for the address bar', async () => {
-  const about = Array.from({ length: 80 }, (_, nth) => createHash('sha256').update(String(nth)).digest('base64')).join(
-    '',
-  );
+  const about = Array.from({ length: 80 }, (_, index) =>
+    createHash('sha256').update(String(index)).digest('base64'),
+  ).join('');
   const long = { ...OWN, own: { minutes: 2, scenario: { ...OWN.own.scenario, about } } };
   await openPlaylist([...LECTURE.slice(0, 1), long]);
   expect(await buildLinkHash()).toBe('#/scene/same-log');

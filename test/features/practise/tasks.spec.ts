@@ -57,8 +57,8 @@ test('the page accepts three different solutions of three tasks, and persists th
   for (const [name, solutions] of Object.entries(SOLUTIONS)) {
     await openPage(page, `#/task/${name}`);
     await page.getByRole('button', { name: tasks.hint }).waitFor();
-    for (const [nth, solution] of solutions.entries()) {
-      if (nth > 0) await page.getByRole('button', { name: tasks.again }).click();
+    for (const [index, solution] of solutions.entries()) {
+      if (index > 0) await page.getByRole('button', { name: tasks.again }).click();
       await solve(page, solution);
     }
   }

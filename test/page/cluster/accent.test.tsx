@@ -68,7 +68,7 @@ const listFacts = (step: number) =>
   timeline()
     .eventsOf(step)
     .map(({ fact }) => fact);
-const listStepsSoFar = (): number[] => Array.from({ length: app().cursor.step }, (_, nth) => nth + 1);
+const listStepsSoFar = (): number[] => Array.from({ length: app().cursor.step }, (_, index) => index + 1);
 
 /** Lists the connections of the messages that a step has received or counted, and of those that have brought it a term. */
 function listCauses(step: number): string[] {
@@ -199,7 +199,7 @@ it('a commit has its accent on the two replies that it counted, and not on those
   expect(readArrows()).toHaveLength(2);
 });
 
-const SEEDS = Array.from({ length: sampleSize(2, 25, 3) }, (_, nth) => firstSeed() + nth);
+const SEEDS = Array.from({ length: sampleSize(2, 25, 3) }, (_, index) => firstSeed() + index);
 
 it.each(SEEDS)('the accent is on the headline at twelve pauses of free play with seed %i', (seed) => {
   const groups = [

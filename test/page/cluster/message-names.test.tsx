@@ -18,10 +18,10 @@ const ACTIONS = [
   { at: 1000, do: 'submit', client: 'C1', command: 'set b 6' },
 ] as const;
 
-const RUNS = Array.from({ length: sampleSize(1, 6, 2) }, (_, nth) => ({
-  seed: firstSeed() + nth,
-  servers: [5, 9, 3][nth % 3] ?? 5,
-  lossPercent: nth % 2 === 0 ? 0 : 10,
+const RUNS = Array.from({ length: sampleSize(1, 6, 2) }, (_, index) => ({
+  seed: firstSeed() + index,
+  servers: [5, 9, 3][index % 3] ?? 5,
+  lossPercent: index % 2 === 0 ? 0 : 10,
 }));
 
 /** Returns the round that a headline tells of: the message that caused it, or else what it has sent. */

@@ -124,7 +124,7 @@ it('does not offer to crash the leader while a presented question asks who leads
 const submit = (at: number, command: string) => ({ at, do: 'submit', client: 'C1', command, server: 'S1' }) as const;
 
 it('shows the last commands of a long log, with one lock for them all', () => {
-  openDefaultRun({ actions: Array.from({ length: 24 }, (_, nth) => submit(200 + 10 * nth, `set n ${nth + 1}`)) });
+  openDefaultRun({ actions: Array.from({ length: 24 }, (_, index) => submit(200 + 10 * index, `set n ${index + 1}`)) });
   seekToMs(700);
   expect(read('.log-table .entry-command')).toEqual(expect.arrayContaining(['n=22', 'n=23', 'n=24']));
   expect(read('.stored-count .lock')).toHaveLength(1);

@@ -58,7 +58,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
       render(<View />);
       await settle();
       const passed = new Set<StopJson>();
-      for (let nth = 0; nth <= stops.length; nth++) {
+      for (let index = 0; index <= stops.length; index++) {
         const stopJson = getStopAtCursor(app());
         const last = heard.at(-1) ?? '';
         if (stopJson !== null) {
@@ -84,14 +84,14 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     const { heard, stop } = listen();
     render(<View />);
     const asks = () => getActiveQuestion(app())?.stage === 'asked';
-    for (let nth = 0; nth < stops.length && !asks(); nth++) goToNextStop();
+    for (let position = 0; position < stops.length && !asks(); position++) goToNextStop();
     const on = getActiveQuestion(app());
     if (on === null) throw new Error('nothing is asked');
     act(() => submitGuess(on.stopIndex, guessed));
     playUntilPaused();
     await settle();
     // Continue past any stop that comes before the reveal.
-    for (let nth = 0; nth < 3 && getActiveQuestion(app())?.stage === 'running'; nth++) {
+    for (let position = 0; position < 3 && getActiveQuestion(app())?.stage === 'running'; position++) {
       act(() => revealAnswerWithoutGuess(on.stopIndex));
       playUntilPaused();
       await settle();

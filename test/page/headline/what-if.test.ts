@@ -174,7 +174,7 @@ const SEED = firstSeed(29);
 
 it.each(
   sampleCases(
-    SCENES.map(({ id }, nth) => ({ id, nth })),
+    SCENES.map(({ id }, index) => ({ id, nth: index })),
     12,
     'release',
   ),

@@ -218,7 +218,7 @@ it('appends twelve quickly sent commands in the order of the clicks', async () =
     await press(en.actionBar.send);
   }
   seekToMs(400);
-  const entries = sent.flatMap((_, nth) => findCurrentLeader(world())?.raft.log.entryAt(nth + 1) ?? []);
+  const entries = sent.flatMap((_, index) => findCurrentLeader(world())?.raft.log.entryAt(index + 1) ?? []);
   expect(entries.map(({ command }) => formatCommandLabel(command))).toEqual(sent);
 });
 

@@ -54,7 +54,7 @@ it('has at most twelve entries in a menu and five in a small one (eight for an e
   openDefaultRun({ servers: 9, raft }, 400);
   const order = { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } as const;
   applyActions({ do: 'cut', from: 1, to: 2 }, { do: 'crash', server: 4 }, { do: 'fireTimer', server: 3, timer: 0 });
-  for (let nth = 0; nth < 30; nth++) applyActions({ do: 'tell', address: 101, order });
+  for (let index = 0; index < 30; index++) applyActions({ do: 'tell', address: 101, order });
   for (const atMs of [401, 420, 700]) {
     seekToMs(atMs);
     expectShortAndComplete();

@@ -36,7 +36,7 @@ async function listStops(id: string): Promise<string[]> {
   resetAppStore(scene);
   const stopsJson = scene.beats ?? [];
   const stops: number[] = [];
-  for (let nth = 0; nth <= stopsJson.length + 1; nth++) {
+  for (let index = 0; index <= stopsJson.length + 1; index++) {
     const at = getStopFinder(appStore.getState()).at(appStore.playhead.position());
     if (at !== null && stops[stops.length - 1] !== at) stops.push(at);
     appStore.getState().jumpToStop(1);
@@ -54,7 +54,7 @@ async function lecture(): Promise<string[]> {
 
 /** Removes consecutive duplicates and the positions between stops. */
 function distinctStops(seen: readonly string[]): string[] {
-  return seen.filter((stop, nth) => !stop.endsWith(' -1') && stop !== seen[nth - 1]);
+  return seen.filter((stop, index) => !stop.endsWith(' -1') && stop !== seen[index - 1]);
 }
 
 const MAX_PRESSES = 2_000;
@@ -66,7 +66,8 @@ describe('the ninety-minute lecture', () => {
     await openPlaylist(LECTURE_PLAYLIST);
     const seen = [describePosition()];
     const last = wanted[wanted.length - 1];
-    for (let nth = 0; nth < MAX_PRESSES && seen[seen.length - 1] !== last; nth++) seen.push(await press(advanceScene));
+    for (let index = 0; index < MAX_PRESSES && seen[seen.length - 1] !== last; index++)
+      seen.push(await press(advanceScene));
     expect(distinctStops(seen)).toEqual(wanted);
   });
 
@@ -76,7 +77,7 @@ describe('the ninety-minute lecture', () => {
       const { dismissedStop } = appStore.getState();
       return `${describePosition()} ${getActiveQuestion(appStore.getState())?.stage ?? ''} ${dismissedStop === null ? '' : 'dismissed'}`.trim();
     };
-    for (let nth = 0; nth < 9 && now() !== 'how-many-may-die 1 resolved'; nth++) await press(advanceScene);
+    for (let index = 0; index < 9 && now() !== 'how-many-may-die 1 resolved'; index++) await press(advanceScene);
     await press(advanceScene);
     expect(now()).toBe('how-many-may-die 1 resolved dismissed');
     await press(advanceScene);
@@ -90,7 +91,7 @@ describe('the ninety-minute lecture', () => {
 
   it('keeps the sentence of a stop while the run plays on from there', async () => {
     await openSceneByRef({ id: 'chord', variant: null });
-    for (let nth = 0; nth < 9 && describePosition() !== 'chord 1'; nth++) await press(advanceScene);
+    for (let index = 0; index < 9 && describePosition() !== 'chord 1'; index++) await press(advanceScene);
     await press(advanceScene);
     expect([describePosition(), appStore.getState().playing]).toEqual(['chord 1', true]);
     expect(getLastReachedStop(appStore.getState())).toBe(appStore.getState().scenario.beats?.[1]);
@@ -99,7 +100,7 @@ describe('the ninety-minute lecture', () => {
   it('restores every stop from the state that survives a reload', async () => {
     await openPlaylist(LECTURE_PLAYLIST.slice(17, 20), 0);
     const seen = new Set<string>();
-    for (let nth = 0; nth < 120; nth++) {
+    for (let index = 0; index < 120; index++) {
       await press(advanceScene);
       await press(advanceScene);
       const before = [
@@ -149,28 +150,28 @@ describe('a playlist', () => {
   it('leads on to the next scene and back to the last stop of the one before', async () => {
     await openPlaylist(LIST);
     for (
-      let nth = 0;
-      nth < 60 && appStore.getState().source.kind === 'scene' && !describePosition().startsWith('old');
-      nth++
+      let index = 0;
+      index < 60 && appStore.getState().source.kind === 'scene' && !describePosition().startsWith('old');
+      index++
     ) {
       await press(advanceScene);
     }
     expect(appStore.getState().source).toEqual({ kind: 'scene', id: 'old-term-trap', variant: 'off' });
     const wanted = (await listStops('best-leader')).pop();
     appStore.getState().seekStep(0);
-    for (let nth = 0; nth < 10 && describePosition() !== wanted; nth++) await press(rewindToPreviousStop);
+    for (let index = 0; index < 10 && describePosition() !== wanted; index++) await press(rewindToPreviousStop);
     expect(describePosition()).toBe(wanted);
   });
 
   it('opens the next scene once, however often the key is pressed while it loads', async () => {
     await openPlaylist(LIST);
     const last = (await listStops('best-leader')).pop();
-    for (let nth = 0; nth < 60 && describePosition() !== last; nth++) await press(advanceScene);
+    for (let index = 0; index < 60 && describePosition() !== last; index++) await press(advanceScene);
     let opened = 0;
     appStore.subscribe(({ source }, before) => {
       if (source !== before.source) opened++;
     });
-    for (let nth = 0; nth < 4 && opened === 0; nth++) {
+    for (let index = 0; index < 4 && opened === 0; index++) {
       await Promise.all([advanceScene(), advanceScene(), rewindToPreviousStop(), advanceScene()]);
     }
     expect(opened).toBe(1);

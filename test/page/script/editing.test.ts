@@ -110,7 +110,9 @@ it('lets the election timers run in a what-if that leaves the script', () => {
 });
 
 it('gives a long script a link with its text and line', async () => {
-  const text = ['servers: 5', 'S1 wins', ...Array.from({ length: 70 }, (_, nth) => `S1 commits x=${nth}`)].join('\n');
+  const text = ['servers: 5', 'S1 wins', ...Array.from({ length: 70 }, (_, index) => `S1 commits x=${index}`)].join(
+    '\n',
+  );
   openText(text);
   goToLine(20);
   const hash = await buildLinkHash();

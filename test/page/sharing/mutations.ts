@@ -16,7 +16,7 @@ const FILES = readdirSync('src/scenes')
   .map((name) => read(`src/scenes/${name}`));
 const LINKS = [
   ...(JSON.parse(read('test/golden/links.json')) as readonly { readonly hash: string }[]).map(({ hash }) => hash),
-  ...SCENES.map(({ id, variants = [] }, nth) => `#/scene/${[id, ...variants.slice(0, 1)].join('/')}?s=${nth}&l=en`),
+  ...SCENES.map(({ id, variants = [] }, index) => `#/scene/${[id, ...variants.slice(0, 1)].join('/')}?s=${index}&l=en`),
 ];
 /** Small scenarios, which are quick to simulate. */
 const SCENARIOS: readonly string[] = [...GOLDEN_LINK_SOURCES.map(({ scenario }) => JSON.stringify(scenario)), ...FILES];

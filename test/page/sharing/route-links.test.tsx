@@ -98,7 +98,7 @@ it('keeps a task’s place in the course in its address', async () => {
 /** Opens a run whose link has about 300 characters for each stop. */
 function openRunWithStops(count: number): void {
   const beats = Array.from({ length: count }, (_, at) => {
-    const words = Array.from({ length: 25 }, (_word, nth) => hash64(hash64(`${at} ${nth}`)));
+    const words = Array.from({ length: 25 }, (_word, index) => hash64(hash64(`${at} ${index}`)));
     return { at, text: { en: words.join(' ') } };
   });
   app().openScenario({ ...defaultScenario, beats }, { kind: 'link' });

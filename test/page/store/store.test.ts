@@ -119,7 +119,7 @@ describe('playback', () => {
     state().play();
     updates = 0;
     frames = 0;
-    for (let nth = 0; nth < 20; nth++) appStore.playhead.frame(16);
+    for (let index = 0; index < 20; index++) appStore.playhead.frame(16);
     expect(state().cursor.step).toBe(0);
     expect(updates).toBe(0);
     expect(frames).toBe(20);
@@ -138,7 +138,7 @@ describe('playback', () => {
     resetAppStore({ ...SCENARIO, servers: 3, broken: ['replyBeforeDurable'], disks: { writeMs: 5 } });
     state().setSpeed(1);
     state().play();
-    for (let nth = 0; nth < 200 && state().playing; nth++) appStore.playhead.frame(16);
+    for (let index = 0; index < 200 && state().playing; index++) appStore.playhead.frame(16);
     const first = currentTimeline(state()).violations[0];
     expect(first?.invariant).toBe('durableBeforeReply');
     expect(state().playing).toBe(false);
@@ -186,7 +186,7 @@ describe('breakpoints', () => {
     state().setSpeed(1);
     state().setBreakpoints([at('event.type == "RoleChanged"')]);
     state().play();
-    for (let nth = 0; nth < 200 && state().playing; nth++) appStore.playhead.frame(16);
+    for (let index = 0; index < 200 && state().playing; index++) appStore.playhead.frame(16);
     expect(state().playing).toBe(false);
     expect(factsAt(state().cursor.step)).toContain('RoleChanged');
     const { step } = state().cursor;
@@ -203,7 +203,7 @@ describe('breakpoints', () => {
     state().seekStep(0);
     state().setSpeed(1);
     state().play();
-    for (let nth = 0; nth < 200 && state().playing; nth++) appStore.playhead.frame(16);
+    for (let index = 0; index < 200 && state().playing; index++) appStore.playhead.frame(16);
     expect(state().cursor.step).toBe(step);
     runToBreakpointHit(-1);
     expect([state().cursor.step, state().notice?.text]).toEqual([step, labels.noneBefore]);
@@ -222,7 +222,7 @@ describe('breakpoints', () => {
     appStore.playhead.frame(16);
     expect(currentTimeline(state()).steps).toBe(steps);
     runToBreakpointHit(1);
-    for (let nth = 0; nth < 2000 && state().progress !== null; nth++) appStore.playhead.frame(16);
+    for (let index = 0; index < 2000 && state().progress !== null; index++) appStore.playhead.frame(16);
     expect(state().notice?.text).toBe(labels.noneAhead);
   });
 

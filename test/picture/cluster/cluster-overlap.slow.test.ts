@@ -71,7 +71,7 @@ function findProblems({ timeline, name, texts }: FigureInput, atUs: number, size
 }
 
 describe.each([3, 4, 5, 6, 7, 8, 9])('%i servers, with a contested election, commands and a partition', (servers) => {
-  const names = Array.from({ length: servers }, (_, nth) => `S${nth + 1}`);
+  const names = Array.from({ length: servers }, (_, index) => `S${index + 1}`);
   const actions = [
     { at: 260, do: 'submit', client: 'C1', command: 'set x 1' },
     { at: 300, do: 'partition', groups: [names.slice(0, 2), names.slice(2)] },
@@ -82,7 +82,7 @@ describe.each([3, 4, 5, 6, 7, 8, 9])('%i servers, with a contested election, com
 
   it.each(SIZES)('omit no message and cover no name on $screen', (size) => {
     const run = createFigureInputAt({ ...defaultScenario, servers, seed: servers, raft, actions }, 600);
-    const times = Array.from({ length: MOMENTS }, (_, nth) => 150_000 + nth * STRIDE_US);
+    const times = Array.from({ length: MOMENTS }, (_, index) => 150_000 + index * STRIDE_US);
     expect(times.flatMap((atUs) => findProblems(run, atUs, size))).toEqual([]);
   });
 });

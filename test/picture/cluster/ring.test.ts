@@ -78,10 +78,10 @@ it.each([3, 5, 7])('keeps two clients in their corners beside %i servers, whatev
 
 it.each(SIZES)('leads a client’s line past the other servers in $width x $height', (size) => {
   for (let count = 3; count <= 9; count++) {
-    const servers = Array.from({ length: count }, (_, nth) => nth + 1);
+    const servers = Array.from({ length: count }, (_, index) => index + 1);
     const scene = layOutCluster([...servers, 101], [], size);
     const points = servers.flatMap((server) =>
-      Array.from({ length: 30 }, (_, nth) => getPointOnPath(getPathBetweenHosts(scene, 101, server), nth / 30)),
+      Array.from({ length: 30 }, (_, index) => getPointOnPath(getPathBetweenHosts(scene, 101, server), index / 30)),
     );
     const gaps = points.flatMap((point) => servers.map((server) => distance(point, getHostPosition(scene, server))));
     expect.soft(Math.min(...gaps) / scene.ring.scale, `${count} servers`).toBeGreaterThan(SERVER_RADIUS);

@@ -36,11 +36,11 @@ function collectTexts(
 
 function findLayoutProblems(options: LogViewOptions, box: Size): string[] {
   const words = collectTexts(flattenLogsDrawing(drawLogs(options, box)));
-  return words.flatMap((word, nth) => [
+  return words.flatMap((word, index) => [
     ...(isBoxInside(word, { x: 0, y: 0, ...box }) ? [] : [`${word.text} is cut off at ${box.width} px`]),
     ...(word.size >= 12 ? [] : [`${word.text} is too small`]),
     ...words
-      .slice(nth + 1)
+      .slice(index + 1)
       .flatMap((other) => (boxesOverlap(word, other) ? `${word.text} touches ${other.text} at ${box.width} px` : [])),
   ]);
 }
@@ -67,9 +67,9 @@ it('fits every label at every stop of every scene, down to the smallest box', as
 
 /** All servers share `equal` entries of term 1, and S1 has forty more of term 12. */
 function longLogs(count: number, equal: number): LogViewOptions {
-  const servers = Array.from({ length: count }, (_, nth) => {
-    const log = Array.from({ length: equal + (nth === 0 ? 40 : 0) }, (_entry, place) => (place < equal ? 1 : 12));
-    return { id: `S${nth + 1}`, state: { currentTerm: 12, log } };
+  const servers = Array.from({ length: count }, (_, index) => {
+    const log = Array.from({ length: equal + (index === 0 ? 40 : 0) }, (_entry, place) => (place < equal ? 1 : 12));
+    return { id: `S${index + 1}`, state: { currentTerm: 12, log } };
   });
   const subject = createFigureInputAt({ raftlight: 1, seed: 1, servers }, 0);
   return { ...subject, ...EVERYTHING, world: subject.timeline.worldAt(0) };
@@ -92,8 +92,8 @@ it.each([
 
 /** Returns the table's grid after each step of a run in which S1 commits these commands. */
 function listGrids(commands: readonly string[], box: Size, tallyColumns = 0) {
-  const actions = commands.map((command, nth) => ({
-    at: 100 + 50 * nth,
+  const actions = commands.map((command, index) => ({
+    at: 100 + 50 * index,
     do: 'submit',
     client: 'C1',
     command,

@@ -48,8 +48,8 @@ function readCounts({ marks, grid }: LogsDrawing) {
       const index = grid.first + Math.floor((x - firstX) / grid.columnWidth);
       const hasLock = mark.marks.some(({ className }) => className === 'lock');
       const count = { term: Number(fill?.slice('term-'.length)), label: listTexts(mark.marks).join(', '), hasLock };
-      return Array.from({ length: Math.ceil(width / grid.columnWidth) }, (_, nth) => ({
-        index: index + nth,
+      return Array.from({ length: Math.ceil(width / grid.columnWidth) }, (_, position) => ({
+        index: index + position,
         ...count,
       }));
     })
@@ -184,7 +184,7 @@ function listExpectedCounts({ grid }: LogsDrawing, world: World, committed: Read
       .map(({ address }) => address);
     const suffixes = configuration.old === null ? [''] : [' old', ' new'];
     const parts = listHalves(configuration).map(
-      (half, nth) => `${en.table.counts.all(countIn(half, holders), half.length)}${suffixes[nth]}`,
+      (half, position) => `${en.table.counts.all(countIn(half, holders), half.length)}${suffixes[position]}`,
     );
     const isOlder = servers.some(({ raft }) => raft.currentTerm > term);
     if (!hasLock && isOlder && isMajority(configuration, holders)) parts.push(en.table.olderTerm);
@@ -214,9 +214,9 @@ function checkRandomRun(seed: number, broken: ClusterSpec['broken'], seen: Set<s
     const expected = listExpectedCounts(drawing, world, oracle.listCommitted(world, isSafe)).filter(isChecked);
     // A label that is wider than its column can crowd out the text of others.
     const isCrowded = [...expected, ...counts].some(({ label }) => /old|new/.test(label ?? ''));
-    const shown = expected.map((count, nth) =>
-      count.label === null || (isCrowded && counts[nth]?.label === '')
-        ? { ...count, label: counts[nth]?.label }
+    const shown = expected.map((count, position) =>
+      count.label === null || (isCrowded && counts[position]?.label === '')
+        ? { ...count, label: counts[position]?.label }
         : count,
     );
     expect(counts, where).toEqual(shown);
@@ -279,7 +279,7 @@ it('drops votedFor, state, term and role in this order, unless they are asked fo
     drawAt(timeline, timeline.steps, more, { width, height: 300 })
       .grid.sideColumns.map(({ id }) => id)
       .join(' ');
-  expect([...new Set(Array.from({ length: 46 }, (_, nth) => listColumns(700 - 10 * nth)))]).toEqual([
+  expect([...new Set(Array.from({ length: 46 }, (_, index) => listColumns(700 - 10 * index)))]).toEqual([
     'name role term votedFor commitIndex state',
     'name role term commitIndex state',
     'name role term commitIndex',
@@ -291,7 +291,7 @@ it('drops votedFor, state, term and role in this order, unless they are asked fo
 
 it('shows only terms rather than fold entries that differ', () => {
   const servers = [1, 2].map((last) => {
-    const log = Array.from({ length: 47 }, (_, nth) => (nth < 40 ? 1 : last));
+    const log = Array.from({ length: 47 }, (_, index) => (index < 40 ? 1 : last));
     return { id: `S${last}`, state: { currentTerm: 2, log } };
   });
   const { grid } = drawAt(runTimeline({ raftlight: 1, servers }, { steps: 0 }), 0, {}, { width: 358, height: 200 });
@@ -364,7 +364,7 @@ it('gives the key the colour of a solid cell while no server knows that a newer 
 it('shows a snapshot and a commit bar that lie among the collapsed entries', () => {
   const writes = Array.from(
     { length: 30 },
-    (_, nth) => ({ at: 200 + 20 * nth, do: 'submit', client: 'C1', command: 'add x 1', server: 'S1' }) as const,
+    (_, index) => ({ at: 200 + 20 * index, do: 'submit', client: 'C1', command: 'add x 1', server: 'S1' }) as const,
   );
   const actions = [
     ...writes,

@@ -49,7 +49,7 @@ describe.each([LAPTOP, PHONE])('in a ring of $width x $height', (size) => {
     const late = layOut(run, 29.9, US_PER_MS, size).messages;
 
     expect(late).toHaveLength(servers * (servers - 1));
-    const travelled = late.map(({ at }, nth) => distance(at, early[nth]?.at ?? at));
+    const travelled = late.map(({ at }, index) => distance(at, early[index]?.at ?? at));
     expect(Math.min(...travelled)).toBeGreaterThan(4);
   });
 
@@ -73,7 +73,7 @@ describe.each([LAPTOP, PHONE])('in a ring of $width x $height', (size) => {
     };
     const run = createFigureInputAt(scenario, 120);
     const film = (usPerMs?: number) =>
-      Array.from({ length: 240 }, (_, nth) => toFrame(layOut(run, nth / 2, usPerMs, size)));
+      Array.from({ length: 240 }, (_, index) => toFrame(layOut(run, index / 2, usPerMs, size)));
 
     const frames = film(US_PER_MS);
     expect(new Set(frames.flatMap(Object.keys)).size).toBeGreaterThan(20);

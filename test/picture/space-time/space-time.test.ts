@@ -130,7 +130,7 @@ describe('events too dense to draw individually', () => {
     const bars = [...path.matchAll(/v-([\d.]+)/g)].map(([, height]) => Number(height));
     expect(bars).toHaveLength(2);
     expect(bars[1]).toBeCloseTo((bars[0] ?? 0) * 2, 0);
-    const dots = Array.from({ length: 1000 }, (_, nth) => ({ x: nth / 10, y: nth % 2 }));
+    const dots = Array.from({ length: 1000 }, (_, index) => ({ x: index / 10, y: index % 2 }));
     expect(buildDotsPath(dots).split('M').length - 1).toBeLessThan(210);
   });
 });

@@ -61,10 +61,10 @@ export function findOverlaps({ marks, width, height }: Figure): string[] {
     label.top >= box.top &&
     label.bottom <= box.bottom;
   const problems: string[] = [];
-  for (const [nth, box] of boxes.entries()) {
+  for (const [index, box] of boxes.entries()) {
     if (box.left < -0.5 || box.right > width + 0.5 || box.top < 0 || box.bottom > height)
       problems.push(`${box.name} is outside`);
-    for (let next = nth + 1; (boxes[next]?.top ?? Infinity) < box.bottom - 0.5; next++) {
+    for (let next = index + 1; (boxes[next]?.top ?? Infinity) < box.bottom - 0.5; next++) {
       const other = boxes[next] as Box;
       const intersects = other.left < box.right - 0.5 && box.left < other.right - 0.5;
       if (intersects && !isLabelOf(box, other) && !isLabelOf(other, box))

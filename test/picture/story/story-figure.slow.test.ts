@@ -57,8 +57,8 @@ describe('nothing overlaps', () => {
   });
 
   it.each([1, 9])('with %i servers', (servers) => {
-    const names = Array.from({ length: servers }, (_, nth) => `S${nth + 1}`);
-    const groups = [names.filter((_, nth) => nth % 2 === 0), names.filter((_, nth) => nth % 2 === 1)];
+    const names = Array.from({ length: servers }, (_, index) => `S${index + 1}`);
+    const groups = [names.filter((_, index) => index % 2 === 0), names.filter((_, index) => index % 2 === 1)];
     const actions = [
       { at: 400, every: 100, until: 1500, do: 'submit', client: 'C1', command: 'set counter 12345', server: 'leader' },
       ...(servers > 1 ? [{ at: 650, do: 'partition', groups }] : []),

@@ -36,8 +36,8 @@ export function chunkTo(result: ReturnType<typeof receive>, to: ServerId) {
 }
 
 export function submitCommands(stage: TestCluster, count: number, from = 1): TestCluster {
-  for (let nth = 0; nth < count; nth++) {
-    stage.ask(1, set(`k${(nth + from) % 4}`, nth + from)).until(stage.run.nowUs / 1000 + 60);
+  for (let index = 0; index < count; index++) {
+    stage.ask(1, set(`k${(index + from) % 4}`, index + from)).until(stage.run.nowUs / 1000 + 60);
   }
   return stage;
 }

@@ -41,9 +41,9 @@ describe('happens-before', () => {
       const timeline = swarmTimeline(seed);
       const past = computeCausalPasts(timeline);
       const clocks = new LogicalClocks(timeline.index, 9);
-      for (let nth = 0; nth < 2500; nth++) {
-        const a = 1 + (randomBits(seed, 8, 1, 0, nth) % timeline.steps);
-        const b = nth === 0 ? a : 1 + (randomBits(seed, 8, 2, 0, nth) % timeline.steps);
+      for (let position = 0; position < 2500; position++) {
+        const a = 1 + (randomBits(seed, 8, 1, 0, position) % timeline.steps);
+        const b = position === 0 ? a : 1 + (randomBits(seed, 8, 2, 0, position) % timeline.steps);
         const pastOfA = past[a];
         const pastOfB = past[b];
         const verdict = clocks.compare(a, b);

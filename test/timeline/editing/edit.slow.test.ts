@@ -36,11 +36,11 @@ describe('a run with one action edited', () => {
       const timeline = runTimeline(spec, { steps: STEPS });
       const taken = listActionsInRunOrder(timeline).filter(({ step }) => step !== null);
       expect(taken.length).toBeGreaterThan(5);
-      const tried = taken.filter((_, nth) => nth % Math.ceil(taken.length / sampleSize(6, 15)) === 0);
-      tried.forEach(({ placed, step }, nth) => {
+      const tried = taken.filter((_, index) => index % Math.ceil(taken.length / sampleSize(6, 15)) === 0);
+      tried.forEach(({ placed, step }, index) => {
         const { timeline: next, sharedStep } = replaceActionsInRun(
           timeline,
-          new Map([[placed, variantsOfAction(placed, nth)]]),
+          new Map([[placed, variantsOfAction(placed, index)]]),
         );
         expect(sharedStep).toBeLessThan(step ?? 0);
         next.extendTo({ steps: STEPS });

@@ -115,7 +115,7 @@ describe('the message transits of a moving interval', () => {
       });
     const after = new Set(listMessageTransitsIncrementally(timeline, 100, 520));
     expect(before.every((passage) => after.has(passage))).toBe(true);
-    expect(visited).toEqual(Array.from({ length: 20 }, (_, nth) => 501 + nth));
+    expect(visited).toEqual(Array.from({ length: 20 }, (_, index) => 501 + index));
   });
 });
 

@@ -39,7 +39,7 @@ const action: fc.Arbitrary<{ do: string }> = fc.oneof(
 function playRandomRun(seed: number): Timeline {
   const actions = fc
     .sample(fc.noBias(action), { seed, numRuns: 40 })
-    .map((each, nth) => ({ at: 300 + 70 * nth, ...each }));
+    .map((each, index) => ({ at: 300 + 70 * index, ...each }));
   const broken = seed % 2 === 0 ? [BROKEN_RULE_NAMES[(seed / 2) % BROKEN_RULE_NAMES.length]] : [];
   const settings = { raft: { preVote: seed % 3 === 0, pipelining: seed % 5 === 0 }, disks: { writeMs: seed % 4 } };
   return runTimeline(
@@ -83,7 +83,7 @@ const FIELDS = SERVERS.flatMap((id): ServerField[] => [
   ...(['nextIndex', 'matchIndex'] as const).map((field) => ({ server: id, field, peer: (id % 3) + 1 })),
 ]);
 
-const SEEDS = Array.from({ length: sampleSize(2, 200, 8) }, (_, nth) => firstSeed() + nth);
+const SEEDS = Array.from({ length: sampleSize(2, 200, 8) }, (_, index) => firstSeed() + index);
 
 it.each(SEEDS)('histories and breakpoints agree with the states of run %i', (seed) => {
   const timeline = playRandomRun(seed);

@@ -265,7 +265,9 @@ export class PhonePage {
 
   private logs({ firstIndex, rows }: PhoneLogTable): Node {
     const width = Math.max(...rows.map(({ cells }) => cells.length));
-    const indexes = Array.from({ length: width }, (_, nth) => this.createElement('th', '', String(firstIndex + nth)));
+    const indexes = Array.from({ length: width }, (_, index) =>
+      this.createElement('th', '', String(firstIndex + index)),
+    );
 
     const lines = rows.map(({ name, state, cells }) => {
       const entries = cells.map(([term, command]) =>

@@ -179,8 +179,8 @@ export function applyGroupAnswers(
   const kept = timeline.spec.actions.filter((placed) => placed.action.do !== 'decide' || taken.includes(placed));
   let run = kept.length === timeline.spec.actions.length ? timeline : timeline.branchWithActionList(from, kept);
 
-  round.forEach(({ message, raft }, nth) => {
-    const answer = answers[nth] ?? raft;
+  round.forEach(({ message, raft }, position) => {
+    const answer = answers[position] ?? raft;
     if (answer === raft) return;
     // Look up the decision's step again: an answer applied earlier in this round can change how many events precede it.
     const choice = findNextDecision(

@@ -92,7 +92,7 @@ function computeVerdict({ deciding, heard }: ClassroomState, { message, raft }: 
 export function applyGroupDecisions(classState: ClassroomState, round: readonly ServerDecision[]): void {
   const state = appStore.getState();
   const verdicts = round.map((choice) => computeVerdict(classState, choice));
-  const mistakes = groupMistakes(round.filter(({ raft }, nth) => verdicts[nth]?.answer !== raft));
+  const mistakes = groupMistakes(round.filter(({ raft }, index) => verdicts[index]?.answer !== raft));
   updateClassroomState({
     attempt: classState.attempt + 1,
     deciding: null,

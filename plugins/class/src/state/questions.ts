@@ -64,8 +64,8 @@ export function buildPhoneLogTable(
   const rows = servers.map(({ raft: { id, role, currentTerm, log }, up }) => ({
     name: getHostNamer(state.scenario)(id),
     state: up ? theClass.inTerm(common.roles[role], currentTerm) : common.down,
-    cells: Array.from({ length: Math.max(0, log.lastIndex - firstIndex + 1) }, (_, nth) => {
-      const entry = log.entryAt(firstIndex + nth);
+    cells: Array.from({ length: Math.max(0, log.lastIndex - firstIndex + 1) }, (_, index) => {
+      const entry = log.entryAt(firstIndex + index);
       return entry === undefined
         ? ([0, '…'] as const)
         : ([entry.term, isShort ? formatCommandLabel(entry.command) : ''] as const);

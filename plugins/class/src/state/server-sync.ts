@@ -88,7 +88,7 @@ let takeHome: { readonly of: readonly unknown[]; readonly link: string | null } 
 
 async function updateTakeHomeLink(state: AppState): Promise<void> {
   const of = [currentTimeline(state), state.cursor.step, state.cursor.atUs];
-  if (of.some((part, nth) => part !== takeHome.of[nth])) takeHome = { of, link: await buildTakeHomeLink(state) };
+  if (of.some((part, index) => part !== takeHome.of[index])) takeHome = { of, link: await buildTakeHomeLink(state) };
 }
 
 async function buildScreen(state: AppState, classState: ClassroomState): Promise<ClassScreen> {

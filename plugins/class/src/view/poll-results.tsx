@@ -22,7 +22,9 @@ export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProp
   const { theClass: messages, presentation } = useFeatureTexts(getClassTexts);
   const { view, tallies } = poll;
   const rounds = hasBars
-    ? tallies.flatMap((tally, nth) => (hasAnswers(tally) ? { nth, bars: countVotesPerOption(view, tally) } : []))
+    ? tallies.flatMap((tally, position) =>
+        hasAnswers(tally) ? { nth: position, bars: countVotesPerOption(view, tally) } : [],
+      )
     : [];
   const longest = Math.max(1, ...rounds.flatMap(({ bars }) => bars));
   const roundNames = [messages.alone, messages.afterTalk];
@@ -56,9 +58,9 @@ export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProp
       })}
       {rounds.length === 2 && (
         <p className="class-legend" aria-hidden="true">
-          {roundNames.map((name, nth) => (
+          {roundNames.map((name, position) => (
             <span key={name}>
-              <i data-round={nth + 1} /> {name}
+              <i data-round={position + 1} /> {name}
             </span>
           ))}
         </p>

@@ -19,8 +19,12 @@ export function formatTracedServerName({ names }: ClusterTraceResult, id: number
   return (names[id - 1] ?? '?').replace(/^\d+$/, 'S$&');
 }
 
-export function formatTracedClusterName({ name }: ClusterTraceResult, nth: number, { ownRaft }: DiagnoseTexts): string {
-  return `${fillTemplate(ownRaft.cluster, { nth: nth + 1 })}${name === '' ? '' : ` (${name})`}`;
+export function formatTracedClusterName(
+  { name }: ClusterTraceResult,
+  index: number,
+  { ownRaft }: DiagnoseTexts,
+): string {
+  return `${fillTemplate(ownRaft.cluster, { nth: index + 1 })}${name === '' ? '' : ` (${name})`}`;
 }
 
 export function describeRaftDeviation(

@@ -382,10 +382,10 @@ function mapFactKeys(fact: LogFact, mapKey: KeyMapper): LogFact {
 
 /** Replaces all names, addresses and IDs in the logs, so that the result can be shared. */
 export function anonymizeLogs({ files, servers, observations }: ParsedClusterLogs): ParsedClusterLogs {
-  const keys = new Map(servers.map(({ key }, nth) => [key, `S${nth + 1}`]));
+  const keys = new Map(servers.map(({ key }, index) => [key, `S${index + 1}`]));
   const mapKey: KeyMapper = (key) => keys.get(key) ?? key;
   return {
-    files: files.map((file, nth) => ({ ...file, name: `log ${nth + 1}` })),
+    files: files.map((file, index) => ({ ...file, name: `log ${index + 1}` })),
     servers: servers.map((server) => ({
       ...server,
       key: mapKey(server.key),
@@ -400,7 +400,7 @@ export function anonymizeLogs({ files, servers, observations }: ParsedClusterLog
 export function anonymizeReport<R extends Pick<ParsedClusterLogs, 'files' | 'servers'>>(report: R): R {
   return {
     ...report,
-    files: report.files.map((file, nth) => ({ ...file, name: `log ${nth + 1}` })),
-    servers: report.servers.map((server, nth) => ({ ...server, label: `S${nth + 1}`, addresses: [] })),
+    files: report.files.map((file, index) => ({ ...file, name: `log ${index + 1}` })),
+    servers: report.servers.map((server, index) => ({ ...server, label: `S${index + 1}`, addresses: [] })),
   };
 }

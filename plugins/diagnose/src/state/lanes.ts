@@ -36,14 +36,14 @@ export function buildClusterDiagramData(recording: ParsedClusterLogs, report: Cl
   const logs = groupEventsByServer(recording, report.clocksAheadUs);
 
   const endsUs = new Map<number, number>();
-  const laneChanges = report.servers.flatMap(({ key }, nth) => {
+  const laneChanges = report.servers.flatMap(({ key }, index) => {
     const log = addInferredLeadership(logs.get(key) ?? [], key, report);
     const last = log.at(-1);
-    if (last !== undefined) endsUs.set(nth + 1, getLaneEndUs(report, key, last.us) - startUs);
+    if (last !== undefined) endsUs.set(index + 1, getLaneEndUs(report, key, last.us) - startUs);
     return listLaneChanges(report, key, log).map((change) => ({
       ...change,
       atUs: change.atUs - startUs,
-      address: nth + 1,
+      address: index + 1,
     }));
   });
 
@@ -56,7 +56,7 @@ export function buildClusterDiagramData(recording: ParsedClusterLogs, report: Cl
       preVote: laneChanges.some(({ role }) => role === 'pre-candidate'),
       checkQuorum: report.files.some(({ format }) => format === 'etcd' || format === 'hashicorp'),
     },
-    logEnds: report.servers.flatMap(({ key }, nth) => listLastEntries(logs.get(key) ?? [], nth + 1, startUs)),
+    logEnds: report.servers.flatMap(({ key }, index) => listLastEntries(logs.get(key) ?? [], index + 1, startUs)),
   };
 }
 
@@ -72,12 +72,12 @@ function addInferredLeadership(
   server: ServerKey,
   { leaderPeriods }: ClusterLogReport,
 ): StatedFact[] {
-  const inferred = leaderPeriods.flatMap(({ leader, term, fromUs: us, toUs, isHearsay }, nth): StatedFact[] => {
+  const inferred = leaderPeriods.flatMap(({ leader, term, fromUs: us, toUs, isHearsay }, index): StatedFact[] => {
     if (leader !== server)
       return term === null || (log[0]?.us ?? us) >= us
         ? []
         : [{ us: us + LEADER_DISCOVERY_US, fact: { type: 'stateReported' }, ledTerm: term }];
-    const next = toUs === null ? leaderPeriods[nth + 1] : undefined;
+    const next = toUs === null ? leaderPeriods[index + 1] : undefined;
     const end: StatedFact[] =
       next && next.leader !== server ? [{ us: next.fromUs, fact: { type: 'role', role: 'follower', term: null } }] : [];
     return isHearsay ? [{ us, fact: { type: 'role', role: 'leader', term } }, ...end] : [];
@@ -170,7 +170,7 @@ function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, serve
 
 /** Returns how the set of disconnected server pairs changes over time. */
 function listCutChanges({ servers, serverFaults }: ClusterLogReport, startUs: number): CutChange[] {
-  const addresses = new Map(servers.map(({ key }, nth) => [key, nth + 1]));
+  const addresses = new Map(servers.map(({ key }, index) => [key, index + 1]));
   const cuts = serverFaults.filter(({ kind }) => kind === 'cutOff');
   const times = new IntervalIndex(cuts);
   return [...new Set(listFaultBoundaries(cuts))]
@@ -210,9 +210,9 @@ export interface LogTimeRange {
  */
 export function getClusterMembersAt({ servers, configurations, fromUs }: ClusterLogReport, atUs: number) {
   const { now } = configurations.findLast(({ us }) => us <= (fromUs ?? 0) + atUs) ?? configurations[0] ?? {};
-  const all = servers.map((server, nth) => ({
+  const all = servers.map((server, index) => ({
     ...server,
-    address: nth + 1,
+    address: index + 1,
     isVoter: now?.voters.includes(server.key) ?? true,
   }));
   return all.filter(({ key, isVoter }) => isVoter || now?.learners.includes(key));

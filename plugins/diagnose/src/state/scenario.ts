@@ -26,7 +26,7 @@ export function createScenarioFromLogsAt({ report, lanes }: LogAnalysisResult, a
   const laneStates = getLaneStatesAt(lanes, atUs);
   const servers = getClusterMembersAt(report, atUs)
     .slice(0, MAX_SCENARIO_SERVERS)
-    .map((member, nth) => ({ ...member, id: `S${nth + 1}`, standing: laneStates.get(member.address) }));
+    .map((member, index) => ({ ...member, id: `S${index + 1}`, standing: laneStates.get(member.address) }));
   const ends = getLastEntriesAt(lanes, atUs);
   const highest = Math.max(1, ...[...laneStates.values(), ...ends.values()].map(({ term }) => term));
 

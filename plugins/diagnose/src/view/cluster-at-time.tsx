@@ -61,9 +61,9 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
     return { laneState, role, note };
   };
 
-  const renderServer = ({ key, label, address, hasLog }: (typeof members)[number], row: number, nth: number) => {
+  const renderServer = ({ key, label, address, hasLog }: (typeof members)[number], row: number, index: number) => {
     const { laneState, role, note } = describeServer(key, address, hasLog);
-    const { x, y } = cells[row]?.centres[nth] ?? { x: 0, y: 0 };
+    const { x, y } = cells[row]?.centres[index] ?? { x: 0, y: 0 };
     const terms = laneState?.term ? [cluster.term(laneState.term), String(laneState.term)] : [];
     const maxLength = Math.floor(width / LETTER_WIDTH_PX);
     const isShort = label.length <= MAX_LETTERS_IN_DISC * scale;
@@ -95,7 +95,7 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
               <text y={half.height - 12}>{logsWindow.noContact}</text>
             </g>
           )}
-          {rows.flatMap((some, row) => some.map((member, nth) => renderServer(member, row, nth)))}
+          {rows.flatMap((some, row) => some.map((member, index) => renderServer(member, row, index)))}
         </SvgCanvas>
       )}
     </div>

@@ -132,7 +132,7 @@ export function computeLogDiagramFrame(
   size: Size,
   { report, window }: Pick<LogDiagramProps, 'report' | 'window'>,
 ): SpaceTimeFrame {
-  const addresses = report.servers.map((_, nth) => nth + 1);
+  const addresses = report.servers.map((_, index) => index + 1);
   const letters = Math.max(9, ...report.servers.map(({ label }) => label.length));
   return {
     ...createSpaceTimeFrame(size, addresses, window),
@@ -225,8 +225,8 @@ export function LogDiagramSvg({
           {logsWindow.noLeader}
         </text>
       )}
-      {report.servers.map(({ key, label, hasLog }, nth) => (
-        <text key={key} className="diagnose-lane-name" y={getLaneY(frame, nth + 1) + (hasLog ? 4 : -2)}>
+      {report.servers.map(({ key, label, hasLog }, index) => (
+        <text key={key} className="diagnose-lane-name" y={getLaneY(frame, index + 1) + (hasLog ? 4 : -2)}>
           {truncateMiddle(label, Math.floor((frame.left - 8) / LETTER_WIDTH_PX))}
           {!hasLog && (
             <tspan x="0" dy="13">
@@ -271,7 +271,7 @@ function locateUnknownCutEnds(
   { servers, serverFaults, fromUs }: ClusterLogReport,
   endUs: number,
 ) {
-  const laneByServer = new Map(servers.map(({ key }, nth) => [key, nth + 1]));
+  const laneByServer = new Map(servers.map(({ key }, index) => [key, index + 1]));
   const ends = serverFaults.flatMap(({ kind, isEndUnknown, server, peers, toUs }) => {
     if (kind !== 'cutOff' || isEndUnknown !== true) return [];
     const lane = laneByServer.get(server) ?? 0;
@@ -279,7 +279,7 @@ function locateUnknownCutEnds(
     const x = timeToX(frame, toUs === null ? endUs : toUs - (fromUs ?? 0));
     return neighbours.map((peer) => ({ x, y: (getLaneY(frame, lane) + getLaneY(frame, peer)) / 2 }));
   });
-  return ends.filter(({ x, y }, nth) => ends.findIndex((end) => end.x === x && end.y === y) === nth);
+  return ends.filter(({ x, y }, index) => ends.findIndex((end) => end.x === x && end.y === y) === index);
 }
 
 /** The width in pixels reserved for a label after a partition, or over a range whose lines were reduced to counts. */

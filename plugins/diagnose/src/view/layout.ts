@@ -64,8 +64,8 @@ export function computeWallClockTicks(
   const end = isoTimes.every((text) => text.endsWith(':00.000Z')) ? 16 : isoTimes.every(isWholeSecond) ? 19 : 23;
 
   let freeX = -Infinity;
-  return times.flatMap((time, nth) => {
-    const text = isoTimes[nth] ?? '';
+  return times.flatMap((time, index) => {
+    const text = isoTimes[index] ?? '';
     const x = timeToX(frame, time.getTime() * 1000 - startUs);
     if (x < left + HALF_TICK_LABEL_WIDTH || x > right - HALF_TICK_LABEL_WIDTH || x < freeX) return [];
     freeX = x + (end - 11) * LETTER_WIDTH_PX;
@@ -92,7 +92,7 @@ interface ServerGrid {
 
 /** Arranges servers in a grid, with the number of rows that makes them largest. */
 export function layOutServerGrid(size: Size, count: number): ServerGrid {
-  const [best] = Array.from({ length: count }, (_, nth) => layOutInRows(size, count, nth + 1)).sort(
+  const [best] = Array.from({ length: count }, (_, index) => layOutInRows(size, count, index + 1)).sort(
     (a, b) => b.scale - a.scale,
   );
   return best ?? { centres: [], scale: 1, width: size.width };
@@ -102,9 +102,9 @@ function layOutInRows({ width, height }: Size, count: number, rows: number): Ser
   const inRow = Math.ceil(count / rows);
   const cell = { width: width / inRow, height: height / rows };
   const scale = clamp(Math.min(cell.width / CELL.width, (cell.height - LABEL_HEIGHT) / CELL.height), 0.1, 1.7);
-  const centres = Array.from({ length: count }, (_, nth) => ({
-    x: ((nth % inRow) + 0.5) * cell.width,
-    y: Math.floor(nth / inRow) * cell.height + (cell.height - LABEL_HEIGHT) / 2,
+  const centres = Array.from({ length: count }, (_, index) => ({
+    x: ((index % inRow) + 0.5) * cell.width,
+    y: Math.floor(index / inRow) * cell.height + (cell.height - LABEL_HEIGHT) / 2,
   }));
   return { centres, scale, width: cell.width };
 }

@@ -279,7 +279,7 @@ function OtherFindings(props: {
         <FindingList
           items={[...violations.keys()].filter((nth) => nth !== chosen)}
           initialCount={5}
-          describe={(nth) => [violations[nth]?.time ?? '', violations[nth]?.text ?? '']}
+          describe={(index) => [violations[index]?.time ?? '', violations[index]?.text ?? '']}
           onChoose={onChoose}
         />
       </div>

@@ -178,18 +178,18 @@ function Outcome({
 
   const { role, currentTerm: term, votedFor, commitIndex, log, id } = of[side];
   const last = of.values.index ?? (of.own.commitIndex === of.raft.commitIndex ? log.lastIndex : of.own.commitIndex);
-  const indexes = Array.from({ length: CELL_COUNT }, (_, nth) => Math.max(1, last - CELL_COUNT + 1) + nth);
+  const indexes = Array.from({ length: CELL_COUNT }, (_, position) => Math.max(1, last - CELL_COUNT + 1) + position);
   const vote = votedFor === null ? decisions.none : name(votedFor);
 
   return (
     <div>
       <b>{title ?? fillTemplate(messages.yours, { who: name(id) })}</b>
       <SvgCanvas viewBox={`0 0 ${CELL_COUNT * (CELL.width + 3)} 42`} aria-hidden="true">
-        {indexes.map((index, nth) => {
+        {indexes.map((index, position) => {
           const entry = log.entryAt(index);
           const look = index > commitIndex ? 'uncommitted' : 'committed';
           return (
-            <g key={index} transform={`translate(${nth * (CELL.width + 3)} 15)`}>
+            <g key={index} transform={`translate(${position * (CELL.width + 3)} 15)`}>
               <text x={CELL.width / 2} y={-4}>
                 {entry && index}
               </text>

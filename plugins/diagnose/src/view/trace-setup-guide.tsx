@@ -55,8 +55,8 @@ export function TabbedChoice<T>({
   return (
     <>
       <div className="one-of">
-        {Object.keys(all).map((name, nth) => (
-          <Button key={name} aria-pressed={nth === chosen} onClick={() => choose(nth)}>
+        {Object.keys(all).map((name, index) => (
+          <Button key={name} aria-pressed={index === chosen} onClick={() => choose(index)}>
             {name}
           </Button>
         ))}

@@ -191,7 +191,7 @@ describe('an error in the trace is reported, and no server is blamed', () => {
       for (const value of [null, -7, 1e15, 'x', [[]], { toString: 1 }]) {
         const lines = correctTrace
           .slice(0, place + 20)
-          .map((line, nth) => (nth === place ? { ...line, [member]: value } : line));
+          .map((line, index) => (index === place ? { ...line, [member]: value } : line));
         expect((await checkTraceLines(lines)).lines).toBe(lines.length);
       }
     }

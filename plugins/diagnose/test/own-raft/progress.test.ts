@@ -53,12 +53,12 @@ describe('what keeps a cluster from working', () => {
 
   it('candidates that depose each other, while voters refuse them', async () => {
     const run = new ScriptedCluster();
-    run.repeat(12, (nth) =>
+    run.repeat(12, (index) =>
       run
         .wait(300)
-        .timeOut(nth % 2)
-        .askVote(nth % 2, (nth + 1) % 2, false)
-        .askVote(nth % 2, 2, false),
+        .timeOut(index % 2)
+        .askVote(index % 2, (index + 1) % 2, false)
+        .askVote(index % 2, 2, false),
     );
     expect(await findStalls(run)).toEqual(['refusesVotes 1']);
   });
@@ -70,12 +70,12 @@ describe('what keeps a cluster from working', () => {
       'blocks',
       0,
       elected,
-      (run, nth) =>
+      (run, position) =>
         run
           .wait(300)
-          .timeOut((nth + 1) % 2)
+          .timeOut((position + 1) % 2)
           .wait(1_100)
-          .askVote((nth + 1) % 2, nth % 2, true, { role: 'leader' }),
+          .askVote((position + 1) % 2, position % 2, true, { role: 'leader' }),
     ],
     [
       'noWinner',
@@ -99,21 +99,21 @@ describe('what keeps a cluster from working', () => {
       'noHeartbeats',
       0,
       () => elected().append(0, 2, 0),
-      (run, nth) =>
+      (run, position) =>
         run
           .wait(300)
-          .elect((nth + 1) % 3, nth % 3)
-          .append((nth + 1) % 3, (nth + 2) % 3, 0),
+          .elect((position + 1) % 3, position % 3)
+          .append((position + 1) % 3, (position + 2) % 3, 0),
     ],
     [
       'ignoresHeartbeats',
       1,
       elected,
-      (run, nth) =>
+      (run, position) =>
         run
-          .lead(nth % 2, [(nth + 1) % 2, 2], 300)
+          .lead(position % 2, [(position + 1) % 2, 2], 300)
           .wait(20)
-          .elect((nth + 1) % 2, nth % 2),
+          .elect((position + 1) % 2, position % 2),
     ],
     ['leaderTimesOut', 0, elected, (run) => run.lead(0, [1, 2], 300).elect(0, 1)],
     ['stuckRepair', 1, withLaggingFollower, (run) => run.lead(1, [0, 2], 200)],

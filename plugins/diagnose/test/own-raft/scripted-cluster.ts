@@ -39,7 +39,7 @@ export class ScriptedCluster {
   }
 
   repeat(count: number, steps: (nth: number) => unknown): this {
-    for (let nth = 0; nth < count; nth++) steps(nth);
+    for (let index = 0; index < count; index++) steps(index);
     return this;
   }
 

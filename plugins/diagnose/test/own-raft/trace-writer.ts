@@ -188,7 +188,9 @@ export async function* streamInChunks(content: string | Uint8Array): AsyncIterab
 export async function createTraceSources(
   ...files: readonly (readonly TraceJsonObject[])[]
 ): Promise<TraceFileReader[]> {
-  const sources = files.map((lines, nth) => new TraceFileReader(`${nth}.jsonl`, streamInChunks(toJsonLines(lines))));
+  const sources = files.map(
+    (lines, index) => new TraceFileReader(`${index}.jsonl`, streamInChunks(toJsonLines(lines))),
+  );
   for (const source of sources) await runToCompletionAsync(source.begin());
   return sources;
 }

@@ -39,7 +39,7 @@ function serializeState({
  */
 function findFirstDivergence(spec: ClusterSpec, steps: number, lines: readonly WrittenTraceLine[]) {
   const right = simulateToTraceLines({ ...spec, broken: [] }, steps);
-  const place = lines.findIndex((line, nth) => JSON.stringify(line) !== JSON.stringify(right[nth]));
+  const place = lines.findIndex((line, index) => JSON.stringify(line) !== JSON.stringify(right[index]));
   if (place < 0) return null;
   const first = Math.min(...[lines, right].map((all) => all[place]?.event ?? Infinity));
   // The engine tracks more state than a trace shows, so some lines only repeat the previous state.

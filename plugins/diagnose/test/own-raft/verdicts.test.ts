@@ -125,7 +125,7 @@ describe('a process for each server', () => {
   const tests = [scriptCommit(1e6).lines, scriptCommit(2e6).lines];
 
   it('the file of the test names the clusters', async () => {
-    const named = tests.map(([cluster], nth) => ({ ...cluster, name: `Test${nth}` }));
+    const named = tests.map(([cluster], index) => ({ ...cluster, name: `Test${index}` }));
     const files = tests.flatMap((lines) => splitByServer(lines.slice(1)));
     expect(await checkAll(...files, named)).toMatchObject([
       { ...CLEAN, name: 'Test0' },

@@ -18,7 +18,7 @@ function getJustFinishedOperations({ record: { before, after } }: ClusterRun): r
   if (before?.state.kind !== 'client' || after?.state.kind !== 'client') return [];
   const was = before.state.finished.length;
   const is = after.state.finished;
-  return Array.from({ length: is.length - was }, (_, nth) => is.get(was + nth) as FinishedOperation);
+  return Array.from({ length: is.length - was }, (_, index) => is.get(was + index) as FinishedOperation);
 }
 
 /** The latency of commands and the number answered per second. */

@@ -91,12 +91,12 @@ export function comparePreVoteResults(
   combinations: readonly SettingCombination[],
   numbers: readonly Float64Array[],
 ): PreVoteComparison | null {
-  const nth = vary.findIndex(({ setting }) => setting === 'preVote');
-  if (nth < 0 || EXPERIMENT_MEASURES[measure].unit !== 'leaderLost') return null;
+  const position = vary.findIndex(({ setting }) => setting === 'preVote');
+  if (position < 0 || EXPERIMENT_MEASURES[measure].unit !== 'leaderLost') return null;
   // While the experiment is running, use only as many runs as every combination has.
   const each = Math.min(...numbers.map(({ length }) => length));
   const [off = [], on = []] = [false, true].map((value) =>
-    numbers.filter((_, index) => combinations[index]?.values[nth] === value),
+    numbers.filter((_, index) => combinations[index]?.values[position] === value),
   );
   if (off.length === 0 || off.length !== on.length) return null;
   const lost = (all: readonly Float64Array[]): number =>

@@ -108,7 +108,7 @@ export function recommendElectionTimeout(
   const { length } = timeouts;
   if (length === 0 || summaries.length !== SLOWDOWNS.length * length) return null;
 
-  const curves = SLOWDOWNS.map((_, nth) => summaries.slice(nth * length, (nth + 1) * length));
+  const curves = SLOWDOWNS.map((_, position) => summaries.slice(position * length, (position + 1) * length));
   const [planned = [], slower = [], slowest = []] = curves;
   const tried = timeouts.map((timeout, index) => ({
     ...deriveTimings(scenario, timeout),
@@ -119,11 +119,15 @@ export function recommendElectionTimeout(
 
   const cliffs: Cliff[] = [];
   let first = 0;
-  for (const [nth, curve] of curves.entries()) {
+  for (const [position, curve] of curves.entries()) {
     const works = findFirstWorkingIndex(curve);
     if (works <= first) continue;
     first = works;
-    cliffs.push({ slowdown: at(SLOWDOWNS, nth), tooShortMs: at(timeouts, works - 1), worksMs: at(timeouts, works) });
+    cliffs.push({
+      slowdown: at(SLOWDOWNS, position),
+      tooShortMs: at(timeouts, works - 1),
+      worksMs: at(timeouts, works),
+    });
   }
 
   const safe = slowest.slice(Math.min(first + 1, length - 1));

@@ -246,8 +246,8 @@ function ResultsTable({
               const summary = computeMeasurementStatistics(numbers[index] ?? new Float64Array());
               return (
                 <tr key={values.map(formatSettingValue).join(' ')}>
-                  {values.map((value, nth) => (
-                    <th key={experiment.vary[nth]?.setting} scope="row">
+                  {values.map((value, position) => (
+                    <th key={experiment.vary[position]?.setting} scope="row">
                       {formatSettingValue(value)}
                     </th>
                   ))}

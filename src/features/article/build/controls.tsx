@@ -30,9 +30,9 @@ export function Control({ control, id }: { readonly control: FigureControl; read
         <fieldset className="figure-choice" aria-labelledby={id} disabled>
           <span id={id}>{control.label}</span>
           <span className="figure-options">
-            {control.options.map(({ label }, nth) => (
+            {control.options.map(({ label }, index) => (
               <label key={label}>
-                <input type="radio" name={id} value={label} defaultChecked={nth === 0} /> {label}
+                <input type="radio" name={id} value={label} defaultChecked={index === 0} /> {label}
               </label>
             ))}
           </span>
@@ -43,8 +43,8 @@ export function Control({ control, id }: { readonly control: FigureControl; read
         <fieldset className="figure-rule" disabled>
           <label htmlFor={id}>{control.label}</label>
           <span className="figure-options">
-            {control.examples.map(({ label, value }, nth) => (
-              <button key={label} type="button" className="figure-example" value={value} aria-pressed={nth === 0}>
+            {control.examples.map(({ label, value }, index) => (
+              <button key={label} type="button" className="figure-example" value={value} aria-pressed={index === 0}>
                 {label}
               </button>
             ))}
@@ -96,18 +96,18 @@ export function Overlay({ run, name, panel }: OverlayProps) {
     );
 
   return controls.map(
-    (control, nth) =>
+    (control, index) =>
       control.kind === 'group' && (
         <fieldset key={control.label} aria-label={control.label} disabled>
           {GROUP_SERVERS.map((server) => {
-            const field = { name: getControlId(name, nth), value: server };
+            const field = { name: getControlId(name, index), value: server };
             const isMember = control.members.includes(server);
             if (control.fixed?.includes(server)) return isMember && <input key={server} type="hidden" {...field} />;
             return (
               <label
                 key={server}
                 className="figure-member"
-                style={toPanelPosition(getCheckboxPosition(nth, server), panel)}
+                style={toPanelPosition(getCheckboxPosition(index, server), panel)}
               >
                 <input type="checkbox" {...field} defaultChecked={isMember} aria-label={`S${server}`} />
               </label>

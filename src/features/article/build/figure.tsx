@@ -28,8 +28,8 @@ export async function renderFigure(name: string, description: string): Promise<s
         <p className={isHarm ? 'figure-caption harm' : 'figure-caption'} role="status">
           {says}
         </p>
-        {controls.map((control, nth) => (
-          <Control key={control.label} control={control} id={getControlId(name, nth)} />
+        {controls.map((control, index) => (
+          <Control key={control.label} control={control} id={getControlId(name, index)} />
         ))}
         <fieldset className="figure-footer" disabled>
           {canPlay && <button type="button" className="figure-play" aria-label="Play" />}
@@ -53,7 +53,7 @@ function measureStory(file: FigureFile): number[] {
   if (file.figure.picture.kind !== 'story') return [];
   return listSettings(file)
     .map((setting) => drawPanels(runFigure(file, setting)).map(({ height }) => height))
-    .reduce((greatest, heights) => heights.map((height, nth) => Math.max(height, greatest[nth] ?? 0)));
+    .reduce((greatest, heights) => heights.map((height, index) => Math.max(height, greatest[index] ?? 0)));
 }
 
 interface PredictionProps {

@@ -55,7 +55,7 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
   const stopsJson = listStops(parsed.value);
   const timeline = Timeline.of(scenarioToSpec(parsed.value));
   const stops = simulateToLastStop(timeline, stopsJson).map(
-    (position, nth): Stop => ({ ...(stopsJson[nth] as RunStop), ...position }),
+    (position, index): Stop => ({ ...(stopsJson[index] as RunStop), ...position }),
   );
 
   // The picture shows the moment of the first question, without what would answer it.

@@ -34,8 +34,8 @@ export class FigureView {
   }
 
   showPanels(panels: readonly Panel[]): void {
-    for (const [nth, panel] of panels.entries()) {
-      const drawing = this.drawings[nth] as SVGSVGElement;
+    for (const [index, panel] of panels.entries()) {
+      const drawing = this.drawings[index] as SVGSVGElement;
       // A typed rule can give a story that is longer than the space for it, which then shrinks to fit.
       drawing.setAttribute('viewBox', `0 0 ${panel.width} ${panel.height}`);
       drawing.setAttribute('aria-label', panel.title);

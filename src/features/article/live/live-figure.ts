@@ -50,8 +50,8 @@ class LiveFigure implements AwakeFigure {
         this.update();
       });
     }
-    for (const [nth, control] of (file.figure.controls ?? []).entries()) {
-      if (control.kind === 'drag') this.connectHandles(control, nth);
+    for (const [index, control] of (file.figure.controls ?? []).entries()) {
+      if (control.kind === 'drag') this.connectHandles(control, index);
     }
 
     this.draw(this.atMs);
@@ -62,9 +62,9 @@ class LiveFigure implements AwakeFigure {
     if (!isVisible && this.atMs < this.file.figure.endMs) this.rest();
   }
 
-  private connectHandles(control: DragControl, nth: number): void {
+  private connectHandles(control: DragControl, index: number): void {
     const { values, unit } = control;
-    const field = this.view.find(`[name="${this.getFieldName(nth)}"]`) as HTMLInputElement;
+    const field = this.view.find(`[name="${this.getFieldName(index)}"]`) as HTMLInputElement;
     const handles = [...this.form.querySelectorAll<HTMLElement>('.figure-handle')];
 
     const moveTo = (position: number): void => {
@@ -82,7 +82,7 @@ class LiveFigure implements AwakeFigure {
         count: values.length,
         getPosition: () => values.indexOf(Number(field.value)),
         moveTo,
-        locate: () => values.map((value) => this.locateHandle(panel, this.run.setting.with(nth, String(value)))),
+        locate: () => values.map((value) => this.locateHandle(panel, this.run.setting.with(index, String(value)))),
       });
     }
   }
@@ -105,11 +105,11 @@ class LiveFigure implements AwakeFigure {
     const { view, file } = this;
     const { controls = [] } = file.figure;
     const fields = new FormData(this.form);
-    const setting = controls.map((_, nth) => (fields.getAll(this.getFieldName(nth)) as string[]).join());
+    const setting = controls.map((_, index) => (fields.getAll(this.getFieldName(index)) as string[]).join());
     const result = tryRunFigure(file, setting);
     if (result.ok) this.run = result.value;
-    for (const [nth, control] of controls.entries()) {
-      const value = setting[nth] ?? '';
+    for (const [index, control] of controls.entries()) {
+      const value = setting[index] ?? '';
       if (control.kind === 'range') view.find('.figure-value').textContent = formatValue(value, control.unit);
       if (control.kind === 'rule') this.showRule(value, result.ok ? null : result.error);
     }

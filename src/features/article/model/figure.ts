@@ -51,7 +51,7 @@ function listValues(control: FigureControl): string[] {
       return control.examples.map(({ value }) => value);
     case 'range': {
       const { min, max, step } = control;
-      return Array.from({ length: (max - min) / step + 1 }, (_, nth) => String(min + nth * step));
+      return Array.from({ length: (max - min) / step + 1 }, (_, index) => String(min + index * step));
     }
     case 'group': {
       const { fixed = [], members } = control;
@@ -71,8 +71,8 @@ export function parseGroup(value = ''): Address[] {
 
 /** Returns what the reader can drag, with its current value. A figure has at most one such control. */
 export function findDrag({ file, setting }: FigureRun): DragControl | null {
-  const drags = (file.figure.controls ?? []).flatMap((control, nth) =>
-    control.kind === 'drag' ? { ...control, value: Number(setting[nth]) } : [],
+  const drags = (file.figure.controls ?? []).flatMap((control, index) =>
+    control.kind === 'drag' ? { ...control, value: Number(setting[index]) } : [],
   );
   return drags[0] ?? null;
 }
@@ -81,8 +81,8 @@ export function findDrag({ file, setting }: FigureRun): DragControl | null {
 export function tryRunFigure(file: FigureFile, setting: Setting, variant: Assignments = {}): Result<FigureRun, string> {
   const { figure, ...original } = file;
   const assignments = Object.entries(figure.sets ?? {});
-  for (const [nth, control] of (figure.controls ?? []).entries()) {
-    const value = setting[nth] ?? '';
+  for (const [index, control] of (figure.controls ?? []).entries()) {
+    const value = setting[index] ?? '';
     // Checked without the template, so that a position in the message counts from what the reader typed.
     const typed = control.kind === 'rule' ? parseScenario({ ...original, rules: { [control.rule]: value } }) : null;
     if (typed?.ok === false) return fail(typed.error[0]?.message ?? '');

@@ -32,16 +32,16 @@ export function getCheckboxPosition(group: number, server: Address): Point {
 
 /** Draws five servers in a row, and two groups of them. */
 export function drawGroups({ file, setting, timeline }: FigureRun, { candidate }: GroupsPicture): Panel {
-  const groups = BANDS.map((band, nth) => {
-    const members = parseGroup(setting[nth]);
+  const groups = BANDS.map((band, index) => {
+    const members = parseGroup(setting[index]);
     const verdict = members.length >= majorityOf(GROUP_SERVERS.length) ? 'a majority' : 'no majority';
-    return { ...band, members, label: `${file.figure.controls?.[nth]?.label}: ${members.length} of 5, ${verdict}` };
+    return { ...band, members, label: `${file.figure.controls?.[index]?.label}: ${members.length} of 5, ${verdict}` };
   });
 
-  const bands = groups.flatMap(({ members, label, labelY, top, bottom, dash }, nth): FigureMark[] => [
+  const bands = groups.flatMap(({ members, label, labelY, top, bottom, dash }, index): FigureMark[] => [
     labelAt({ x: PANEL_WIDTH / 2, y: labelY }, label, 15, { ink: 'accent-text' }),
     ...listStretches(members).map(([first, last]): FigureMark => {
-      const inset = 1 + 2 * nth;
+      const inset = 1 + 2 * index;
       const x = getColumnX(first) - COLUMN_WIDTH / 2 + inset;
       const box = { x, y: top, width: (last - first + 1) * COLUMN_WIDTH - 2 * inset, height: bottom - top };
       const style = { fill: 'accent', stroke: 'accent', thickness: 1.5, className: 'majority', ...dash } as const;
@@ -67,7 +67,9 @@ export function drawGroups({ file, setting, timeline }: FigureRun, { candidate }
 /** Returns the first and the last server of each stretch of neighbours. */
 function listStretches(members: readonly Address[]): (readonly [Address, Address])[] {
   const lasts = members.filter((server) => !members.includes(server + 1));
-  return members.filter((server) => !members.includes(server - 1)).map((first, nth) => [first, lasts[nth] ?? first]);
+  return members
+    .filter((server) => !members.includes(server - 1))
+    .map((first, index) => [first, lasts[index] ?? first]);
 }
 
 const DISC_SCALE = 0.74;

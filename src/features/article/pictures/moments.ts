@@ -41,7 +41,7 @@ const COUNTS_HEIGHT = 55;
 export function drawMoments(run: FigureRun, { panels }: MomentsPicture, playedMs: number, pace?: Pace): Panel[] {
   const drag = findDrag(run);
   const size = getRingSize(panels.length);
-  return panels.map(({ draws, heading, atMs = Infinity, sets }, nth) => {
+  return panels.map(({ draws, heading, atMs = Infinity, sets }, index) => {
     const shown = sets === undefined ? run : runFigure(run.file, run.setting, sets);
     const input = getInput(shown, Math.min(atMs, playedMs));
     const painters = {
@@ -50,7 +50,7 @@ export function drawMoments(run: FigureRun, { panels }: MomentsPicture, playedMs
       bars: () => drawBars(input),
     };
     const figure = painters[draws]();
-    const handle = nth === 0 && drag !== null ? locateHandle(input, size, drag) : undefined;
+    const handle = index === 0 && drag !== null ? locateHandle(input, size, drag) : undefined;
     if (heading === undefined) return { ...figure, handle };
     return {
       ...figure,

@@ -77,8 +77,8 @@ function findRowWhere(run: FigureRun, rows: readonly StoryRow[], condition: stri
 /** The page may have no script that could lay the story out again, so a media query chooses one of two panels. */
 export function drawStoryPanels(run: FigureRun, picture: StoryPicture, heights: readonly number[]): Panel[] {
   const story = tellStory(run, picture);
-  return (['wide', 'narrow'] as const).map((screen, nth) => ({
-    ...drawStoryPanel(run, picture, story, layOut(run, story, picture, screen === 'narrow'), heights[nth] ?? 0),
+  return (['wide', 'narrow'] as const).map((screen, index) => ({
+    ...drawStoryPanel(run, picture, story, layOut(run, story, picture, screen === 'narrow'), heights[index] ?? 0),
     screen,
   }));
 }

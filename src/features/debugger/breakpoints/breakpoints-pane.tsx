@@ -192,7 +192,7 @@ interface NumberedHit extends QueryHit {
 function mergeHits(breakpoints: readonly Breakpoint[], hits: Props['hits']): readonly NumberedHit[] {
   return breakpoints
     .flatMap(({ isOn }, index) =>
-      isOn ? (hits[index] ?? []).map((hit, nth) => ({ ...hit, nth: nth + 1, index })) : [],
+      isOn ? (hits[index] ?? []).map((hit, position) => ({ ...hit, nth: position + 1, index })) : [],
     )
     .sort((a, b) => a.step - b.step || a.index - b.index || a.i - b.i);
 }

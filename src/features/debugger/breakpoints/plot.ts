@@ -25,9 +25,9 @@ export function buildStepPlotPath(points: readonly PlotPoint[], size: Size, endU
   const low = Math.min(...heights);
   const y = scaleLinear([low, Math.max(low + 1, ...heights)], [size.height - PADDING, PADDING]);
   const byHalfPixel = new Map<number, [number, number]>();
-  points.forEach(({ atUs }, nth) => {
+  points.forEach(({ atUs }, index) => {
     const x = timeToPlotX(size, endUs, atUs);
-    byHalfPixel.set(Math.floor(2 * x), [x, y(heights[nth] ?? low)]);
+    byHalfPixel.set(Math.floor(2 * x), [x, y(heights[index] ?? low)]);
   });
   const path = [...byHalfPixel.values()];
   const last = path.at(-1);

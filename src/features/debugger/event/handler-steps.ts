@@ -52,7 +52,8 @@ export function listHandlerLines(timeline: Timeline, step: number, texts: Texts,
   };
 
   addLines(null, first.raft, checks[0]?.state ?? last.raft);
-  for (const [nth, check] of checks.entries()) addLines(check, check.state, checks[nth + 1]?.state ?? last.raft);
+  for (const [position, check] of checks.entries())
+    addLines(check, check.state, checks[position + 1]?.state ?? last.raft);
 
   const others = [
     ...diffOtherVariables(first.raft, last.raft, explained, texts, name),

@@ -60,9 +60,9 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
       {showsSentence && <p className="insp-why">{sentence}</p>}
       <ol aria-label={texts.workbench.checks}>
         {lines.map(
-          (line, nth) =>
+          (line, index) =>
             // biome-ignore lint/suspicious/noArrayIndexKey: a rule can be asked twice, so only the position identifies a line.
-            !(isFolded && isRoutine(line)) && <Line key={nth} timeline={timeline} step={step} line={line} />,
+            !(isFolded && isRoutine(line)) && <Line key={index} timeline={timeline} step={step} line={line} />,
         )}
         {faults.map((fault) => (
           <li key={fault} className="handler-wrong">
@@ -123,9 +123,9 @@ function Line({ timeline, step, line }: TimelineStep & { readonly line: HandlerL
   const { workbench } = useTexts();
   const changes = (
     <span className="handler-changes">
-      {line.changes.map((change, nth) => (
+      {line.changes.map((change, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two entries can hold the same command.
-        <ins key={nth}>{change} </ins>
+        <ins key={index}>{change} </ins>
       ))}
     </span>
   );

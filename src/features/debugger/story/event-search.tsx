@@ -57,7 +57,7 @@ export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: 
   const found = search?.scan.hits ?? NO_HITS;
   // The sampling finds hits in steps that the full scan has not reached yet.
   const ahead = search?.glance.hits.filter(({ step }) => step > search.scan.step) ?? NO_HITS;
-  const findFirst = (step: number): number => lowerBound(0, found.length, (nth) => (found[nth]?.step ?? 0) < step);
+  const findFirst = (step: number): number => lowerBound(0, found.length, (index) => (found[index]?.step ?? 0) < step);
   const from = findFirst(firstStep);
   const to = findFirst(lastStep + 1);
   const hits = useMemo(

@@ -16,7 +16,7 @@ export function FollowBar() {
       .hosts.map(({ address }) => address)
       // A server that joins later stays on offer while it is followed, so that it can be deselected.
       .concat(state.followedServers)
-      .filter((address, nth, all) => !isClient(address) && all.indexOf(address) === nth),
+      .filter((address, index, all) => !isClient(address) && all.indexOf(address) === index),
   );
 
   const toggle = (server: number): void =>

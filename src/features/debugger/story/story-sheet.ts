@@ -49,8 +49,8 @@ export function useStorySheet(story: Story, layout: StoryLayout, events = NO_EVE
     const lineHeight = layout.width < MIN_UNWRAPPED_WIDTH ? WRAPPED_LINE_HEIGHT : LINE_HEIGHT;
     const getGap = (position: number): number => (groups[position + 1]?.length ?? 0) * lineHeight;
     const drawing = paintStory(story, layout, { name, texts, getGap, isCompact: true });
-    const lines = groups.flatMap((group, nth) => {
-      const top = drawing.items[nth - 1]?.bottom ?? drawing.top;
+    const lines = groups.flatMap((group, index) => {
+      const top = drawing.items[index - 1]?.bottom ?? drawing.top;
       return group.map((event, offset) => ({
         ...event,
         top: top + offset * lineHeight,

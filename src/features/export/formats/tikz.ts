@@ -114,7 +114,7 @@ function pathCommands(style: ShapeStyle, path: string, extraOptions: readonly st
 
 function dashText(dash: readonly number[]): string {
   return dash
-    .map((length, nth) => `${nth % 2 === 0 ? 'on' : 'off'} ${roundToTenth(length * POINTS_PER_PX)}pt`)
+    .map((length, index) => `${index % 2 === 0 ? 'on' : 'off'} ${roundToTenth(length * POINTS_PER_PX)}pt`)
     .join(' ');
 }
 

@@ -141,8 +141,8 @@ function listAppendedCommandNames(step: StoryStep): string[] {
   const { added } = getLogChange(step);
   if (added === null || getServerStates(step)?.is.role !== 'leader') return [];
 
-  const entries = Array.from({ length: added.last - added.first + 1 }, (_, nth) =>
-    added.log.entryAt(added.first + nth),
+  const entries = Array.from({ length: added.last - added.first + 1 }, (_, index) =>
+    added.log.entryAt(added.first + index),
   );
   return entries.flatMap((entry) => (entry === undefined ? [] : formatCommandLabel(entry.command)));
 }
@@ -202,7 +202,7 @@ function isRow(item: StoryItem | undefined): item is StoryRow {
 /** Returns the steps of Raft's run that correspond to a row's, or null if one of them differs in its input or time. */
 function listTwins({ steps }: StoryRow, { timeline }: Story): StoryStep[] | null {
   const twins = steps.flatMap((step) => findTwin(step, timeline) ?? []);
-  return steps.every(({ atUs }, nth) => twins[nth]?.atUs === atUs) ? twins : null;
+  return steps.every(({ atUs }, index) => twins[index]?.atUs === atUs) ? twins : null;
 }
 
 /** A recurring mistake splits the rows that are under way. Those that are one row under Raft become one again. */
@@ -246,10 +246,11 @@ function alignRaft(story: Story, ownItems: readonly StoryItem[], context: StoryT
 
   // An exchange that is too routine for a row under Raft still takes place there.
   const shownSteps = story.items.flatMap(listStepNumbers);
-  for (const [nth, item] of ownItems.entries()) {
-    if (!isRow(item) || lines[nth]?.length !== 0) continue;
+  for (const [index, item] of ownItems.entries()) {
+    if (!isRow(item) || lines[index]?.length !== 0) continue;
     const steps = listTwins(item, story);
-    if (steps?.every(({ step }) => !shownSteps.includes(step)) === true) lines[nth] = [{ ...item, steps, losses: [] }];
+    if (steps?.every(({ step }) => !shownSteps.includes(step)) === true)
+      lines[index] = [{ ...item, steps, losses: [] }];
   }
 
   const told = listOutcomes(ownItems, context);

@@ -65,8 +65,8 @@ export function buildNarrationStops(
     return { afterStep, text: Object.fromEntries(text) as NarrationStop['text'] };
   };
 
-  const stops = chapters.map((chapter, nth) => {
-    const isLast = nth === chapters.length - 1;
+  const stops = chapters.map((chapter, index) => {
+    const isLast = index === chapters.length - 1;
     return stopAt(isLast ? step - 1 : getEndStep(chapter), (texts) => [
       ...chapter.slice(-MAX_ROWS_PER_STOP).map((row) => describeStoryItem(row, { timeline, name, texts }).sentence),
       ...(isLast ? describeDecisiveStep(found, texts) : []),

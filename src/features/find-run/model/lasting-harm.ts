@@ -36,7 +36,7 @@ export function detectPermanentStall(spec: ClusterSpec, world: World, { tries, t
   if ((isDown && spec.rules === undefined) || world.links.some(({ cut }) => cut)) return null;
   const harm = classifyTrial(runTrial(spec, world, 0, timeouts));
   if (harm === null) return null;
-  const all = Array.from({ length: tries }, (_, nth) => nth);
+  const all = Array.from({ length: tries }, (_, index) => index);
   const endsAlike = (nth: number): boolean =>
     JSON.stringify(classifyTrial(runTrial(spec, world, nth, timeouts))) === JSON.stringify(harm);
   if (!all.slice(1).every(endsAlike)) return null;
@@ -82,11 +82,11 @@ const COMMAND_GAPS = [4, 1, 12, 0.25];
  * Runs one trial. The client sends each command to the leader of the latest term, regardless of the other servers'
  * terms.
  */
-function runTrial(spec: ClusterSpec, world: World, nth: number, timeouts: number): TrialResult {
-  const run = openClusterRun({ ...spec, actions: [] }, nth === 0 ? world : perturbTimers(world, spec, nth));
+function runTrial(spec: ClusterSpec, world: World, index: number, timeouts: number): TrialResult {
+  const run = openClusterRun({ ...spec, actions: [] }, index === 0 ? world : perturbTimers(world, spec, index));
   const { highUs } = spec.electionTimeout;
-  const dice = new RandomStream(nth, 1);
-  const gapUs = Math.floor(at(COMMAND_GAPS, nth % COMMAND_GAPS.length) * highUs);
+  const dice = new RandomStream(index, 1);
+  const gapUs = Math.floor(at(COMMAND_GAPS, index % COMMAND_GAPS.length) * highUs);
   const endUs = run.nowUs + timeouts * highUs;
 
   const committed = findMostCommittedServer(run).commitIndex;

@@ -76,7 +76,7 @@ export class LeaderSuccessionGenerator {
     this.changePercent = this.origin.spec.raft.membership === 'off' ? 0 : this.dice.pick([0, 50, 100, 100]);
     this.shortenPercent = this.dice.pick([0, 0, 40]);
     for (const action of this.origin.faults) script.perform(action);
-    for (let nth = 0; nth < MAX_LEADERS && !script.isFound; nth++) this.simulateLeaderPeriod(script, nth === 0);
+    for (let index = 0; index < MAX_LEADERS && !script.isFound; index++) this.simulateLeaderPeriod(script, index === 0);
     this.events += Math.max(1, script.actions.length);
     this.depth = Math.max(this.depth, script.actions.length);
     return script.isFound ? script.actions : null;

@@ -107,8 +107,8 @@ export class IterativeWideningSearch implements IncrementalSearch {
     this.wanted = wanted;
     const isSmall = start.spec.servers <= MAX_SERVERS_WITH_LATE_MESSAGES;
     const changes = listConfigurationChanges(start.spec);
-    this.bounds = WIDENING_BOUNDS.filter(({ lateMessages }) => isSmall || !lateMessages).map((bounds, nth) =>
-      nth === 0 || changes.length === 0 ? bounds : { ...bounds, changes, changesInARun: 1 },
+    this.bounds = WIDENING_BOUNDS.filter(({ lateMessages }) => isSmall || !lateMessages).map((bounds, index) =>
+      index === 0 || changes.length === 0 ? bounds : { ...bounds, changes, changesInARun: 1 },
     );
     this.search = new ExhaustiveSearch(start, wanted, at(this.bounds, 0));
   }

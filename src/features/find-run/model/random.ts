@@ -113,8 +113,8 @@ export class RandomSearch implements IncrementalSearch {
     this.plan = plan;
     const { sources, wanted, seed } = plan;
     this.generators = sources.map(
-      ([GeneratorClass, start], nth) =>
-        new GeneratorClass(new SearchStartCheckpoint(start), wanted, new RandomStream(seed, nth)),
+      ([GeneratorClass, start], index) =>
+        new GeneratorClass(new SearchStartCheckpoint(start), wanted, new RandomStream(seed, index)),
     );
   }
 
@@ -151,12 +151,12 @@ export class RandomSearch implements IncrementalSearch {
 
   private generateRun(): void {
     const { generators, plan, turn } = this;
-    const nth = turn % generators.length;
-    const generator = at(generators, nth);
+    const index = turn % generators.length;
+    const generator = at(generators, index);
     const found = generator.play();
     if (found !== null || generator.events >= (Math.floor(turn / generators.length) + 1) * EVENTS_PER_TURN) this.turn++;
     if (found === null) return;
-    const [, start] = at(plan.sources, nth);
+    const [, start] = at(plan.sources, index);
     const foundRun = buildFoundRun(new SearchStartCheckpoint(start), found);
     // The minimised run must still violate one of the invariants that the original violated.
     const names = foundRun.broken.map(({ invariant }) => invariant);

@@ -130,8 +130,8 @@ export class ClusterStallSearch implements IncrementalSearch {
   private probeCustomRules(run: ClusterRun, spec: ClusterSpec, dice: RandomStream): Suspect | null {
     const repaired = openClusterRun({ ...spec, actions: [] }, run.world());
     const crashed = dice.chance(40) ? Math.floor((spec.servers - 1) / 2) : 0;
-    const repairs = spec.configuration.flatMap((server, nth): ClusterAction[] => {
-      const isUp = nth >= crashed;
+    const repairs = spec.configuration.flatMap((server, index): ClusterAction[] => {
+      const isUp = index >= crashed;
       return repaired.host(server).up === isUp ? [] : [{ do: isUp ? 'restart' : 'crash', server }];
     });
     repairs.push({ do: 'partition', groups: spec.configuration.map((server) => [server]) }, { do: 'healAll' });

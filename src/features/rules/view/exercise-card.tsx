@@ -18,7 +18,7 @@ export default function ExerciseCard() {
         <h2>{rules.title}</h2>
         <p>{rules.pitch}</p>
         <ol className="rule-exercises">
-          {EXERCISES.map((name, nth) => (
+          {EXERCISES.map((name, index) => (
             <li key={name}>
               <Button
                 className={solved[name] === undefined ? undefined : 'done'}
@@ -26,7 +26,7 @@ export default function ExerciseCard() {
                 aria-label={solved[name] === undefined ? rules.questions[name] : rules.solved(rules.questions[name])}
                 onClick={() => openExercise(name)}
               >
-                {nth + 1}
+                {index + 1}
               </Button>
             </li>
           ))}

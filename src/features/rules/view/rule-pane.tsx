@@ -186,9 +186,9 @@ function ExercisePicker({ current }: { readonly current: CustomRuleName }) {
       value={current}
       onChange={({ target }) => openExercise(EXERCISES[target.selectedIndex])}
     >
-      {EXERCISES.map((name, nth) => (
+      {EXERCISES.map((name, index) => (
         <option key={name} value={name}>
-          {rules.exercise(nth + 1, EXERCISES.length, labels.rules[name])}
+          {rules.exercise(index + 1, EXERCISES.length, labels.rules[name])}
         </option>
       ))}
     </select>

@@ -138,9 +138,9 @@ function Prediction({ trial }: Pick<Props, 'trial'>) {
       </p>
       <FeatureSlot at="answers">
         <div className="answers">
-          {rules.predictions.map((option, nth) => (
+          {rules.predictions.map((option, index) => (
             <div key={option} className="answer">
-              <b>{presentation.letter(nth)}</b> {option}
+              <b>{presentation.letter(index)}</b> {option}
             </div>
           ))}
         </div>

@@ -249,7 +249,7 @@ function describeRecurring(action: ClusterAction, { view, service }: Evidence): 
   const { flapping } = service.observation;
   if ((action.do === 'cut' || action.do === 'partition') && flapping.length > 0) {
     const pairs = flapping.map(({ pair }) => pair).sort((a, b) => a[0] - b[0] || a[1] - b[1]);
-    const gaps = flapping.flatMap(({ timesUs }) => timesUs.slice(1).map((atUs, nth) => atUs - (timesUs[nth] ?? 0)));
+    const gaps = flapping.flatMap(({ timesUs }) => timesUs.slice(1).map((atUs, index) => atUs - (timesUs[index] ?? 0)));
     const everyUs = new Set(gaps).size === 1 ? (gaps[0] ?? null) : null;
     return { key: 'flapping', pairs, everyUs, commits: service.failed < service.sent };
   }

@@ -46,7 +46,7 @@ export function getBranchScenario(snapshot: UndoSnapshot, { id, setup, stops }: 
 
 function withBranchStops(scenario: Scenario, stops: readonly StopJson[] | undefined): Scenario {
   const own = getStops(scenario);
-  if (stops === undefined || (stops.length === own.length && stops.every((stop, nth) => stop === own[nth])))
+  if (stops === undefined || (stops.length === own.length && stops.every((stop, index) => stop === own[index])))
     return scenario;
   return withStopsOrNone(scenario, stops);
 }

@@ -43,8 +43,8 @@ export function crossCheckFoundStall({ spec, step, harm, later = 0 }: FoundRun, 
     while (run.advance(1000 * msAfter(Math.max(...moments) + OBSERVED_TIMEOUTS)));
     return run;
   };
-  const many = Array.from({ length: 60 }, (_, nth) => 0.7 * (nth + 1));
-  const tries = [many, ...Array.from({ length: times }, (_, nth) => [0.37 * (nth + 1)])];
+  const many = Array.from({ length: 60 }, (_, index) => 0.7 * (index + 1));
+  const tries = [many, ...Array.from({ length: times }, (_, index) => [0.37 * (index + 1)])];
   const problems = tries.flatMap((moments) => {
     const run = simulate(saved, moments);
     const holders = listServersWithProbe(run);

@@ -130,7 +130,7 @@ const isOutside = (id: number) => (leader: Server) => !JSON.stringify(leader.con
 function flaps(truth: AnswerGroundTruth, connections: string, everyUs?: number): boolean {
   const flapping = [...truth.ahead.changes].filter(([, times]) => times.size > 2);
   const isEvery = flapping.every(([, times]) =>
-    [...times].every((atUs, nth, all) => nth === 0 || atUs - (all[nth - 1] ?? 0) === everyUs),
+    [...times].every((atUs, index, all) => index === 0 || atUs - (all[index - 1] ?? 0) === everyUs),
   );
   const names = flapping.map(([pair]) => pair).sort();
   const count = readConnectionCount(connections);

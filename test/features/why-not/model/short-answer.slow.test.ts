@@ -7,8 +7,8 @@ const LED_BY_S2 = '#/run?servers=3&do=time-out-S2@20ms';
 const electS2 = { at: 20, do: 'fireTimer', server: 'S2', timer: 'election' };
 const write = (at: number) => ({ at, do: 'submit', client: 'C1', server: 'S2', command: 'set k 4' });
 const withLogs = (...logs: number[][]) =>
-  logs.map((log, nth) => ({ id: `S${nth + 1}`, state: { currentTerm: 4, log } }));
-const contents = Object.fromEntries(Array.from({ length: 150 }, (_, nth) => [`key${nth}`, nth]));
+  logs.map((log, index) => ({ id: `S${index + 1}`, state: { currentTerm: 4, log } }));
+const contents = Object.fromEntries(Array.from({ length: 150 }, (_, index) => [`key${index}`, index]));
 const compacted = { currentTerm: 1, snapshot: { lastIndex: 150, lastTerm: 1, contents } };
 
 type Case = readonly [name: string, input: string | object, options: string];
@@ -34,9 +34,9 @@ const CASES: readonly Case[] = [
   [
     'the servers that overlapping restarts take down at once',
     {
-      actions: ['S1', 'S2', 'S3'].flatMap((server, nth) => [
-        { at: 500 + 300 * nth, every: 900, until: 15_000, do: 'crash', server },
-        { at: 1080 + 300 * nth, every: 900, until: 15_000, do: 'restart', server },
+      actions: ['S1', 'S2', 'S3'].flatMap((server, position) => [
+        { at: 500 + 300 * position, every: 900, until: 15_000, do: 'crash', server },
+        { at: 1080 + 300 * position, every: 900, until: 15_000, do: 'restart', server },
       ]),
     },
     '--at 1800ms',

@@ -81,7 +81,7 @@ export function splitStatements(text: string, facts: readonly Pick<MessageFact<n
   const isInside = (index: number): boolean =>
     readings.some(({ text: found, start }) => start < index && index < start + found.length);
   const spaces = [...text.matchAll(/(?<=\.) /g)].map(({ index }) => index).filter((index) => !isInside(index));
-  return [-1, ...spaces].map((space, nth) => text.slice(space + 1, spaces[nth]));
+  return [-1, ...spaces].map((space, position) => text.slice(space + 1, spaces[position]));
 }
 
 /** Adds up checks. `place` is put before each sentence that is reported. */

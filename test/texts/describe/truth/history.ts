@@ -10,10 +10,12 @@ export interface IndexedEntry extends Entry {
 }
 
 export function listEntries({ log }: Pick<Server, 'log'>): IndexedEntry[] {
-  return Array.from({ length: log.lastIndex - log.baseIndex }, (_, nth) => log.baseIndex + nth + 1).flatMap((index) => {
-    const entry = log.entryAt(index);
-    return entry === undefined ? [] : { ...entry, index };
-  });
+  return Array.from({ length: log.lastIndex - log.baseIndex }, (_, position) => log.baseIndex + position + 1).flatMap(
+    (index) => {
+      const entry = log.entryAt(index);
+      return entry === undefined ? [] : { ...entry, index };
+    },
+  );
 }
 
 /** An entry that a snapshot has replaced counts as stored. */

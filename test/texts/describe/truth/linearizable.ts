@@ -37,15 +37,15 @@ function execute({ operation, answer }: Call, value: Value | null): Value | null
 function hasOrder(calls: readonly Call[]): boolean {
   const failed = new Set<string>();
   const search = (left: readonly number[], value: Value | null): boolean => {
-    const deadline = Math.min(...left.map((nth) => calls[nth]?.answer?.step ?? Infinity));
+    const deadline = Math.min(...left.map((index) => calls[index]?.answer?.step ?? Infinity));
     if (deadline === Infinity) return true;
     const state = JSON.stringify([left, value]);
     if (failed.has(state)) return false;
     failed.add(state);
     // Equal calls without an answer are interchangeable once they have started.
     const tried = new Set<string>();
-    return left.some((nth) => {
-      const call = calls[nth];
+    return left.some((index) => {
+      const call = calls[index];
       if (call === undefined || call.startedStep > deadline) return false;
       const kind = JSON.stringify([call.operation, call.answer]);
       if (tried.has(kind)) return false;
@@ -54,7 +54,7 @@ function hasOrder(calls: readonly Call[]): boolean {
       return (
         next !== undefined &&
         search(
-          left.filter((other) => other !== nth),
+          left.filter((other) => other !== index),
           next,
         )
       );

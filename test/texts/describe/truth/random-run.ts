@@ -58,8 +58,8 @@ export function generateRandomRun(seed: number) {
 export function generateInterruptedRun(seed: number): object {
   const dice = new RandomStream(seed, 83);
   const { actions, raft, ...base } = generateRandomRun(seed).scenario;
-  const rounds = [500, 1100, 1700, 2300].flatMap((ms, nth) => [
-    { at: ms, do: 'submit', client: 'C1', server: 'leader', command: `set x ${nth + 1}` },
+  const rounds = [500, 1100, 1700, 2300].flatMap((ms, position) => [
+    { at: ms, do: 'submit', client: 'C1', server: 'leader', command: `set x ${position + 1}` },
     { at: ms + dice.between(10, 60), do: 'crash', server: 'leader' },
     ...Array.from({ length: base.servers }, (_, index) => ({ at: ms + 450, do: 'restart', server: `S${index + 1}` })),
   ]);

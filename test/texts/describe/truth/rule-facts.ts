@@ -92,7 +92,7 @@ const toValue = (name: string, number: number): Value | undefined =>
         : undefined;
 
 const listUpTo = (name: string, limit: number): number[] =>
-  Array.from({ length: limit + 2 }, (_, nth) => nth - 1).filter((number) => toValue(name, number) !== undefined);
+  Array.from({ length: limit + 2 }, (_, index) => index - 1).filter((number) => toValue(name, number) !== undefined);
 
 function everyInput(
   names: readonly string[],
@@ -101,10 +101,10 @@ function everyInput(
 ): boolean {
   const numbers: Record<string, number> = {};
   const ranges = names.map((name) => ({ name, values: listUpTo(name, getLimit(name)) }));
-  const visit = (nth: number): boolean =>
-    ranges[nth]?.values.every((value) => {
-      numbers[ranges[nth]?.name ?? ''] = value;
-      return visit(nth + 1);
+  const visit = (index: number): boolean =>
+    ranges[index]?.values.every((value) => {
+      numbers[ranges[index]?.name ?? ''] = value;
+      return visit(index + 1);
     }) ?? holds(numbers);
   return visit(0);
 }

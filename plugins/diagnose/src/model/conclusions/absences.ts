@@ -44,8 +44,8 @@ export interface ServerEvidence extends LogEvidence {
  */
 export function findProcessDowntimes(serverEvidence: ServerEvidence): ServerFault[] {
   const stops: ServerFault[] = findExitBeforeLog(serverEvidence);
-  const ends = splitByProcess(serverEvidence.log).flatMap((processLines, nth, lives) => {
-    const next = lives[nth + 1]?.[0];
+  const ends = splitByProcess(serverEvidence.log).flatMap((processLines, index, lives) => {
+    const next = lives[index + 1]?.[0];
     return (
       findLoggedExit(processLines, next, serverEvidence) ??
       (next ? inferSilentExit(processLines, next, serverEvidence) : [])
@@ -106,10 +106,10 @@ function findExitBeforeLog(serverEvidence: ServerEvidence): ServerFault[] {
 function splitByProcess(log: LogEventList): LogEventList[] {
   const isEarly = ({ us }: ClusterLogEvent) =>
     !isEventType(log[0], 'started', 'stopped') && us - (log[0]?.us ?? 0) < US_PER_SECOND;
-  const starts = log.flatMap((event, nth) =>
-    nth === 0 || (isEventType(event, 'started') && !isEarly(event)) ? nth : [],
+  const starts = log.flatMap((event, index) =>
+    index === 0 || (isEventType(event, 'started') && !isEarly(event)) ? index : [],
   );
-  return starts.map((start, nth) => log.slice(start, starts[nth + 1]));
+  return starts.map((start, index) => log.slice(start, starts[index + 1]));
 }
 
 /** Returns the exit that the process or its service manager logged, or null if there is none. */
@@ -208,8 +208,8 @@ function endsSealed(lines: LogEventList): boolean {
 /** Returns the intervals in which a Vault server ran, but was sealed. */
 export function findSealedIntervals({ server, log }: ServerEvidence): ServerFault[] {
   const steps = log.filter((event) => isEventType(event, 'sealed', 'unsealed', 'started', 'stopped'));
-  return steps.flatMap((event, nth): ServerFault[] => {
-    const end = steps[nth + 1];
+  return steps.flatMap((event, index): ServerFault[] => {
+    const end = steps[index + 1];
     if (!isEventType(event, 'sealed')) return [];
     const evidence = toUniqueLineLocations(event, end);
     return [{ kind: 'sealed', server, fromUs: event.us, toUs: end?.us ?? null, peers: [], evidence }];
@@ -357,8 +357,8 @@ function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): Ser
     else absences.at(-1)?.lines.push(event);
   }
 
-  return absences.flatMap(({ aliveUs, lines }, nth): ServerFault[] => {
-    const toUs = absences[nth + 1]?.aliveUs ?? null;
+  return absences.flatMap(({ aliveUs, lines }, index): ServerFault[] => {
+    const toUs = absences[index + 1]?.aliveUs ?? null;
     const end = lines.find(
       (event) =>
         showsPeerExit(event) &&
@@ -440,8 +440,8 @@ export function findProcessFreezes(
   const { server, log, mentions, doClocksDiffer } = serverEvidence;
   if (doClocksDiffer) return [];
 
-  return log.flatMap((after, nth): ServerFault[] => {
-    const beforeUs = log[nth - 1]?.us ?? 0;
+  return log.flatMap((after, index): ServerFault[] => {
+    const beforeUs = log[index - 1]?.us ?? 0;
     const toUs = after.us;
     if (toUs - beforeUs < MIN_FREEZE_US || isEventType(after, 'started', 'stopped', 'ran', 'sealed')) return [];
 
@@ -457,7 +457,7 @@ export function findProcessFreezes(
 
     const isShown =
       own ??
-      (nth > 0 &&
+      (index > 0 &&
         (isAbruptStepDown(sliceByTime(log, toUs, toUs + 50_000), fromUs, serverEvidence) ||
           wouldHaveLogged(fromUs, toUs, leaderPeriods, serverEvidence)));
     if (woken.some(isSlowDisk) || !isShown) return [];
@@ -469,7 +469,7 @@ export function findProcessFreezes(
         earliestUs,
         toUs,
         peers: [],
-        evidence: toUniqueLineLocations(log[nth - 1], event, after),
+        evidence: toUniqueLineLocations(log[index - 1], event, after),
       },
     ];
   });

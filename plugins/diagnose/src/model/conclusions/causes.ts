@@ -171,7 +171,7 @@ function findEndByMajorityDown(
       ({ kind, missedUs = Infinity }) =>
         kind !== 'cutOff' && (loss !== null || (kind !== 'neverSeen' && missedUs >= endUs)),
     )
-    .filter(({ server }, nth, all) => all.findIndex((other) => other.server === server) === nth);
+    .filter(({ server }, index, all) => all.findIndex((other) => other.server === server) === index);
   const last = gone[Math.ceil(voters.length / 2) - 1];
   // A leader that committed its own removal had a majority until then.
   if (last === undefined || findEndByRemoval(leaderPeriod, endUs, context) !== null) return null;

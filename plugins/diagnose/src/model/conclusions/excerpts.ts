@@ -120,8 +120,8 @@ function findNeverHadLeader(
     // With Kafka one timeout is enough, because it logs only the timeout that ends a failed election, not the one that
     // starts it.
     return ends.filter(
-      (event, nth) =>
-        !isEventType(event, 'role') && (format === 'kafka' || isEventType(ends[nth - 1], 'electionTimeout')),
+      (event, index) =>
+        !isEventType(event, 'role') && (format === 'kafka' || isEventType(ends[index - 1], 'electionTimeout')),
     );
   });
 

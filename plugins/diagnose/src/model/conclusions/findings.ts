@@ -109,7 +109,7 @@ function toFaultFinding(group: readonly ServerFault[]): LogFinding {
  */
 function toLostElectionsFinding(elections: LostElectionStreak, { missing }: LogEvidence): LogFinding {
   const { terms, count, fromUs, toUs, evidence } = elections;
-  const isComplete = terms.length === count && terms.every((term, nth) => term === (terms[0] ?? 0) + nth);
+  const isComplete = terms.length === count && terms.every((term, index) => term === (terms[0] ?? 0) + index);
   const lost = isComplete || missing.noGapsNear(fromUs, toUs) ? elections : { ...elections, terms: [], isPre: false };
   return { type: 'electionsLost', lost, fromUs, toUs, evidence };
 }

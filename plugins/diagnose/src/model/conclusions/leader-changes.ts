@@ -54,8 +54,8 @@ export function findLeaderChanges(
   context: DiagnosisContext,
 ): LogFinding[] {
   const { events } = context;
-  return [undefined, ...leaderPeriods].flatMap((leaderPeriod, nth): LogFinding[] => {
-    const next = leaderPeriods[nth];
+  return [undefined, ...leaderPeriods].flatMap((leaderPeriod, position): LogFinding[] => {
+    const next = leaderPeriods[position];
     const fromUs = leaderPeriod?.fromUs ?? events[0]?.us ?? 0;
     const toUs = next?.fromUs ?? context.endUs;
     const succession = {

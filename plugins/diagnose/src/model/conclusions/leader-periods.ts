@@ -63,8 +63,8 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
   };
 
   const found = [...roles].flatMap(([server, log]) =>
-    log.flatMap((event, nth) => {
-      const before = log[nth - 1];
+    log.flatMap((event, index) => {
+      const before = log[index - 1];
       if (!entersRole(event, 'leader') || (entersRole(before, 'leader') && event.us - before.us <= US_PER_SECOND))
         return [];
       // hashicorp/raft does not log the term in which it becomes leader, so take the term from the preceding candidate

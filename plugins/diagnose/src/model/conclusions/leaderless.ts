@@ -50,7 +50,7 @@ export function findLeaderSearches(
   const searches: LeaderSearchInterval[] = [];
   for (const [server, log] of logs) {
     let open: LeaderSearchInterval | null = null;
-    for (const [nth, event] of log.entries()) {
+    for (const [index, event] of log.entries()) {
       const isFound = isEventType(event, 'leaderKnown') || entersRole(event, 'leader');
       if (
         !isFound &&
@@ -70,7 +70,7 @@ export function findLeaderSearches(
         open = null;
 
       if (open !== null)
-        Object.assign(open, { toUs: event.us, last: event, hasFound: hasFoundLeader(open.first, log, nth) });
+        Object.assign(open, { toUs: event.us, last: event, hasFound: hasFoundLeader(open.first, log, index) });
       else if (!isFound) {
         open = {
           server,
@@ -78,7 +78,7 @@ export function findLeaderSearches(
           toUs: event.us,
           first: event,
           last: event,
-          hasFound: hasFoundLeader(event, log, nth),
+          hasFound: hasFoundLeader(event, log, index),
         };
         searches.push(open);
       }
@@ -93,9 +93,9 @@ export function findLeaderSearches(
  * Whether this line shows that the server found a leader. A hashicorp/raft follower does not log that; it just stops
  * searching.
  */
-function hasFoundLeader(first: ClusterLogEvent, log: LogEventList, nth: number): boolean {
-  const before = log[nth - 1];
-  const last = log[nth];
+function hasFoundLeader(first: ClusterLogEvent, log: LogEventList, index: number): boolean {
+  const before = log[index - 1];
+  const last = log[index];
   if (!entersRole(last, 'follower') || last.fact.term !== null) return isEventType(last, 'leaderKnown');
   // Becoming a follower does not always mean that a leader was found: every server starts as one, and a candidate also
   // becomes one when it merely learns of a higher term.
@@ -138,12 +138,12 @@ export function findProvenLeaderlessIntervals(
 
   const counts = new Map<ServerKey, number>();
   const proven: TimeIntervalUs[] = [];
-  for (const [nth, { server, us, by }] of edges.entries()) {
+  for (const [index, { server, us, by }] of edges.entries()) {
     counts.set(server, (counts.get(server) ?? 0) + by);
     const all = voters(us);
     const withoutLeader = all.filter((voter) => counts.get(voter));
     if (2 * withoutLeader.length >= all.length && us < Infinity)
-      proven.push({ fromUs: us, toUs: edges[nth + 1]?.us ?? us });
+      proven.push({ fromUs: us, toUs: edges[index + 1]?.us ?? us });
   }
   return mergeTimeIntervals(proven, 0);
 }

@@ -114,11 +114,11 @@ function findFailedAttempts(log: LogEventList): ElectionAttempt[] {
 
   const attempts: ElectionAttempt[] = [];
   let isStopping = false;
-  for (const [nth, start] of steps.entries()) {
+  for (const [index, start] of steps.entries()) {
     if (isEventType(start, 'started', 'stopped')) isStopping = start.fact.type === 'stopped';
     if (isStopping || !isEventType(start, 'role') || !start.fact.role.endsWith('candidate')) continue;
 
-    const end = steps[nth + 1];
+    const end = steps[index + 1];
     if (!isEventType(end, 'role', 'leaderKnown')) continue;
 
     const attempt: ElectionAttempt = [start, end];

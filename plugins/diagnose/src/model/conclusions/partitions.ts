@@ -245,7 +245,7 @@ export function flagUncertainPartitionEnd(fault: ServerFault, serverEvidence: Se
   // lines confirming it are missing.
   const isOver =
     isOneWay &&
-    times.some((us, nth) => us - (times[nth - 1] ?? us) >= Math.max(MAX_ISOLATION_SILENCE_US, 3 * timeoutUs));
+    times.some((us, index) => us - (times[index - 1] ?? us) >= Math.max(MAX_ISOLATION_SILENCE_US, 3 * timeoutUs));
   const isLogged =
     endsWithContact(fault, serverEvidence) || wouldRecoveryBeLogged(fault, times.at(-2) ?? fromUs, serverEvidence);
 

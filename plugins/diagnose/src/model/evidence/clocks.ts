@@ -230,8 +230,8 @@ export function estimateVoteRequestDelays(observations: readonly LogObservation[
 
   const servers = [...new Set([...elections.keys(), ...requests.keys()])];
   const delays: VoteRequestDelay[] = [];
-  for (const [nth, from] of servers.entries()) {
-    for (const to of servers.slice(nth + 1)) {
+  for (const [index, from] of servers.entries()) {
+    for (const to of servers.slice(index + 1)) {
       const afterUs = findTypicalDelay([...delaysOf(from, to, 1), ...delaysOf(to, from, -1)]);
       if (afterUs !== null) delays.push({ from, to, afterUs });
     }

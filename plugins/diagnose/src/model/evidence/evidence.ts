@@ -163,9 +163,9 @@ function isAddress(key: ServerKey): boolean {
 /** Returns how long a server waited before each of its election timeouts. */
 function listFullWaitsUs(steps: LogEventList, missing: LogGapDetector): number[] {
   const waitsUs: number[] = [];
-  for (const [nth, event] of steps.entries()) {
-    const before = steps[nth - 1];
-    const next = steps[nth + 1];
+  for (const [index, event] of steps.entries()) {
+    const before = steps[index - 1];
+    const next = steps[index + 1];
     if (!isEventType(event, 'electionTimeout') || event.fact.lastLeader !== null || !isEventType(before, 'role'))
       continue;
 

@@ -29,7 +29,7 @@ export class LogGapDetector {
     // cannot.
     const countWriters = (nth: number): number =>
       [...logs.values()].filter((log) => log.some(({ file }) => file === nth)).length;
-    this.hasGapsEverywhere = files.some((file, nth) => file.isMixed && countWriters(nth) > 2);
+    this.hasGapsEverywhere = files.some((file, index) => file.isMixed && countWriters(index) > 2);
     // Only for these formats is it known which lines are always logged.
     const gaps = ['etcd', 'hashicorp'].flatMap((format) =>
       [...logs.values()].flatMap((log) =>

@@ -86,7 +86,7 @@ export function parseCustomLogFormat(json: unknown): Result<CustomLogFormat, rea
   const unit = parseEnum(timeUnit, Object.keys(US_PER_LOG_TIME_UNIT) as LogTimeUnit[], 'timeUnit', problems);
   const described: LogLineRule[] = [];
   if (!Array.isArray(lines) || lines.length === 0) problems.push({ path: 'lines', kind: 'noLines' });
-  else for (const [nth, line] of lines.entries()) described.push(...parseRule(line, `lines[${nth}]`, problems));
+  else for (const [index, line] of lines.entries()) described.push(...parseRule(line, `lines[${index}]`, problems));
   return problems.length > 0 || unit === null ? fail(problems) : ok({ timeUnit: unit, lines: described });
 }
 

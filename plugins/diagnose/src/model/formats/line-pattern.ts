@@ -145,14 +145,14 @@ function matchPiecesAt(
   values: FoundValues,
 ): number | null {
   let at = start;
-  for (const [nth, piece] of pieces.entries()) {
+  for (const [index, piece] of pieces.entries()) {
     if ('text' in piece) {
       if (!line.startsWith(piece.text, at)) return null;
       at += piece.text.length;
       continue;
     }
 
-    const next = pieces[nth + 1];
+    const next = pieces[index + 1];
     const end = findValueEnd(line, at, piece.part, next !== undefined && 'text' in next ? next.text : '');
     if (end === null) return null;
     values[piece.part] = line.slice(at, end);

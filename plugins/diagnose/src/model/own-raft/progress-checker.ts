@@ -334,8 +334,8 @@ export class TraceProgressChecker {
       .filter(isBestExplanation)
       .sort(compareByTraceLocation)
       .filter(
-        (stall, nth, all) =>
-          all.findIndex((earlier) => earlier.kind === stall.kind && earlier.server === stall.server) === nth,
+        (stall, index, all) =>
+          all.findIndex((earlier) => earlier.kind === stall.kind && earlier.server === stall.server) === index,
       );
 
     const [[candidate, elections] = [0, 0]] = [...this.elections].sort((a, b) => b[1] - a[1]);

@@ -188,10 +188,10 @@ function groupByFreshStart(files: readonly TraceFileReader[]): FileGroup[] {
   };
 
   const groups: FileGroup[] = [];
-  for (const [nth, file] of files.entries()) {
+  for (const [index, file] of files.entries()) {
     const open = groups.at(-1)?.files;
     const fresh = files
-      .slice(nth, nth + getSize(file))
+      .slice(index, index + getSize(file))
       .filter((reader) => describeDisk(reader) === describeDisk(files[0]));
     if (open === undefined || (countServers(fresh) === getSize(file) && countServers(open) >= getSize(open[0])))
       groups.push({ files: [file] });
@@ -253,7 +253,7 @@ class TraceCheckSession {
 
     const owners = sources.map((source) => source.getSingleServer());
     let streams = [...new Set(owners)].map(
-      (owner): Stream => ({ owner, files: sources.filter((_, nth) => owners[nth] === owner), offsetUs: 0 }),
+      (owner): Stream => ({ owner, files: sources.filter((_, index) => owners[index] === owner), offsetUs: 0 }),
     );
     while (this.shouldContinue) {
       const stream = streams.length > 1 ? this.pickNextStream(streams) : streams[0];

@@ -113,7 +113,7 @@ export class ClusterLogReader {
     const isSilent = (file: number): boolean => this.files[file]?.format === 'etcdRaftTrace';
     const observations = inferFollowerLogChanges(this.notes.finish(), isSilent);
     const main = { observations, servers: this.notes.names.list() };
-    const files = this.files.map((file, nth) => ({ ...file, isMixed: this.notes.mixedFiles.has(nth) }));
+    const files = this.files.map((file, index) => ({ ...file, isMixed: this.notes.mixedFiles.has(index) }));
     return { files, ...mergeTraceRuns(main, this.traces) };
   }
 

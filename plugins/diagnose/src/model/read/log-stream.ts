@@ -252,11 +252,11 @@ export function attributeInterleavedLines(
  * slowness lines appear on several servers at once, so they are linked only to a next line in which a leader hands over
  * or steps down.
  */
-function findSameStepIndexes(drafts: readonly PendingObservation[], nth: number): number[] {
-  const draft = drafts[nth];
-  const next = drafts[nth + 1];
+function findSameStepIndexes(drafts: readonly PendingObservation[], index: number): number[] {
+  const draft = drafts[index];
+  const next = drafts[index + 1];
   const isAnswered = next?.fact.type === 'transferStarted' || next?.own?.role === 'follower';
   const offsets = !['slow', 'stopped'].includes(draft?.fact.type ?? '') ? [-2, -1, 1, 2, 3] : isAnswered ? [1] : [];
   const isNear = (at: number): boolean => Math.abs((drafts[at]?.atUs ?? Infinity) - (draft?.atUs ?? 0)) < ONE_STEP_US;
-  return offsets.map((by) => nth + by).filter(isNear);
+  return offsets.map((by) => index + by).filter(isNear);
 }

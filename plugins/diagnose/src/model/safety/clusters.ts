@@ -13,8 +13,8 @@ export class ServerClusterIndex {
   private readonly reused = new Map<number, number>();
 
   constructor({ observations, servers }: ParsedClusterLogs) {
-    this.numbers = new Map(servers.map(({ key }, nth) => [key, nth]));
-    this.parents = servers.map((_, nth) => nth);
+    this.numbers = new Map(servers.map(({ key }, index) => [key, index]));
+    this.parents = servers.map((_, index) => index);
     for (const { server, fact } of observations) {
       for (const peer of listMentionedServers(fact)) {
         this.named.add(peer);

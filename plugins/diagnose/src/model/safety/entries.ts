@@ -25,9 +25,9 @@ export function* checkLogMatchingInLogs(
 
   for (const by of observations) {
     const appended = by.fact.type === 'appended' ? by.fact.entries : [];
-    for (const [nth, { index, term, content }] of appended.entries()) {
+    for (const [position, { index, term, content }] of appended.entries()) {
       const key = clusters.getTermKey(by.server, term ?? 0);
-      const before = appended[nth - 1];
+      const before = appended[position - 1];
       if (key === null || term === null) continue;
       const termBefore = before?.index === index - 1 ? (before.term ?? undefined) : undefined;
       const known = getOrCreate(entries, `${key} ${index}`, () => ({ content, termBefore, by }));

@@ -106,7 +106,7 @@ export class EtcdRaftTraceParser {
   /** A new cluster starts with one term-1 entry per server, for which no append event is logged. */
   private recordBootstrap({ term, lastIndex }: TracedState, before: PreviousEvent | undefined): void {
     if (before?.own.lastIndex !== 0 || lastIndex === 0 || term !== 1) return;
-    const entries = Array.from({ length: lastIndex }, (_, nth) => ({ index: nth + 1, term: 1 }));
+    const entries = Array.from({ length: lastIndex }, (_, position) => ({ index: position + 1, term: 1 }));
     this.notes.record({ type: 'appended', entries });
   }
 
@@ -215,7 +215,7 @@ class FollowerLogTracker {
       const length = entryCount > MAX_ENTRIES ? 0 : entryCount;
       this.contents.set(
         observation,
-        Array.from({ length }, (_, nth) => log.termAt(index + 1 + nth)),
+        Array.from({ length }, (_, position) => log.termAt(index + 1 + position)),
       );
     }
     if (fact.type === 'received') this.receive(observation, fact.message);
@@ -263,8 +263,8 @@ class FollowerLogTracker {
       return [add({ type: 'snapshotReceived', peer: from, index })];
     }
 
-    const entries = Array.from({ length: entryCount }, (_, nth): TracedLogEntry => {
-      return { index: index + 1 + nth, term: request.terms[nth] ?? null };
+    const entries = Array.from({ length: entryCount }, (_, position): TracedLogEntry => {
+      return { index: index + 1 + position, term: request.terms[position] ?? null };
     });
     const fresh = entries.findIndex(
       (entry) => entry.index > log.lastIndex || differs(log.termAt(entry.index), entry.term),

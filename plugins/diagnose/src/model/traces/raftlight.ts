@@ -240,9 +240,9 @@ function parseLogPosition(message: UnknownJsonObject): Pick<TracedMessage, 'inde
 function parseEntries({ entries, prevLogIndex }: UnknownJsonObject): readonly TracedLogEntry[] {
   const before = asNumber(prevLogIndex);
   if (!Array.isArray(entries) || before === null) return [];
-  return entries.map((entry: unknown, nth): TracedLogEntry => {
+  return entries.map((entry: unknown, position): TracedLogEntry => {
     const [term, content] = Array.isArray(entry) ? (entry as unknown[]) : [entry, ''];
-    return { index: before + 1 + nth, term: asNumber(term), content: String(content) };
+    return { index: before + 1 + position, term: asNumber(term), content: String(content) };
   });
 }
 

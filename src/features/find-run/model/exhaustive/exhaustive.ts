@@ -261,8 +261,8 @@ export class ExhaustiveSearch implements IncrementalSearch {
       else sums.replacePart(hashes, message, -1);
     }
 
-    for (let nth = transitions.sentFrom.at(step); nth < transitions.sentFrom.at(step + 1); nth++) {
-      const message = transitions.sent.at(nth);
+    for (let index = transitions.sentFrom.at(step); index < transitions.sentFrom.at(step + 1); index++) {
+      const message = transitions.sent.at(index);
       if (!this.isRelevant(message, start)) continue;
       let known = first;
       while (known < end && values[known] !== message) known++;

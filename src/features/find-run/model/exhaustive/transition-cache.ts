@@ -188,8 +188,8 @@ export class ServerTransitionCache {
   }
 }
 
-function createCommand(nth: number): Command {
-  return { kind: 'client', operation: { kind: 'set', key: 'x', value: nth + 1 } };
+function createCommand(index: number): Command {
+  return { kind: 'client', operation: { kind: 'set', key: 'x', value: index + 1 } };
 }
 
 /** Sets all contact times to one election timeout ago. No rule distinguishes longer times. */
@@ -213,11 +213,11 @@ export function convertPathToMoves(
   transitions: ServerTransitionCache,
   changes: readonly ConfigurationChange[],
 ): SearchMove[] {
-  return events.flatMap(({ eventCode, serverIndex }, nth): readonly SearchMove[] => {
+  return events.flatMap(({ eventCode, serverIndex }, index): readonly SearchMove[] => {
     const server = serverIndex + 1;
     if (eventCode >= ServerEventCode.message) {
       const message = at(transitions.messages.parts, eventCode - ServerEventCode.message);
-      const again = events.slice(nth + 1).some((later) => later.eventCode === eventCode);
+      const again = events.slice(index + 1).some((later) => later.eventCode === eventCode);
       const delivery = { do: 'deliver', ...message } as const;
       return again ? [{ do: 'duplicate', ...message }, delivery] : [delivery];
     }
@@ -243,13 +243,13 @@ export function convertPathToMoves(
 }
 
 /** Returns the moves in which a client sends a command to this server and it is delivered. */
-function createCommandMoves(server: number, nth: number): SearchMove[] {
-  const command = createCommand(nth);
+function createCommandMoves(server: number, index: number): SearchMove[] {
+  const command = createCommand(index);
   if (command.kind !== 'client') return [];
   const client = CLIENT_ADDRESS_BASE + 1;
   const { operation } = command;
   return [
     { do: 'act', action: { do: 'tell', address: client, order: { operation, server } } },
-    { do: 'deliver', from: client, to: server, message: { type: 'ClientRequest', request: nth + 1, operation } },
+    { do: 'deliver', from: client, to: server, message: { type: 'ClientRequest', request: index + 1, operation } },
   ];
 }

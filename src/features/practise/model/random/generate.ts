@@ -40,7 +40,7 @@ const MAX_SAMPLED_STATES = 20_000;
 
 export function generateRandomQuestion({ kind, level, seed }: RandomQuestionParams): RandomQuestion {
   const dice = new RandomStream(seed, RANDOM_STREAM_BY_KIND[kind] + level);
-  for (let nth = 0; nth < MAX_SAMPLED_STATES; nth++) {
+  for (let index = 0; index < MAX_SAMPLED_STATES; index++) {
     const question = QUESTION_BUILDERS[kind](generateElectionHistory(dice, HISTORY_SIZE_BY_LEVEL[level]), level, dice);
     if (question !== null) return question;
   }

@@ -110,16 +110,16 @@ export function buildRandomQuestionScenario(
     question: inAllLanguages(({ question }) => question),
     because: inAllLanguages(({ because }) => because),
   };
-  const reply = (nth: number): TranslatedTextJson => inAllLanguages(({ replies }) => replies[nth] ?? '');
+  const reply = (index: number): TranslatedTextJson => inAllLanguages(({ replies }) => replies[index] ?? '');
   const common = { raftlight: 1, title, network: { latencyMs: 15 } } as const;
 
   if ('choices' in question) {
     const { afterStep, ...run } = buildHistoryRun(question.moment);
-    const choices = question.choices.map(({ log, why }, nth) => ({
+    const choices = question.choices.map(({ log, why }, index) => ({
       says: { en: formatLogTerms(log) },
       log: [...log],
       holds: buildLogCondition(formatAddress(question.server), log),
-      ...(why !== null && { reply: reply(nth) }),
+      ...(why !== null && { reply: reply(index) }),
     }));
     // The question is asked at the end of the history, with only the log that its text names uncovered.
     const servers = question.kind === 'followerLog' ? [formatAddress(question.moment.leader)] : [];
@@ -149,10 +149,13 @@ function buildTapAnswer(
   reply: (nth: number) => TranslatedTextJson,
 ): NonNullable<StopJson['tap']> {
   if (question.kind === 'winners') {
-    const replies = question.beliefs.map(({ answer }, nth) => ({ to: answer.map(formatAddress), says: reply(nth) }));
+    const replies = question.beliefs.map(({ answer }, position) => ({
+      to: answer.map(formatAddress),
+      says: reply(position),
+    }));
     return { servers: 'couldWin', replies };
   }
-  const replies = question.beliefs.map(({ answer }, nth) => ({ to: answer, says: reply(nth) }));
+  const replies = question.beliefs.map(({ answer }, position) => ({ to: answer, says: reply(position) }));
   return { index: `safeIndex(${formatAddress(question.moment.leader)})`, replies };
 }
 

@@ -31,7 +31,8 @@ const TURNING_POINTS = [
 ];
 
 const listSteps = ({ steps }: StoryFact): number[] => steps.map(({ step }) => step);
-const isAscending = (steps: readonly number[]): boolean => steps.every((step, nth) => step >= (steps[nth - 1] ?? 0));
+const isAscending = (steps: readonly number[]): boolean =>
+  steps.every((step, index) => step >= (steps[index - 1] ?? 0));
 
 /** Returns what is wrong with the story of a whole run. */
 export function findStoryProblems(rows: readonly ToldRow[], history: History): string[] {
@@ -65,14 +66,14 @@ function findRowProblems({ facts, mainStep, logs, arrows }: ToldRow, history: Hi
   const getStep = (number: number): Step => at(history.steps, number - 1);
   const problems: string[] = [];
 
-  for (const [nth, fact] of facts.entries()) {
+  for (const [position, fact] of facts.entries()) {
     const steps = listSteps(fact).map(getStep);
     const isAboutThem = fact.hosts.every((host) => steps.some((step) => involves(step, host)));
     if (!isAboutThem || !steps.every((step) => isTrueFact(fact, step, history))) problems.push(`${fact.kind} is false`);
 
     // Whatever is told before a turning point must be complete by then.
     const earlier = facts
-      .slice(0, nth)
+      .slice(0, position)
       .flatMap((other) => listSteps(other).slice(0, TURNING_POINTS.includes(fact.kind) ? undefined : 1));
     if (earlier.some((step) => step > fact.steps[0].step)) problems.push(`${fact.kind} is out of order`);
   }

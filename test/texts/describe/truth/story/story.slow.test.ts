@@ -59,7 +59,7 @@ test.each(sampleSeeds([3, 90233], 20))('facts, marks and notes are true under wr
 
   const rows = listStoryRows(timeline, 1, timeline.steps);
   const stride = Math.ceil(rows.length / MAX_ROWS);
-  const notes = rows.filter((_, nth) => nth % stride === 0).flatMap(({ steps }) => listNotes(steps, timeline));
+  const notes = rows.filter((_, index) => index % stride === 0).flatMap(({ steps }) => listNotes(steps, timeline));
   const wrong = notes.filter((note) => !isTrueNote(note, at(history.steps, note.step.step - 1), timeline, history));
   expect(wrong.map(({ kind, step }) => `${kind} at ${step.step}`)).toEqual([]);
 });
