@@ -3,7 +3,7 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { loadLesson } from '#scenario/protocols.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 
 /**
@@ -13,7 +13,7 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 export async function play(scenario: unknown, steps: number, traced: boolean): Promise<readonly string[]> {
   const parsed = parseScenario(scenario);
   if (!parsed.ok) return [`refused: ${JSON.stringify(parsed.error)}`];
-  await loadLesson(parsed.value);
+  await loadProtocol(parsed.value);
   const run = openClusterRun(scenarioToSpec(parsed.value), null, traced);
   const hashes = [stateHash(run.world())];
   while (run.step < steps && run.advance()) {

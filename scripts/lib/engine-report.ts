@@ -12,10 +12,10 @@ import { averagingClocksProtocol, driftingClocksProtocol } from '#engine/protoco
 import { namedEventsProtocol } from '#engine/protocols/events.ts';
 import { bitTorrentProtocol } from '#engine/protocols/file-parts.ts';
 import { fileSearchProtocol } from '#engine/protocols/file-search.ts';
-import { resolveLessonSetting } from '#engine/protocols/index.ts';
+import { resolveProtocolSetting } from '#engine/protocols/index.ts';
 import { lockServerProtocol } from '#engine/protocols/lock-server.ts';
 import { paxosProtocol } from '#engine/protocols/paxos.ts';
-import type { LessonProtocol, LessonSetting } from '#engine/protocols/process.ts';
+import type { ProtocolSetting, SmallProtocol } from '#engine/protocols/process.ts';
 import { primaryBackupProtocol } from '#engine/protocols/replicas.ts';
 import { ringElectionProtocol } from '#engine/protocols/ring.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
@@ -41,13 +41,13 @@ export function chainStateHashes(spec: ClusterSpec, steps: number): string {
   return `${taken} steps ${chain}`;
 }
 
-type Protocol = (setting: LessonSetting) => LessonProtocol;
+type Protocol = (setting: ProtocolSetting) => SmallProtocol;
 
 /** S2 has the whole file. */
 const owner = (address: number): number => (address === 2 ? 15 : 0);
 
-/** Every lesson protocol with its orders, one per step. `3 notice` orders process 3 to do `notice`. */
-const LESSONS: readonly (readonly [name: string, protocol: Protocol, ...acts: readonly string[]])[] = [
+/** Every small protocol with its orders, one per step. `3 notice` orders process 3 to do `notice`. */
+const PROTOCOL_RUNS: readonly (readonly [name: string, protocol: Protocol, ...acts: readonly string[]])[] = [
   ['events', namedEventsProtocol, '1 a', '2 b', '3 c'],
   ['bully', bullyElectionProtocol, '1 notice', '3 notice'],
   ['ring', ringElectionProtocol, '2 notice', '4 notice'],
@@ -67,7 +67,7 @@ const LESSONS: readonly (readonly [name: string, protocol: Protocol, ...acts: re
   ],
 ];
 
-function createLessonSpec(protocol: Protocol, acts: readonly string[]): ClusterSpec {
+function createProtocolSpec(protocol: Protocol, acts: readonly string[]): ClusterSpec {
   const actions = acts.map((act, index) => {
     const [process = '1', ...what] = act.split(' ');
     return { afterStep: index, do: 'act', server: `S${process}`, what: what.join(' ') } as const;
@@ -80,7 +80,7 @@ function createLessonSpec(protocol: Protocol, acts: readonly string[]): ClusterS
     actions,
   });
   const names = ['S1', 'S2', 'S3', 'S4'];
-  return { ...spec, lesson: protocol(resolveLessonSetting({}, names, (address, nth) => (address * 7 + nth) % 99)) };
+  return { ...spec, lesson: protocol(resolveProtocolSetting({}, names, (address, nth) => (address * 7 + nth) % 99)) };
 }
 
 /** Returns the report to compare between JavaScript engines, with one line per scenario. */
@@ -89,8 +89,8 @@ export function report(scenarioCount: number): string {
   for (let seed = 1; seed <= scenarioCount; seed++) {
     lines.push(`seed ${seed}: ${chainStateHashes(swarmSpecForSeed(seed), STEPS)}`);
   }
-  for (const [name, protocol, ...acts] of LESSONS) {
-    lines.push(`${name}: ${chainStateHashes(createLessonSpec(protocol, acts), STEPS)}`);
+  for (const [name, protocol, ...acts] of PROTOCOL_RUNS) {
+    lines.push(`${name}: ${chainStateHashes(createProtocolSpec(protocol, acts), STEPS)}`);
   }
   return lines.join('\n');
 }

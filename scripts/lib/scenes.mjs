@@ -56,20 +56,20 @@ const MODULES = {
     ].join('\n');
   },
   /**
-   * The scenes' translations for each language, keyed by the English text. Texts used only by lessons are in a separate
+   * The scenes' translations for each language, keyed by the English text. Texts used only by small protocols are in a separate
    * module that loads with them.
    */
   ...Object.fromEntries(
     listTranslatedLanguages().flatMap((language) => [
       [`virtual:sayings/${language}`, () => translationModule(language, true)],
-      [`virtual:sayings/${language}/lessons`, () => translationModule(language, false)],
+      [`virtual:sayings/${language}/protocols`, () => translationModule(language, false)],
     ]),
   ),
   /** The loaders of those modules, by language. */
   'virtual:scene-translations': () => {
     const entries = listTranslatedLanguages().map((language) => {
       const load = (suffix) => `() => import('virtual:sayings/${language}${suffix}')`;
-      return `'${language}': { raft: ${load('')}, lessons: ${load('/lessons')} }`;
+      return `'${language}': { raft: ${load('')}, protocols: ${load('/protocols')} }`;
     });
     return `export const SCENE_TRANSLATIONS = { ${entries} };`;
   },
@@ -143,7 +143,9 @@ function chapters() {
       chapters.push({ title: chapter, scenes: [] });
     }
     const questions = stops.flatMap(({ question }, stopIndex) => (question === undefined ? [] : stopIndex));
-    chapters.at(-1).scenes.push({ id, title, ...about, isLesson: lesson !== undefined, questions, variants: named });
+    chapters
+      .at(-1)
+      .scenes.push({ id, title, ...about, isSmallProtocol: lesson !== undefined, questions, variants: named });
   }
   return chapters;
 }
@@ -193,7 +195,7 @@ function listAboutTexts(id) {
   return [scene, ...Object.values(scene.variants ?? {})].flatMap(({ about }) => about ?? []);
 }
 
-/** Returns the scenes and variants that run Raft. A file can mix them with lesson variants. */
+/** Returns the scenes and variants that run Raft. A file can mix them with small protocol variants. */
 function listRaftScenes() {
   const runs = readScenes().flatMap(({ variants = {}, ...scene }) => {
     return [scene, ...Object.values(variants).map((variant) => ({ ...scene, ...variant }))];

@@ -2,7 +2,7 @@ interface Graph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
 }
 
-/** The page's entry modules for features. They only re-export, so a feature loads just the modules whose names it imports. */
+/** The page's entry modules for plugins. They only re-export, so a plugin loads just the modules whose names it imports. */
 export const PAGE_API = /\/src\/page\/api\//;
 
 /** Following the index of these libraries would put every part that any view uses into the first chunk. */

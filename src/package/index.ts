@@ -3,11 +3,11 @@ import { decodeFileText } from '#scenario/json/json-text.ts';
 import { readDemonstrationFile } from '#scenario/library/demonstrations.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '#scenario/parse.ts';
-import { loadLesson } from '#scenario/protocols.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import { isScript } from '#script/detect.ts';
 import { readScript } from '#texts/describe/script/script.ts';
 import { en } from '#texts/en/index.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { createPlayedRun } from './played-run.ts';
 import { type PlayedRun, type Problem, type Scenario, ScenarioError } from './run.ts';
 
@@ -87,7 +87,7 @@ export async function openRun(source: ScenarioSource): Promise<PlayedRun> {
 }
 
 async function openScenario(scenario: Scenario): Promise<PlayedRun> {
-  await loadLesson(scenario);
-  if (scenario.lesson !== undefined) await loadLessonTexts('en');
+  await loadProtocol(scenario);
+  if (scenario.lesson !== undefined) await loadProtocolTexts('en');
   return createPlayedRun(scenario);
 }

@@ -24,17 +24,17 @@ export function createRingLayer(view: MomentView): RingLayer | undefined {
 
   const { subject, topic, messages } = view;
   // A small protocol spells out every message, which would drown the one that an answer is about.
-  const isLessonAnswer = view.timeline.spec.lesson !== undefined && topic.kind === 'answer' && subject !== null;
+  const isProtocolAnswer = view.timeline.spec.lesson !== undefined && topic.kind === 'answer' && subject !== null;
   const isAnswer = topic.kind === 'answer' && !view.hidden.outcomes;
   // Such an answer has listed all that it is about. Of the messages in flight, only the reply to its event belongs to it.
   const hasAnswerFocus = isAnswer && getAnswerFocus(topic) !== undefined;
 
   const isSubject = ({ sentStep, to, message }: ClusterEnvelope): boolean => {
-    if (isLessonAnswer || sentStep !== subject?.step) return false;
+    if (isProtocolAnswer || sentStep !== subject?.step) return false;
     return !hasAnswerFocus || (to === messages[0]?.from && getMessageAppearance(message).reply);
   };
   const isAside = (envelope: ClusterEnvelope): boolean => {
-    if (isLessonAnswer) return !messages.some((other) => isSameBroadcast(other, envelope));
+    if (isProtocolAnswer) return !messages.some((other) => isSameBroadcast(other, envelope));
     if (hasAnswerFocus) return !isSubject(envelope);
     if (subject === null || topic.kind === 'event' || isSubject(envelope) || envelope.held) return false;
     // A later message on an accented arrow could be taken for the one that the arrow stands for.

@@ -2,31 +2,31 @@ import { assert } from '#base/assert.ts';
 import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ProtocolFactory, ProtocolName } from '#engine/protocols/index.ts';
-import type { LessonProtocol } from '#engine/protocols/process.ts';
+import type { SmallProtocol } from '#engine/protocols/process.ts';
 import { SCENARIO_DEFAULTS } from './schema/published.ts';
 import { type Scenario, serverCount } from './types.ts';
 
-/** The lesson protocols loaded so far. Most runs use Raft, so each is loaded only when a scenario first names it. */
+/** The small protocols loaded so far. Most runs use Raft, so each is loaded only when a scenario first names it. */
 const loaded = new Map<ProtocolName, ProtocolFactory>();
 
-/** Runs whenever a lesson is loaded. The page sets it to load the lessons' texts. */
+/** Runs whenever a small protocol is loaded. The page sets it to load the small protocols' texts. */
 let loadTexts = (): Promise<void> => Promise.resolve();
 
-export function setLessonTextsLoader(load: () => Promise<void>): void {
+export function setProtocolTextsLoader(load: () => Promise<void>): void {
   loadTexts = load;
 }
 
-/** Loads the scenario's lesson protocol, if it has one. Must be awaited before the scenario is converted to a spec. */
-export async function loadLesson({ lesson }: Pick<Scenario, 'lesson'>): Promise<void> {
+/** Loads the scenario's small protocol, if it has one. Must be awaited before the scenario is converted to a spec. */
+export async function loadProtocol({ lesson }: Pick<Scenario, 'lesson'>): Promise<void> {
   if (lesson === undefined) return;
   const load = async (): Promise<ProtocolFactory> =>
-    (await import('#engine/protocols/index.ts')).loadProtocol(lesson.protocol);
+    (await import('#engine/protocols/index.ts')).importProtocol(lesson.protocol);
   const [factory] = await Promise.all([loaded.get(lesson.protocol) ?? load(), loadTexts()]);
   loaded.set(lesson.protocol, factory);
 }
 
 /** Creates the protocol that the scenario's servers run instead of Raft. Returns an empty object if there is none. */
-export function createLessonProtocol(scenario: Scenario): { readonly lesson?: LessonProtocol } {
+export function createSmallProtocol(scenario: Scenario): { readonly lesson?: SmallProtocol } {
   const { lesson, seed = SCENARIO_DEFAULTS.seed } = scenario;
   if (lesson === undefined) return {};
   const factory = loaded.get(lesson.protocol);

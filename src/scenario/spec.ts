@@ -16,7 +16,7 @@ import {
   scheduledActionToJson,
 } from './json/action-json.ts';
 import { msToUsOrThrow, rangeFromJson, rangeToJson, writeLatencyFromJson } from './json/units.ts';
-import { createLessonProtocol } from './protocols.ts';
+import { createSmallProtocol } from './protocols.ts';
 import { BROKEN_RULES_IN_CANONICAL_ORDER, SCENARIO_DEFAULTS } from './schema/published.ts';
 import {
   clientCount,
@@ -69,7 +69,7 @@ export function scenarioToSpec(scenario: Scenario): ClusterSpec {
     initial: ids.map((id) => toInitialServer(scenario, id)),
     messages: (scenario.messages ?? []).map((message) => toInitialMessage(message, ids)),
     actions: (scenario.actions ?? []).flatMap(scheduledActionsFromJson),
-    ...createLessonProtocol(scenario),
+    ...createSmallProtocol(scenario),
     ...toAttachedScript(scenario),
   };
 }

@@ -41,7 +41,7 @@ const MIN_SUMMARIZED_ROWS = 6;
 /** The first rows of a routine show how it goes. */
 const ROUTINE_EXAMPLE_ROWS = 2;
 /** In a small protocol every row may be the point, so only a long stretch folds. */
-const LESSON_EXAMPLE_ROWS = 12;
+const PROTOCOL_EXAMPLE_ROWS = 12;
 
 /** Earlier rules take precedence. */
 const FOLD_RULES: readonly FoldRule[] = [
@@ -192,7 +192,7 @@ function commitsOlderTerm(step: StoryStep): boolean {
 
 /** Keeps the first rows as an example, and the last one as the result. */
 function selectRoutine(rows: readonly StoryRow[]): readonly [number, number] {
-  const start = rows[0]?.kind === 'lesson' ? LESSON_EXAMPLE_ROWS : ROUTINE_EXAMPLE_ROWS;
+  const start = rows[0]?.kind === 'lesson' ? PROTOCOL_EXAMPLE_ROWS : ROUTINE_EXAMPLE_ROWS;
   const end = rows.length - 1;
   return end - start < MIN_SUMMARIZED_ROWS ? NOTHING : [start, end];
 }

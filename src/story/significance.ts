@@ -87,10 +87,10 @@ function isSignificantTransit(step: StoryStep): boolean {
   if (step.transit === null || step.transit.isLostToFormerCut === true) return false;
   const { envelope, fate, isByUser = false } = step.transit;
   const { message } = envelope;
-  const isLesson = message.type === 'Telling' && !message.isQuiet;
+  const isSmallProtocol = message.type === 'Telling' && !message.isQuiet;
   if (fate === 'delayed') return true;
   const isScriptedRequest = step.scriptLine !== null && message.type === 'AppendEntriesRequest';
-  if (fate !== 'lost') return isLesson || isScriptedRequest || isByUser || getRequestOutcome(step) === 'refused';
-  const hasPayload = message.type === 'AppendEntriesRequest' ? message.entries.count > 0 : isLesson;
+  if (fate !== 'lost') return isSmallProtocol || isScriptedRequest || isByUser || getRequestOutcome(step) === 'refused';
+  const hasPayload = message.type === 'AppendEntriesRequest' ? message.entries.count > 0 : isSmallProtocol;
   return hasPayload && findFact(step, 'MessageLost')?.reason === 'loss';
 }

@@ -7,7 +7,7 @@ import type { HostNamer, ScriptLocator } from './types.ts';
 /** Names the hosts of a scenario by their labels, or else by their ids. */
 export function createHostNamer(scenario: Scenario): HostNamer {
   return Object.assign((address: number) => getHostLabel(scenario, address), {
-    isLesson: scenario.lesson !== undefined,
+    isSmallProtocol: scenario.lesson !== undefined,
   });
 }
 

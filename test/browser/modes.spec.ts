@@ -36,7 +36,7 @@ const ON_STAGE: State = {
 
 /**
  * Excludes what has its own tests: dialogs and panels (accessibility.spec.ts), a question in presentation mode, the
- * speaker view, embedding, lessons and the summary in English, and a stop in Chinese.
+ * speaker view, embedding, small protocols and the summary in English, and a stop in Chinese.
  */
 const STATES: { readonly [language in 'en' | 'zh-Hans']: readonly State[] } = {
   en: [

@@ -1,7 +1,7 @@
 import { SCENES } from 'virtual:scenes';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { en } from '#texts/en/index.ts';
-import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { protocolTexts } from '#texts/en/protocols/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
@@ -75,9 +75,9 @@ test('an event shows its vector, and its past and future', { tag: '@release' }, 
 test('faults can be injected into a lesson as into a cluster', { tag: '@release' }, async ({ page }) => {
   await openScenePage(page, '#/scene/bully?s=17');
   await createInputMethod('pointer', page).choose(serverTarget(7), en.menus.crash);
-  await createInputMethod('pointer', page).choose(serverTarget(1), lessonTexts.acts.notice);
+  await createInputMethod('pointer', page).choose(serverTarget(1), protocolTexts.acts.notice);
   await page.keyboard.press('k');
-  await expect(page.getByLabel(`P5: ${lessonTexts.coordinates}`)).toBeVisible();
+  await expect(page.getByLabel(`P5: ${protocolTexts.coordinates}`)).toBeVisible();
 });
 
 test('axe finds nothing in a lesson', { tag: '@release' }, async ({ page }) => {
@@ -116,11 +116,11 @@ for (const { width, height, mode } of SCREENS) {
     const scenes = await Promise.all(
       RUNS.map(async (run) => ({ ...run, found: await loadSceneScenario(run.id, run.variant) })),
     );
-    const lessons = scenes.flatMap(({ found, ...run }) =>
+    const protocols = scenes.flatMap(({ found, ...run }) =>
       found.ok && found.value.lesson ? { ...run, ...found.value } : [],
     );
-    test.setTimeout(60_000 * lessons.length);
-    for (const { id, variant, about, beats = [] } of lessons) {
+    test.setTimeout(60_000 * protocols.length);
+    for (const { id, variant, about, beats = [] } of protocols) {
       const link = `#/scene/${id}${variant === null ? '' : `/${variant}`}`;
       await page.goto('about:blank');
       await openScenePage(page, `${link}?event=0${mode}`);

@@ -1,11 +1,11 @@
 import { defaultScenario } from '#scenario/defaults.ts';
-import { loadLesson } from '#scenario/protocols.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import type { Playlist } from '#scenario/library/playlist.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { compileScript } from '#script/compile.ts';
 
-// One scenario uses a lesson protocol, which must be loaded before it runs.
-await loadLesson({ lesson: { protocol: 'bully' } });
+// One scenario uses a small protocol, which must be loaded before it runs.
+await loadProtocol({ lesson: { protocol: 'bully' } });
 
 export interface GoldenLinkSource {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openRun, parseScenario, type ServerState } from '#package/index.ts';
 import { en } from '#texts/en/index.ts';
-import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { protocolTexts } from '#texts/en/protocols/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 
 const THREE = { raftlight: 1, servers: 3 };
@@ -75,6 +75,6 @@ it('tells the story of a small protocol', async () => {
   const run = await openRun('scene:happens-before');
   run.play({ ms: 10 });
   expect(run.story().rows.map(({ text }) => text)).toEqual([
-    fillTemplate(lessonTexts.eventTitles.event, { event: 'a', who: 'p1.' }),
+    fillTemplate(protocolTexts.eventTitles.event, { event: 'a', who: 'p1.' }),
   ]);
 });

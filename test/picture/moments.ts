@@ -6,7 +6,7 @@ import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { Timeline } from '#timeline/timeline.ts';
 
 /** Thirty moments of library scenes that cover different things to draw, each as a scene id and a time in ms. */
@@ -56,7 +56,7 @@ export function createFigureInputAt(scenario: Scenario, atMs: number, furtherUs 
 export async function loadTestScene(id: string, variant: string | null = null): Promise<Scenario> {
   const opened = await loadSceneScenario(id, variant);
   if (!opened.ok) throw new Error(opened.error.map(({ message }) => message).join());
-  if (opened.value.lesson !== undefined) await loadLessonTexts('en');
+  if (opened.value.lesson !== undefined) await loadProtocolTexts('en');
   return opened.value;
 }
 

@@ -68,7 +68,7 @@ function wrongNetworkClaims({ links, hosts }: World, text: string): string[] {
   );
 }
 
-/** Checks statements about lesson processes, for which the picture shows at least whether they are running. */
+/** Checks statements about small protocol processes, for which the picture shows at least whether they are running. */
 function wrongProcessClaims({ hosts }: World, name: (address: Address) => string, text: string): string[] {
   return hosts.flatMap(({ address, state, up }) => {
     const verb = up ? '(?:has (?:just )?crashed|crashes)' : '(?:has restarted|restarts)';

@@ -54,7 +54,7 @@ interface Asked {
 const scenes = await Promise.all(
   ALL_SCENES.map(async ({ name, id, variant }) => ({ scene: name, scenario: await loadScene(id, variant) })),
 );
-/** Every question that has a correct answer, except in lessons, whose processes have no logs. */
+/** Every question that has a correct answer, except in small protocols, whose processes have no logs. */
 const QUESTIONS: readonly Asked[] = scenes
   .filter(({ scenario }) => scenario.lesson === undefined)
   .flatMap(({ scene, scenario }) =>

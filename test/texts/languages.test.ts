@@ -11,14 +11,14 @@ import { describeSceneProblem } from '#texts/describe/problems.ts';
 import { en } from '#texts/en/index.ts';
 import { getTexts, type Language, listLanguages, matchLanguageTag } from '#texts/index.ts';
 import { LANGUAGE_NAMES } from '#texts/languages.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { texts as zhHans } from '#texts/zh-Hans/index.ts';
 import { readHtmlTexts } from '../../scripts/vite/html-texts.ts';
 import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
 
 type Table = Readonly<Record<string, unknown>>;
 
-await Promise.all(listLanguages().map(loadLessonTexts));
+await Promise.all(listLanguages().map(loadProtocolTexts));
 
 /** Texts that are the same in every language: Raft's field names, units, symbols and input examples. */
 const SAME_EVERYWHERE = new Set([
@@ -216,11 +216,11 @@ function collectTexts(json: unknown): readonly string[] {
 }
 
 describe.each(TRANSLATIONS)('the scenes in %s', async (language) => {
-  const [ofRaft, ofLessons] = await Promise.all([
+  const [ofRaft, ofProtocols] = await Promise.all([
     SCENE_TRANSLATIONS[language]?.raft(),
-    SCENE_TRANSLATIONS[language]?.lessons(),
+    SCENE_TRANSLATIONS[language]?.protocols(),
   ]);
-  const table = { ...ofRaft?.scenes, ...ofLessons?.scenes };
+  const table = { ...ofRaft?.scenes, ...ofProtocols?.scenes };
   // A key may begin with a line that identifies its scene.
   const entries = Object.entries(table).map(([key, text]) => [key.replace(/^.*\n/, ''), text] as const);
   const files = await Promise.all(SCENES.map(({ load }) => load()));

@@ -12,7 +12,7 @@ import { Button, lazyComponent, RouteCard } from '#page/api/ui.ts';
 import { beginClass, classFeatureHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
 import { getClassLabels } from './texts/labels.ts';
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/view/view-types.ts' {
   interface DialogParams {
     class: object;
     cards: object;

@@ -1,7 +1,7 @@
 import { appStore, closeDialog, createRouteCommand, type Feature, openRoute, useAppState } from '#page/api/state.ts';
 import { lazyComponent, lazyModule } from '#page/api/ui.ts';
 
-declare module '#page/api/state.ts' {
+declare module '#page/store/types.ts' {
   interface ScenarioOriginParams {
     trace: { readonly openedMs: number };
   }

@@ -3,7 +3,7 @@ import { formatAddress, parseAddress } from '#engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun } from '#engine/cluster/types.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
-import type { LessonQueryFunction, QueryScope, RunQueryScope } from '#scenario/conditions/scope.ts';
+import type { ProtocolQueryFunction, QueryScope, RunQueryScope } from '#scenario/conditions/scope.ts';
 import type { ParsedQuestion } from '#scenario/question.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causality.ts';
@@ -106,7 +106,7 @@ export function createSceneScope(timeline: Timeline, asked: number, resolved: nu
     timesInAll: (holds) => countMatchingEvents(timeline, 0, resolved, holds),
     couldWin: (server) => couldWinElection(view, server),
     safeIndex: (server) => computeSafeLogIndex({ spec: timeline.spec, world, committed: null }, server),
-    lesson: (what, about) => evaluateLessonQuery(timeline, resolved, what, about),
+    lesson: (what, about) => evaluateProtocolQuery(timeline, resolved, what, about),
   };
   const broken = timeline.violations.filter(({ step }) => step <= resolved).map(({ invariant }) => invariant);
   return { nowUs, step: resolved, hosts, event: null, broken, run };
@@ -128,11 +128,11 @@ function countMatchingEvents(
   return count;
 }
 
-/** Evaluates a lesson-specific query right after a step. Null if the named event or value does not exist. */
-export function evaluateLessonQuery(
+/** Evaluates a small protocol-specific query right after a step. Null if the named event or value does not exist. */
+export function evaluateProtocolQuery(
   timeline: Timeline,
   step: number,
-  what: LessonQueryFunction,
+  what: ProtocolQueryFunction,
   about: string,
 ): string | number | null {
   if (what === 'remembers') return readProcessValue(timeline, step, about);

@@ -20,7 +20,7 @@ export interface BrokenRule {
   readonly falls?: readonly string[];
   /**
    * Set if liveness survives: even with this rule broken, a cluster whose servers are all up and connected always
-   * commits again. The search feature's texts explain why (`whyRecovers`). Absent if an invariant is violated or
+   * commits again. The find-run feature's texts explain why (`whyRecovers`). Absent if an invariant is violated or
    * the cluster can stall.
    */
   readonly recovers?: true;

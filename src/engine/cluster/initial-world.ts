@@ -13,7 +13,7 @@ import {
   type Server,
   withLog,
 } from '#raft/server.ts';
-import type { LessonProtocol } from '../protocols/process.ts';
+import type { SmallProtocol } from '../protocols/process.ts';
 import { clockAtRate, NOMINAL_CLOCK_RATE_PPM } from '../simulation/clock.ts';
 import { createHost } from '../simulation/join.ts';
 import { CLIENT_ADDRESS_BASE } from '../simulation/types.ts';
@@ -84,7 +84,7 @@ function frozenFlags(frozen: boolean): readonly boolean[] {
   return TIMER_NAMES.map(() => frozen);
 }
 
-function createProcessHost(spec: ClusterSpec, lesson: LessonProtocol, id: number): ClusterHost {
+function createProcessHost(spec: ClusterSpec, lesson: SmallProtocol, id: number): ClusterHost {
   const up = spec.initial[id - 1]?.up ?? true;
   return createHost(id, lesson.restart(id, null), null, up, frozenFlags(spec.freezeTimers));
 }

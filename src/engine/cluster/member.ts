@@ -159,7 +159,7 @@ function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | nu
     case 'Received': {
       const { from, message } = input;
       if (message.type === 'ClientResponse') return null;
-      // The cast to a Raft message is safe, because a run never mixes Raft with a lesson protocol.
+      // The cast to a Raft message is safe, because a run never mixes Raft with a small protocol.
       if (!isRequestFromClient(message)) return { type: 'MessageReceived', from, message: message as Message, localUs };
       if (message.type === 'ClientRequest' && message.read !== undefined) {
         return createReadInput(message, message.read, from, localUs);

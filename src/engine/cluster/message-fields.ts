@@ -17,6 +17,6 @@ export const MESSAGE_FIELDS: { readonly [T in WireMessage['type']]: readonly str
   ClientResponse: ['request', 'status', 'result', 'index', 'term', 'read', 'leaderHint'],
   RegisterClientRequest: ['request'],
   KeepAliveRequest: ['session'],
-  // `Telling` is the one message type of the lesson protocols. Its fields vary, and are stored in its `values`.
+  // `Telling` is the one message type of the small protocols. Its fields vary, and are stored in its `values`.
   Telling: [],
 };

@@ -19,11 +19,11 @@ import type { Flags, Switches } from '#raft/switches.ts';
 import type { BehaviourSpec } from '../broken-rules/behaviour.ts';
 import type { DecideOrder } from '../broken-rules/forced-answer.ts';
 import type {
-  LessonProtocol,
   ProcessMember,
   ProcessMessage,
   ProcessOrder,
   ProcessValues,
+  SmallProtocol,
 } from '../protocols/process.ts';
 import type { ProcessEventKind } from '../protocols/process-events.ts';
 import type { SimFact } from '../simulation/events.ts';
@@ -233,7 +233,7 @@ export class MutableClient {
 
 export type ClientMember = Readonly<MutableClient>;
 
-/** The state of a host: a Raft server, a client, or a process of a lesson protocol (docs/contributing/decisions.md). */
+/** The state of a host: a Raft server, a client, or a process of a small protocol (docs/contributing/decisions.md). */
 export type ClusterMember = ServerMember | ClientMember | ProcessMember;
 
 /** A user's instruction to a client to execute an operation. */
@@ -245,7 +245,7 @@ export interface ClientOrder {
   readonly read?: ReadMode | undefined;
 }
 
-/** A user's instruction to a client, a server or a lesson process. */
+/** A user's instruction to a client, a server or a small protocol process. */
 export type ClusterOrder = ClientOrder | Order | ProcessOrder | EditOrder | DecideOrder;
 
 /** Returns whether the order is a manual edit of a server's state, after which the run no longer follows Raft. */
@@ -264,7 +264,7 @@ export function isClientOrder(order: ClusterOrder): order is ClientOrder {
 const operation = dataField<Operation>();
 const errand = textField<SessionRequest['kind']>('register', 'keepAlive');
 
-/** The trace events of state machines, clients and lesson processes. */
+/** The trace events of state machines, clients and small protocol processes. */
 export const CLUSTER_NOTES = {
   // State machines and clients
   /** A server applies `command`, with `result`. */
@@ -290,7 +290,7 @@ export const CLUSTER_NOTES = {
   Did: { deed: textField<ProcessEventKind>(), event: textField<string>(), values: dataField<ProcessValues>() },
 };
 
-/** Any trace event of a host: Raft's own, or one from a state machine, client or lesson process. */
+/** Any trace event of a host: Raft's own, or one from a state machine, client or small protocol process. */
 export type ClusterNote = Note | FactsFromSchema<typeof CLUSTER_NOTES> | SessionNote;
 
 export type Disk = Durable | null;
@@ -392,8 +392,8 @@ export interface ClusterSpec extends BehaviourSpec {
   readonly initial: readonly (InitialServer | null)[];
   readonly messages: readonly InitialMessage[];
   readonly actions: readonly ClusterPlacedAction[];
-  /** The lesson protocol that the servers run instead of Raft. */
-  readonly lesson?: LessonProtocol;
+  /** The small protocol that the servers run instead of Raft. */
+  readonly lesson?: SmallProtocol;
   readonly recorded?: RecordedRun;
   readonly script?: AttachedScript;
 }

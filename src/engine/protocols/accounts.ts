@@ -1,10 +1,10 @@
 import type { Address } from '../simulation/types.ts';
 import {
-  defineLessonProtocol,
-  type LessonProtocol,
-  type LessonSetting,
+  defineSmallProtocol,
   otherProcesses,
   type ProcessTurn,
+  type ProtocolSetting,
+  type SmallProtocol,
 } from './process.ts';
 
 type Account = {
@@ -24,7 +24,7 @@ const AMOUNT = 30;
  * Accounts that pay each other, with two ways to total them: each process records only its own balance, or a snapshot
  * with markers (Chandy and Lamport 1985) also records in-flight messages. Links are FIFO.
  */
-export function accountsProtocol(setting: LessonSetting): LessonProtocol {
+export function accountsProtocol(setting: ProtocolSetting): SmallProtocol {
   const amount = setting.numbers['amount'] ?? AMOUNT;
 
   const record = (turn: AccountTurn, awaits: readonly Address[]): void => {
@@ -61,7 +61,7 @@ export function accountsProtocol(setting: LessonSetting): LessonProtocol {
     turn.note('hearsMarker', { from, onTheWay });
   };
 
-  return defineLessonProtocol<Account>({
+  return defineSmallProtocol<Account>({
     fresh: (address) => ({ balance: setting.start(address), recorded: null, onTheWay: 0, awaits: [] }),
     OrderReceived: (turn, { order }) => act(turn, order.what, order.to),
     Received: (turn, { from, message: { name, values } }) => {

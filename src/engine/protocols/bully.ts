@@ -1,13 +1,13 @@
 import type { Address } from '../simulation/types.ts';
 import {
   allProcesses,
-  defineLessonProtocol,
+  defineSmallProtocol,
   FIRST_TIMER,
-  type LessonProtocol,
-  type LessonSetting,
   otherProcesses,
   type ProcessTurn,
+  type ProtocolSetting,
   SECOND_TIMER,
+  type SmallProtocol,
 } from './process.ts';
 
 type BullyValues = {
@@ -28,7 +28,7 @@ const DEFAULT_TIMEOUT_MS = 60;
  * answers, it announces itself as coordinator. A restarted process holds an election immediately. It relies on timeouts
  * alone and never requires a majority.
  */
-export function bullyElectionProtocol(setting: LessonSetting): LessonProtocol {
+export function bullyElectionProtocol(setting: ProtocolSetting): SmallProtocol {
   const timeoutUs = (setting.numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS) * 1000;
   const first = setting.numbers['coordinator'] ?? null;
 
@@ -71,7 +71,7 @@ export function bullyElectionProtocol(setting: LessonSetting): LessonProtocol {
     }
   };
 
-  return defineLessonProtocol<BullyValues>({
+  return defineSmallProtocol<BullyValues>({
     fresh: () => ({ coordinator: first, election: 'none' }),
     leads: ({ coordinator }, address) => coordinator === address,
     Received: (turn, { from, message }) => receive(turn, from, message.name),

@@ -3,10 +3,10 @@ import type { Address } from '../simulation/types.ts';
 import {
   allProcesses,
   FIRST_TIMER,
-  type LessonSetting,
   type PendingMessage,
   type ProcessMember,
   type ProcessValues,
+  type ProtocolSetting,
   RequestReplyTurn,
 } from './process.ts';
 
@@ -37,9 +37,9 @@ export class ChordRing {
   readonly successors: number;
   private readonly fingers: number;
   private readonly first: readonly Address[];
-  private readonly numbers: LessonSetting['numbers'];
+  private readonly numbers: ProtocolSetting['numbers'];
 
-  constructor(setting: LessonSetting) {
+  constructor(setting: ProtocolSetting) {
     const { processes, numbers } = setting;
     this.size = processes;
     this.numbers = numbers;

@@ -16,14 +16,14 @@ import {
   UNJOINED_CHORD_NODE,
 } from './chord-ring.ts';
 import {
-  defineLessonProtocol,
+  defineSmallProtocol,
   FIRST_TIMER,
-  type LessonProtocol,
-  type LessonSetting,
   type ProcessActionOffer,
   type ProcessMember,
   type ProcessMessage,
   type ProcessValues,
+  type ProtocolSetting,
+  type SmallProtocol,
 } from './process.ts';
 
 /** A lookup and the path that it has taken so far. The first node of the path is the requester. */
@@ -39,9 +39,9 @@ type ChordLookup = readonly [
  * after its position. The ring repairs itself as in Zave 2016, which requires more nodes than the length of a successor
  * list.
  */
-export function chordProtocol(setting: LessonSetting): LessonProtocol {
+export function chordProtocol(setting: ProtocolSetting): SmallProtocol {
   const ring = new ChordRing(setting);
-  return defineLessonProtocol<ChordNode, ChordTurn>({
+  return defineSmallProtocol<ChordNode, ChordTurn>({
     turn: (self, nowUs) => new ChordTurn(ring, self, nowUs),
     fresh: (address) => ring.initialNode(address),
     offers: (self, running) => listOffers(ring.size, self, running),

@@ -1,12 +1,12 @@
 import type { Address } from '../simulation/types.ts';
 import {
-  defineLessonProtocol,
+  defineSmallProtocol,
   FIRST_TIMER,
-  type LessonProtocol,
-  type LessonSetting,
   otherProcesses,
   type ProcessMessage,
   type ProcessTurn,
+  type ProtocolSetting,
+  type SmallProtocol,
 } from './process.ts';
 
 /** The offset that a process adds to its own clock to get its corrected time. */
@@ -21,9 +21,9 @@ const POLL_TIMEOUT_MS = 100;
  * Drifting clocks: the first process periodically broadcasts its time, and the others adopt it. In between, their
  * clocks run at their own rates. Events are stamped with the corrected time of their process.
  */
-export function driftingClocksProtocol(setting: LessonSetting): LessonProtocol {
+export function driftingClocksProtocol(setting: ProtocolSetting): SmallProtocol {
   const everyUs = (setting.numbers['everyMs'] ?? DEFAULT_INTERVAL_MS) * 1000;
-  return defineLessonProtocol<ClockOffset>({
+  return defineSmallProtocol<ClockOffset>({
     fresh: () => ({ offsetUs: 0 }),
     Started: (turn) => (turn.me === SERVER ? turn.setTimer(FIRST_TIMER, everyUs) : undefined),
     TimerFired: (turn) => {
@@ -68,7 +68,7 @@ type PollingState = ClockOffset & {
  * Clock averaging (Gusella and Zatti 1989, without their filter): a server polls all others for their time, estimates
  * each offset using half the round-trip time, and sends each the correction that brings it to the average.
  */
-export function averagingClocksProtocol(setting: LessonSetting): LessonProtocol {
+export function averagingClocksProtocol(setting: ProtocolSetting): SmallProtocol {
   const average = (turn: ProcessTurn<PollingState>): void => {
     const { ahead } = turn.values;
     if (ahead.length === 0) return;
@@ -93,7 +93,7 @@ export function averagingClocksProtocol(setting: LessonSetting): LessonProtocol 
     if (waitsFor.length === 0) average(turn);
   };
 
-  return defineLessonProtocol<PollingState>({
+  return defineSmallProtocol<PollingState>({
     fresh: (address) => ({ offsetUs: setting.start(address) * 1000, askedUs: 0, asked: [], ahead: [] }),
     Received: (turn, { from, message }) => receive(turn, from, message),
     OrderReceived: (turn, { order }) => {

@@ -1,4 +1,4 @@
-import { defineLessonProtocol, type LessonProtocol, type LessonSetting, type ProcessTurn } from './process.ts';
+import { defineSmallProtocol, type ProcessTurn, type ProtocolSetting, type SmallProtocol } from './process.ts';
 
 /** The names of the events that have happened at this process. */
 type EventsValues = { readonly events: readonly string[] };
@@ -7,8 +7,8 @@ type EventsValues = { readonly events: readonly string[] };
  * Processes that only have events, some of which send a message (Lamport 1978). The scenario defines the events; one
  * that it does not define still happens, under the requested name.
  */
-export function namedEventsProtocol(setting: LessonSetting): LessonProtocol {
-  return defineLessonProtocol<EventsValues>({
+export function namedEventsProtocol(setting: ProtocolSetting): SmallProtocol {
+  return defineSmallProtocol<EventsValues>({
     fresh: () => ({ events: [] }),
     Received: (turn, { message }) => recordEvent(turn, String(message.values['arrival'])),
     OrderReceived: (turn, { order: { what, to: asked } }) => {

@@ -1,13 +1,13 @@
 import type { Address } from '../simulation/types.ts';
 import {
   allProcesses,
-  defineLessonProtocol,
+  defineSmallProtocol,
   FIRST_TIMER,
-  type LessonProtocol,
-  type LessonSetting,
   type PendingMessage,
   type ProcessMessage,
+  type ProtocolSetting,
   RequestReplyTurn,
+  type SmallProtocol,
 } from './process.ts';
 
 type PartNumbers = readonly number[];
@@ -38,9 +38,9 @@ const DEFAULT_TIMEOUT_MS = 100;
  * exchange parts. Each peer serves the one that has given it the most, plus one more, so that newcomers get something
  * to trade.
  */
-export function bitTorrentProtocol(setting: LessonSetting): LessonProtocol {
+export function bitTorrentProtocol(setting: ProtocolSetting): SmallProtocol {
   const rules = new FilePartsRules(setting);
-  return defineLessonProtocol<FilePartsValues, FilePartsTurn>({
+  return defineSmallProtocol<FilePartsValues, FilePartsTurn>({
     turn: (self, nowUs) => new RequestReplyTurn(self, nowUs, rules.patienceUs),
     fresh: (address) => rules.initialValues(address),
     offers: ({ address, values }) =>
@@ -57,9 +57,9 @@ class FilePartsRules {
   readonly patienceUs: number;
   readonly tracker: Address;
   private readonly everyUs: number;
-  private readonly setting: LessonSetting;
+  private readonly setting: ProtocolSetting;
 
-  constructor(setting: LessonSetting) {
+  constructor(setting: ProtocolSetting) {
     const { numbers } = setting;
     this.setting = setting;
     this.tracker = numbers['tracker'] ?? TRACKER;

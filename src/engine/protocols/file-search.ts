@@ -1,14 +1,14 @@
 import type { Address } from '../simulation/types.ts';
 import {
   allProcesses,
-  defineLessonProtocol,
+  defineSmallProtocol,
   FIRST_TIMER,
-  type LessonProtocol,
-  type LessonSetting,
   type PendingMessage,
   type ProcessMessage,
   type ProcessValues,
+  type ProtocolSetting,
   RequestReplyTurn,
+  type SmallProtocol,
 } from './process.ts';
 
 type FileSearchValues = {
@@ -39,9 +39,9 @@ const DEFAULT_TIMEOUT_MS = 100;
  * hub makes a central index (Napster), several make a super-peer network (KaZaA), and if all machines are hubs it is
  * flooding (Gnutella 0.4). The file itself always comes directly from a machine that has it.
  */
-export function fileSearchProtocol(setting: LessonSetting): LessonProtocol {
+export function fileSearchProtocol(setting: ProtocolSetting): SmallProtocol {
   const rules = new FileSearchRules(setting);
-  return defineLessonProtocol<FileSearchValues, FileSearchTurn>({
+  return defineSmallProtocol<FileSearchValues, FileSearchTurn>({
     turn: (self, nowUs) => new RequestReplyTurn(self, nowUs, rules.patienceUs),
     fresh: (address) => rules.initialValues(address),
     offers: ({ values }) => (values.hasFile ? [] : [{ what: 'search' }]),
@@ -57,9 +57,9 @@ class FileSearchRules {
   private readonly everyUs: number;
   private readonly hops: number;
   private readonly hubs: readonly Address[];
-  private readonly setting: LessonSetting;
+  private readonly setting: ProtocolSetting;
 
-  constructor(setting: LessonSetting) {
+  constructor(setting: ProtocolSetting) {
     const { numbers } = setting;
     this.setting = setting;
     this.patienceUs = (numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS) * 1000;

@@ -1,5 +1,5 @@
 import type { Address } from '../simulation/types.ts';
-import type { LessonProtocol, LessonSetting } from './process.ts';
+import type { ProtocolSetting, SmallProtocol } from './process.ts';
 
 /** Lazy loaders: each protocol is imported when a scenario first names it. */
 const PROTOCOLS = {
@@ -15,13 +15,13 @@ const PROTOCOLS = {
   'file-parts': async () => (await import('./file-parts.ts')).bitTorrentProtocol,
   replicas: async () => (await import('./replicas.ts')).primaryBackupProtocol,
   paxos: async () => (await import('./paxos.ts')).paxosProtocol,
-} satisfies { readonly [name: string]: () => Promise<(setting: LessonSetting) => LessonProtocol> };
+} satisfies { readonly [name: string]: () => Promise<(setting: ProtocolSetting) => SmallProtocol> };
 
 export type ProtocolName = keyof typeof PROTOCOLS;
 
-/** A lesson as written in a scenario, with processes referred to by name. */
-interface LessonJson {
-  readonly numbers?: LessonSetting['numbers'];
+/** A small protocol as written in a scenario, with processes referred to by name. */
+interface SmallProtocolJson {
+  readonly numbers?: ProtocolSetting['numbers'];
   readonly start?: { readonly [process: string]: number };
   readonly events?: readonly {
     readonly name: string;
@@ -31,14 +31,14 @@ interface LessonJson {
   }[];
 }
 
-type RandomFunction = LessonSetting['draw'];
+type RandomFunction = ProtocolSetting['draw'];
 
-/** Converts a scenario's lesson from process names to addresses. `names` lists the process names in address order. */
-export function resolveLessonSetting(
-  { numbers = {}, start = {}, events = [] }: LessonJson,
+/** Converts a scenario's small protocol from process names to addresses. `names` lists the process names in address order. */
+export function resolveProtocolSetting(
+  { numbers = {}, start = {}, events = [] }: SmallProtocolJson,
   names: readonly string[],
   draw: RandomFunction,
-): LessonSetting {
+): ProtocolSetting {
   const toAddress = (name: string | undefined): Address | null => (name === undefined ? null : names.indexOf(name) + 1);
   return {
     processes: names.length,
@@ -51,9 +51,13 @@ export function resolveLessonSetting(
   };
 }
 
-export type ProtocolFactory = (json: LessonJson, names: readonly string[], draw: RandomFunction) => LessonProtocol;
+export type ProtocolFactory = (
+  json: SmallProtocolJson,
+  names: readonly string[],
+  draw: RandomFunction,
+) => SmallProtocol;
 
-export async function loadProtocol(name: ProtocolName): Promise<ProtocolFactory> {
+export async function importProtocol(name: ProtocolName): Promise<ProtocolFactory> {
   const protocol = await PROTOCOLS[name]();
-  return (json, names, draw) => protocol(resolveLessonSetting(json, names, draw));
+  return (json, names, draw) => protocol(resolveProtocolSetting(json, names, draw));
 }

@@ -1,5 +1,5 @@
 import type { Address } from '../simulation/types.ts';
-import { defineLessonProtocol, type LessonProtocol, type ProcessTurn } from './process.ts';
+import { defineSmallProtocol, type ProcessTurn, type SmallProtocol } from './process.ts';
 
 type LockState = {
   /** The process's position relative to the critical section. Null on the coordinator. */
@@ -16,8 +16,8 @@ const COORDINATOR: Address = 1;
  * Mutual exclusion with a central coordinator, which grants the lock to one process at a time and queues the others in
  * memory.
  */
-export function lockServerProtocol(): LessonProtocol {
-  return defineLessonProtocol<LockState>({
+export function lockServerProtocol(): SmallProtocol {
+  return defineSmallProtocol<LockState>({
     fresh: (address) => ({ standing: address === COORDINATOR ? null : 'outside', holder: null, queue: [] }),
     leads: (_, address) => address === COORDINATOR,
     Received: (turn, { from, message }) => receive(turn, from, message.name),

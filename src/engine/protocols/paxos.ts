@@ -1,13 +1,13 @@
 import type { Address } from '../simulation/types.ts';
 import {
-  defineLessonProtocol,
+  defineSmallProtocol,
   FIRST_TIMER,
-  type LessonProtocol,
-  type LessonSetting,
   otherProcesses,
   type ProcessMember,
   ProcessTurn,
   type ProcessValues,
+  type ProtocolSetting,
+  type SmallProtocol,
 } from './process.ts';
 
 /** A proposal number and its value. */
@@ -50,9 +50,9 @@ const INITIAL_STATE: PaxosState = {
  * Paxos for a single decision (Lamport 2001, "Paxos Made Simple"). Every process is a proposer, an acceptor and a learner. A
  * proposer learns from the acceptors that its value is chosen, and tells the others.
  */
-export function paxosProtocol(setting: LessonSetting): LessonProtocol {
+export function paxosProtocol(setting: ProtocolSetting): SmallProtocol {
   const forgetful = setting.numbers['forgetful'] ?? 0;
-  return defineLessonProtocol<PaxosState, PaxosTurn>({
+  return defineSmallProtocol<PaxosState, PaxosTurn>({
     turn: (self, nowUs) => new PaxosTurn(self, nowUs, setting),
     fresh: () => INITIAL_STATE,
     // Even the forgetful process persists `highest`, so that no proposer uses a proposal number twice.
@@ -71,10 +71,10 @@ export function paxosProtocol(setting: LessonSetting): LessonProtocol {
 }
 
 class PaxosTurn extends ProcessTurn<PaxosState> {
-  private readonly setting: LessonSetting;
+  private readonly setting: ProtocolSetting;
   private readonly majority: number;
 
-  constructor(self: ProcessMember<PaxosState>, nowUs: number, setting: LessonSetting) {
+  constructor(self: ProcessMember<PaxosState>, nowUs: number, setting: ProtocolSetting) {
     super(self, nowUs);
     this.setting = setting;
     this.majority = Math.floor(setting.processes / 2) + 1;

@@ -1,4 +1,4 @@
-/** The kinds of trace events that a lesson process can emit. */
+/** The kinds of trace events that a small protocol process can emit. */
 export type ProcessEventKind =
   /** An event that is named by the scenario. */
   | 'event'

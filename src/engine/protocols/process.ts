@@ -1,11 +1,11 @@
 import type { Address, SimEffect, SimInput, SimOutcome, SimProtocol } from '../simulation/types.ts';
 import type { ProcessEventKind } from './process-events.ts';
 
-/** Plain data, used for the state and the messages of lesson processes. */
+/** Plain data, used for the state and the messages of small protocol processes. */
 type ProcessValue = string | number | boolean | null | readonly ProcessValue[];
 export type ProcessValues = { readonly [name: string]: ProcessValue };
 
-/** A host that runs a lesson protocol. Only the values that its protocol stores on disk survive a crash. */
+/** A host that runs a small protocol. Only the values that its protocol stores on disk survive a crash. */
 export interface ProcessMember<Values extends ProcessValues = ProcessValues> {
   readonly kind: 'process';
   readonly address: Address;
@@ -14,7 +14,7 @@ export interface ProcessMember<Values extends ProcessValues = ProcessValues> {
   readonly values: Values;
 }
 
-/** A message of a lesson protocol. `isQuiet` marks a bare acknowledgement, which is drawn faintly. */
+/** A message of a small protocol. `isQuiet` marks a bare acknowledgement, which is drawn faintly. */
 export interface ProcessMessage {
   readonly type: 'Telling';
   readonly name: string;
@@ -25,7 +25,7 @@ export interface ProcessMessage {
 export interface ProcessNote {
   readonly type: 'Did';
   readonly deed: ProcessEventKind;
-  /** The event's name in its lesson, or an empty string if it has none. */
+  /** The event's name in its small protocol, or an empty string if it has none. */
   readonly event: string;
   readonly values: ProcessValues;
 }
@@ -43,7 +43,7 @@ export interface ProcessActionOffer {
   readonly to?: Address;
 }
 
-export interface LessonProtocol extends SimProtocol<ProcessMember, null, ProcessMessage, ProcessNote, ProcessOrder> {
+export interface SmallProtocol extends SimProtocol<ProcessMember, null, ProcessMessage, ProcessNote, ProcessOrder> {
   readonly offers?: ListOffers;
 }
 /** Lists the actions available for a process. `running` holds all processes that have not crashed. */
@@ -60,8 +60,8 @@ export type ProcessOutcome<Values extends ProcessValues = ProcessValues> = SimOu
   ProcessNote
 >;
 
-/** A scenario's settings for its lesson protocol. */
-export interface LessonSetting {
+/** A scenario's settings for its small protocol. */
+export interface ProtocolSetting {
   readonly processes: number;
   /** Numeric parameters by name. The protocol supplies defaults for missing ones. */
   readonly numbers: { readonly [name: string]: number };
@@ -72,7 +72,7 @@ export interface LessonSetting {
   readonly draw: (address: Address, nth: number) => number;
 }
 
-/** A named event in a lesson: either local or, with `to`, the sending of a message whose arrival also has a name. */
+/** A named event in a small protocol: either local or, with `to`, the sending of a message whose arrival also has a name. */
 interface NamedEvent {
   readonly name: string;
   readonly to: Address | null;
@@ -80,11 +80,11 @@ interface NamedEvent {
   readonly arrival: string;
 }
 
-export function allProcesses({ processes }: LessonSetting): Address[] {
+export function allProcesses({ processes }: ProtocolSetting): Address[] {
   return Array.from({ length: processes }, (_, index) => index + 1);
 }
 
-export function otherProcesses(self: Address, setting: LessonSetting): Address[] {
+export function otherProcesses(self: Address, setting: ProtocolSetting): Address[] {
   return allProcesses(setting).filter((other) => other !== self);
 }
 
@@ -146,7 +146,7 @@ export class ProcessTurn<Values extends ProcessValues> {
   }
 }
 
-/** The definition of a lesson protocol: one handler per input type. Inputs without a handler are ignored. */
+/** The definition of a small protocol: one handler per input type. Inputs without a handler are ignored. */
 type ProcessRules<Values extends ProcessValues, TurnType extends ProcessTurn<Values>> = {
   readonly [I in ProcessInput['type']]?: (turn: TurnType, input: Extract<ProcessInput, { readonly type: I }>) => void;
 } & {
@@ -160,10 +160,10 @@ type ProcessRules<Values extends ProcessValues, TurnType extends ProcessTurn<Val
 };
 
 /** Builds a simulator protocol from the handlers. A process keeps its object identity until its state changes. */
-export function defineLessonProtocol<
+export function defineSmallProtocol<
   Values extends ProcessValues,
   TurnType extends ProcessTurn<Values> = ProcessTurn<Values>,
->(rules: ProcessRules<Values, TurnType>): LessonProtocol {
+>(rules: ProcessRules<Values, TurnType>): SmallProtocol {
   return {
     timers: ['first', 'second'],
     step: (state, input) => {

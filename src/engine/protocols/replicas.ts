@@ -1,9 +1,9 @@
 import {
-  defineLessonProtocol,
-  type LessonProtocol,
-  type LessonSetting,
+  defineSmallProtocol,
   otherProcesses,
   type ProcessTurn,
+  type ProtocolSetting,
+  type SmallProtocol,
 } from './process.ts';
 
 type Replica = { readonly x: number; readonly commands: readonly string[] };
@@ -12,7 +12,7 @@ type Replica = { readonly x: number; readonly commands: readonly string[] };
  * Primary-backup replication. The primary ships either the commands, which every backup executes itself, or the
  * resulting state. The `random` command sets x to a random number, which each process samples independently.
  */
-export function primaryBackupProtocol(setting: LessonSetting): LessonProtocol {
+export function primaryBackupProtocol(setting: ProtocolSetting): SmallProtocol {
   const shipsState = (setting.numbers['shipsState'] ?? 0) > 0;
   const execute = (turn: ProcessTurn<Replica>, command: string): void => {
     const { x: before, commands } = turn.values;
@@ -21,7 +21,7 @@ export function primaryBackupProtocol(setting: LessonSetting): LessonProtocol {
     turn.note('executes', { command, x });
   };
 
-  return defineLessonProtocol<Replica>({
+  return defineSmallProtocol<Replica>({
     fresh: (address) => ({ x: setting.start(address), commands: [] }),
     OrderReceived: (turn, { order: { what: command } }) => {
       execute(turn, command);

@@ -1,13 +1,13 @@
 import type { Address } from '../simulation/types.ts';
 import {
-  defineLessonProtocol,
+  defineSmallProtocol,
   FIRST_TIMER,
-  type LessonProtocol,
-  type LessonSetting,
   type ProcessMember,
   type ProcessMessage,
   ProcessTurn,
   type ProcessValues,
+  type ProtocolSetting,
+  type SmallProtocol,
 } from './process.ts';
 
 /**
@@ -23,11 +23,11 @@ const DEFAULT_TIMEOUT_MS = 60;
  * Ring election (Le Lann 1977, in its textbook form): a list travels around the ring and every process adds itself. The
  * process at its head then sends it around again as the result. A neighbour that does not acknowledge is skipped.
  */
-export function ringElectionProtocol(setting: LessonSetting): LessonProtocol {
+export function ringElectionProtocol(setting: ProtocolSetting): SmallProtocol {
   const { processes, numbers } = setting;
   const first = numbers['coordinator'] ?? null;
   const patienceUs = (numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS) * 1000;
-  return defineLessonProtocol<RingValues, RingTurn>({
+  return defineSmallProtocol<RingValues, RingTurn>({
     turn: (self, nowUs) => new RingTurn(self, nowUs, processes, patienceUs),
     fresh: () => ({ coordinator: first, pending: [] }),
     leads: ({ coordinator }, address) => coordinator === address,

@@ -5,11 +5,11 @@ import type { RunPosition } from '#picture/figure-input.ts';
 import type { Point, Size } from '#picture/layout/point.ts';
 import { roundToTenth } from '#picture/marks/mark.ts';
 import { appendLinkScreen, encodeRunLink } from '#scenario/links/link.ts';
-import { loadLesson, setLessonTextsLoader } from '#scenario/protocols.ts';
+import { loadProtocol, setProtocolTextsLoader } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import type { FigureRun } from './model/figure.ts';
 import type { FigureFile } from './model/figure-file.ts';
 
@@ -20,13 +20,13 @@ const FILES = import.meta.glob<FigureFile & Pick<Scenario, 'lesson'>>('./figures
   import: 'default',
 });
 
-setLessonTextsLoader(() => loadLessonTexts('en'));
+setProtocolTextsLoader(() => loadProtocolTexts('en'));
 
 /** Returns a figure's file, after loading the small protocol that it runs, if any. */
 export async function loadFigure(name: string): Promise<FigureFile> {
   const file = FILES[`./figures/${name}.json`];
   if (file === undefined) throw new Error(`The article shows the figure "${name}", but figures/ has no such file`);
-  await loadLesson(file);
+  await loadProtocol(file);
 
   const { scenarioOf, ...own } = file;
   return scenarioOf === undefined ? file : { ...(await loadFigure(scenarioOf)), ...own };

@@ -14,7 +14,7 @@ import type { FigureTheme } from '#picture/marks/mark.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { getTexts, type Language, listLanguages, loadTexts, matchLanguageTag } from '#texts/index.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import {
   EXPORT_VIEWS,
@@ -96,8 +96,8 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
     return ExitCode.badInput;
   }
 
-  const isLesson = scenario.lesson !== undefined;
-  const view = args.view ?? (isLesson ? 'cluster' : 'logs');
+  const isSmallProtocol = scenario.lesson !== undefined;
+  const view = args.view ?? (isSmallProtocol ? 'cluster' : 'logs');
   const timeline = Timeline.of(scenarioToSpec(scenario));
   extendWithProgress(timeline, args.moment, io);
   if (timeline.isFull) {
@@ -105,7 +105,7 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
     return ExitCode.badInput;
   }
 
-  await (isLesson ? loadLessonTexts(language) : loadTexts(language));
+  await (isSmallProtocol ? loadProtocolTexts(language) : loadTexts(language));
   const moment = { step: timeline.steps, atUs };
   const subject = createFigureInput(
     scenario,

@@ -22,7 +22,7 @@ import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { type PrintJob, PrintJobView } from './handout.tsx';
 import { buildPrintedStops, buildPrintedStory, type PrintedScene } from './printed-stops.ts';
 import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
@@ -214,7 +214,7 @@ async function* simulateScenes(list: Playlist, words: TextContext): AsyncWork<re
     const scene = await loadPlaylistScene(ref);
     if (!scene.ok) throw new Error(`the library has no scene ${formatSceneRef(ref)}`);
     const state = appStore.getState();
-    if (scene.value.lesson !== undefined) await loadLessonTexts(state.language);
+    if (scene.value.lesson !== undefined) await loadProtocolTexts(state.language);
     const alone = { ...withReplacedScenario(state, scene.value), source: toSceneOrigin(ref), timestamps: null };
     const localize = createSceneTextLocalizer(state.language, scene.value.about);
     const named = { ...words, localize, name: getHostNamer(scene.value) };

@@ -17,7 +17,7 @@ declare module '#page/store/view/view-types.ts' {
 
 const openPictureDialog = (): void => openDialog({ kind: 'picture' });
 
-/** The pictures feature, which exports pictures, recordings, handouts and course material. */
+/** The export feature: pictures, recordings, handouts and course material. */
 export const exportFeature: Feature = {
   dialogs: {
     picture: lazyComponent(() => import('./picture-dialog.tsx'), 'window'),

@@ -41,7 +41,7 @@ export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob
   const { handout } = useFeatureTexts(getPicturesTexts).figures;
   const [view, setView] = useState<FigureName | null>(null);
   const kinds = useAppState(sceneHasQuestions) ? (['handout', 'key', 'strip'] as const) : (['strip'] as const);
-  const names = getFigureDisplayNames(words.texts, words.name.isLesson === true);
+  const names = getFigureDisplayNames(words.texts, words.name.isSmallProtocol === true);
 
   const print = async (kind: (typeof kinds)[number]): Promise<void> => {
     const state = appStore.getState();

@@ -87,10 +87,10 @@ export function usePictureExportSettings() {
 
 /** Returns the figures' display names. For the small protocols, the logs figure is called "processes". */
 export function getFigureDisplayNames(
-  { shell, lessons }: Texts,
-  isLesson: boolean,
+  { shell, protocols }: Texts,
+  isSmallProtocol: boolean,
 ): { readonly [F in FigureName]: string } {
-  return { cluster: shell.cluster, logs: isLesson ? lessons.processes : shell.logs, diagram: shell.spaceTime };
+  return { cluster: shell.cluster, logs: isSmallProtocol ? protocols.processes : shell.logs, diagram: shell.spaceTime };
 }
 
 function listExportSources(texts: PicturesTexts): readonly ExportSource[] {

@@ -64,9 +64,9 @@ export async function buildPrintedStops(
     // short run of one of the small teaching protocols is shown from its start.
     const before = stops[index - 1]?.atUs ?? 0;
     const hasNews = before < atUs && step - (stops[index - 1]?.step ?? 0) > 2;
-    const isShortLesson = words.name.isLesson === true && step <= MAX_DIAGRAM_STEPS;
+    const isShortProtocolRun = words.name.isSmallProtocol === true && step <= MAX_DIAGRAM_STEPS;
     const recentUs = hasNews ? before : getSpanStartUs(atUs);
-    const fromUs = isShortLesson ? 0 : recentUs;
+    const fromUs = isShortProtocolRun ? 0 : recentUs;
 
     const subject = {
       ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.texts),
@@ -97,7 +97,7 @@ function chooseHandoutFigures(stop: RunStop, subject: FigureInput, chosen: Figur
   if (chosen !== null) return [chosen];
   if (stop.parts !== undefined) return [];
 
-  return chooseFigures(stop, subject).filter((name) => name !== 'logs' || subject.name.isLesson === true);
+  return chooseFigures(stop, subject).filter((name) => name !== 'logs' || subject.name.isSmallProtocol === true);
 }
 
 /** The width in pixels of a story, which gives its sentences about 10 pt on paper. */
@@ -119,7 +119,7 @@ const MAX_SIDE_BY_SIDE_WIDTH = 540;
 function chooseFigures({ focus }: StopJson, subject: FigureInput): readonly FigureName[] {
   if (focus?.view === 'spacetime') return ['diagram'];
   if (focus?.view === 'cluster' || focus?.view === 'logs') return [focus.view];
-  if (subject.name.isLesson === true) return [chooseLessonFigure(subject)];
+  if (subject.name.isSmallProtocol === true) return [chooseProtocolFigure(subject)];
   const rows = listLogRows(subject.timeline.worldAt(subject.step));
   if (rows.every(({ member }) => member.raft.log.lastIndex === 0)) return ['cluster'];
   return FIGURE_BUILDERS.logs(subject).width <= MAX_SIDE_BY_SIDE_WIDTH ? ['cluster', 'logs'] : ['logs'];
@@ -129,7 +129,7 @@ function chooseFigures({ focus }: StopJson, subject: FigureInput): readonly Figu
  * Chooses the figure for a small protocol: the message diagram once a message has arrived, unless the scene is about
  * which processes know each other.
  */
-function chooseLessonFigure(subject: FigureInput): FigureName {
+function chooseProtocolFigure(subject: FigureInput): FigureName {
   const { timeline, step, stamps } = subject;
   if (stamps !== 'none') return 'diagram';
   if (hasClocks(timeline.worldAt(step))) return 'logs';

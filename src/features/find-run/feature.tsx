@@ -37,7 +37,7 @@ function ExperimentSlot({ part }: FeatureSlotProps['experiment']) {
   return <DemonstrationPage rule={rule} onSearch={() => requestSearch({ aim: { kind: 'anyRule' }, breaking: rule })} />;
 }
 
-/** The search feature, which finds counterexample runs and minimises them. */
+/** The find-run feature, which finds counterexample runs and minimises them. */
 export const findRunFeature: Feature = {
   slots: {
     experiment: ExperimentSlot,

@@ -24,8 +24,8 @@ interface Subject {
   readonly myths?: typeof MYTHS;
 }
 
-const isRaft = ({ isLesson }: ListedScene): boolean => !isLesson;
-const OTHER_PROTOCOLS = LIBRARY.filter(({ isLesson }) => isLesson);
+const isRaft = ({ isSmallProtocol }: ListedScene): boolean => !isSmallProtocol;
+const OTHER_PROTOCOLS = LIBRARY.filter(({ isSmallProtocol }) => isSmallProtocol);
 const ALL_SCENES = [...LIBRARY.filter(isRaft), ...OTHER_PROTOCOLS];
 
 /** The subpage of Learn and Teach that shows all scenes. */

@@ -10,7 +10,7 @@ import { type PageLink, parseLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch, type LinkScreen } from '#scenario/links/link-screen.ts';
 import type { LinkPosition, LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '#scenario/problem.ts';
-import { loadLesson } from '#scenario/protocols.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
@@ -216,7 +216,7 @@ async function chooseCurrentRun(
   const [current, other] = beside.isCurrent ? beside.names.toReversed() : beside.names;
   const notes = [`this link compares two runs; its current one, "${current}", is used, and "${other}" is not`];
   if (!beside.isCurrent) return { scenario: first, moment, notes };
-  await loadLesson(second.value);
+  await loadProtocol(second.value);
   return { scenario: second.value, moment: moment && { atUs: moment.atUs, steps: beside.step }, notes };
 }
 

@@ -113,7 +113,7 @@ class ShivizWriter {
   }
 }
 
-/** Formats a host's Raft state. The fields are empty for clients and lesson processes. */
+/** Formats a host's Raft state. The fields are empty for clients and small protocol processes. */
 function formatHostState({ state, up }: ClusterHost): string {
   if (state.kind !== 'server') return `${state.kind} term= commit= log=`;
   const { role, currentTerm, commitIndex, log } = state.raft;

@@ -6,7 +6,7 @@ import { DEMONSTRATION_PREFIX, readDemonstrationFile } from '#scenario/library/d
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { parseScenarioFile, reportGuessedEncoding } from '#scenario/parse.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '#scenario/problem.ts';
-import { loadLesson } from '#scenario/protocols.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { isScript } from '#script/detect.ts';
 import { describeUnusedInput } from '#texts/describe/problems.ts';
@@ -55,7 +55,7 @@ export async function loadScenarioArgument(
   if (!read.ok) return fail(formatScenarioProblems(file, read.error));
 
   const { scenario, warnings, notes } = read.value;
-  await loadLesson(scenario);
+  await loadProtocol(scenario);
   const unused = findUnusedInput(scenario).map((input) => `${file}: ${describeUnusedInput(input, texts)}`);
   return loaded(scenario, formatScenarioProblems(file, warnings), [...formatScenarioProblems(file, notes), ...unused]);
 }

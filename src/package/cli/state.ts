@@ -9,7 +9,7 @@ import type { Durable, Server } from '#raft/server.ts';
 import { formatAddressOrNull, machineContentsToJson, roleStateToJson } from '#scenario/json/state-json.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
 import { en as texts } from '#texts/en/index.ts';
-import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { protocolTexts } from '#texts/en/protocols/index.ts';
 import { formatProcessFields } from '#texts/protocols/describe.ts';
 
 /** Formats a message's fields, such as `term 1, prevLogIndex 0`. */
@@ -51,11 +51,11 @@ function headLine(scenario: Scenario, { address, up, paused }: ClusterHost, role
   return `${name}${label === name ? '' : ` "${label}"`} ${status}`;
 }
 
-/** Formats the state of a lesson process, with the same labels as the page. */
+/** Formats the state of a small protocol process, with the same labels as the page. */
 function processLines(scenario: Scenario, host: ClusterHost): string[] {
   if (host.state.kind !== 'process') return [];
   const { leads, values } = host.state;
-  const fields = formatProcessFields(values, { name: formatAddress, texts: { ...texts, lessonTexts } });
+  const fields = formatProcessFields(values, { name: formatAddress, texts: { ...texts, protocolTexts } });
   return [
     headLine(scenario, host, leads ? 'coordinator' : 'up'),
     ...fields.map(([label, value]) => `  ${label}: ${value === '' ? '-' : value}`),

@@ -17,7 +17,7 @@ import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeRunDifferences } from '#texts/describe/script/written-run.ts';
 import { formatLogs, formatTranscript } from '#texts/describe/story/transcript.ts';
 import { en } from '#texts/en/index.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { isActionRefusal } from '#timeline/changes.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -84,7 +84,7 @@ export const storySubcommand: Subcommand = {
 async function executeStory(scenario: Scenario, args: StoryArguments, io: CliIo): Promise<ExitCode> {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const endUs = simulateToEnd(timeline, args, io);
-  if (scenario.lesson !== undefined) await loadLessonTexts('en');
+  if (scenario.lesson !== undefined) await loadProtocolTexts('en');
   const input = createFigureInput(scenario, timeline, { step: timeline.steps, atUs: endUs }, args.fromUs, en);
   const firstStep = getFirstStepFrom(input);
   const problem = findWindowProblem(input, firstStep);

@@ -5,17 +5,15 @@ export { openPane, showRuleInSummary, showStoryAbout } from '../layout/panes.ts'
 export { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 export { createCommand, createRouteCommand } from '../store/command.ts';
 export { hasStops } from '../store/current-run.ts';
-export { type Feature, type FeatureSlotProps, notifyPluginsChanged } from '../store/feature.ts';
+export { type Feature, type FeatureSlotProps, notifyFeaturesChanged } from '../store/feature.ts';
 export { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 export { getStorageKey } from '../store/persisted.ts';
 export { continueOnNewBranch, replaceBranchTimeline, schedulePause } from '../store/scene/scene-actions.ts';
 export { findStopByIndex, getStopAtCursor, getStopFinder } from '../store/scene/scene-stops.ts';
 export { appStore, currentBranch, currentTimeline, isAudienceWindow, isPresentationMode } from '../store/store.ts';
 export { createSceneTextLocalizer, useFeatureTexts, useHostNamer } from '../store/texts.ts';
-/** @public Plugins add their kinds of run to `ScenarioOriginParams`. */
-export type { AppState, RunCursor, ScenarioOriginParams } from '../store/types.ts';
+export type { AppState, RunCursor } from '../store/types.ts';
 export { closeDialog, openDialog } from '../store/view/open-dialog.ts';
 export { endFirstVisit } from '../store/view/page-actions.ts';
 export { closeRoute, openRoute, useRoute } from '../store/view/route.ts';
-/** @public Plugins add their dialogs to `DialogParams`, and what both windows of a lecture show to `OverlayState`. */
-export type { DialogParams, FeatureQuestion } from '../store/view/view-types.ts';
+export type { FeatureQuestion } from '../store/view/view-types.ts';

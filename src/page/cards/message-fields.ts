@@ -6,7 +6,7 @@ import type { WireMessage } from '#engine/cluster/types.ts';
 import type { SnapshotPart } from '#raft/extensions/state.ts';
 import { type EntryRange, entriesOf } from '#raft/log.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 
@@ -30,7 +30,7 @@ export function listMessageFields(
   name: HostNamer,
   hidden: HiddenValues,
 ): readonly Field[] {
-  if (message.type === 'Telling') return getLessonFormatters().formatProcessFields(message.values, { name, texts });
+  if (message.type === 'Telling') return getProtocolFormatters().formatProcessFields(message.values, { name, texts });
 
   const { none, yes, no } = texts.common;
   const values: FieldValues = {

@@ -31,7 +31,7 @@ interface Props {
   readonly addMarks?: ClusterOverlay;
 }
 
-/** The lazily loaded layers of the cluster: links, cuts, annotations and lesson processes. */
+/** The lazily loaded layers of the cluster: links, cuts, annotations and small protocol processes. */
 export default function ClusterAnnotations({ drawn, setting, parts, above, isDragging, focus, addMarks }: Props) {
   const { world, timeline, step } = drawn;
   const network = useMemo(() => buildNetworkFigure(world.links, setting), [world.links, setting]);

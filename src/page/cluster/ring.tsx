@@ -21,7 +21,7 @@ import ClusterAnnotations from './cluster-annotations.tsx';
 import { HostNode } from './host-node.tsx';
 import { useRegroupingMotion } from './ring-motion.ts';
 
-const LessonAnnotations = lazyComponent(() => import('./protocol-annotations.tsx'));
+const ProtocolAnnotations = lazyComponent(() => import('./protocol-annotations.tsx'));
 
 export function useClusterLayout({ world, timeline }: RenderedStep, { width, height }: Size): ClusterLayout {
   const addresses = world.hosts.map((host) => host.address).join();
@@ -69,7 +69,7 @@ export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = n
     (address) => findHostByAddress(drawn.world, scene, address) ?? [],
   );
   const { setHover } = appStore.getState();
-  const Annotations = setting.spec.lesson === undefined ? ClusterAnnotations : LessonAnnotations;
+  const Annotations = setting.spec.lesson === undefined ? ClusterAnnotations : ProtocolAnnotations;
 
   return (
     <g ref={ring}>

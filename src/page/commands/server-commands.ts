@@ -11,7 +11,7 @@ import {
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { type Address, type DiskSpeed, isClient } from '#engine/simulation/types.ts';
 import { type ConfigurationChange, isVoter } from '#raft/configuration.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import {
   type CommandContext,
   createCommand,
@@ -39,13 +39,13 @@ export function buildLinkActions(
     .map(([from, to]) => ({ do: what, from, to }));
 }
 
-/** Returns the commands for a server or a lesson process. */
+/** Returns the commands for a server or a small protocol process. */
 export function listServerCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
   const { world, store, texts, item, why } = context;
   const server = host.address;
   const { toggle, others } = connectionCommands(host, context);
   if (host.state.kind === 'process') {
-    const tell = withOptions({ group: 'tell' }, lessonCommands(host, context));
+    const tell = withOptions({ group: 'tell' }, protocolCommands(host, context));
     return [
       ...withOptions({ contextMenu: 'compact' }, [...tell, ...listProcessCommands(host, context), toggle]),
       ...withOptions({ group: 'connections' }, others),
@@ -260,10 +260,10 @@ function membershipCommands(host: ClusterHost, context: CommandContext): readonl
 }
 
 /**
- * An action that a lesson process can be told to perform. `what` is its name in the protocol, and `toOthers` means that
+ * An action that a small protocol process can be told to perform. `what` is its name in the protocol, and `toOthers` means that
  * it needs a target process.
  */
-interface LessonAction {
+interface ProtocolAction {
   readonly what: string;
   readonly toOthers?: boolean;
   /** If set, only this process offers the action. */
@@ -272,8 +272,8 @@ interface LessonAction {
 
 type Protocol = NonNullable<CommandContext['store']['scenario']['lesson']>['protocol'];
 
-/** Actions of the lesson protocols that do not provide `offers` themselves. */
-const LESSON_ACTIONS: { readonly [P in Protocol]?: readonly LessonAction[] } = {
+/** Actions of the small protocols that do not provide `offers` themselves. */
+const PROTOCOL_ACTIONS: { readonly [P in Protocol]?: readonly ProtocolAction[] } = {
   events: [{ what: 'event' }, { what: 'event', toOthers: true }],
   'drifting-clocks': [{ what: 'event' }, { what: 'event', toOthers: true }],
   'averaging-clocks': [{ what: 'poll', only: 1 }, { what: 'lie' }],
@@ -289,8 +289,8 @@ const LESSON_ACTIONS: { readonly [P in Protocol]?: readonly LessonAction[] } = {
   paxos: [{ what: 'propose x=1' }, { what: 'propose x=2' }, { what: 'lead' }, { what: 'forget' }],
 };
 
-/** Returns the actions that a lesson process can perform now. Empty for Raft servers. */
-function lessonCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
+/** Returns the actions that a small protocol process can perform now. Empty for Raft servers. */
+function protocolCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
   const { world, store, texts, name } = context;
   const { lesson } = store.scenario;
   if (lesson === undefined) return [];
@@ -298,7 +298,7 @@ function lessonCommands(host: ClusterHost, context: CommandContext): readonly Ui
   const server = host.address;
   const others = world.hosts.map(({ address }) => address).filter((other) => other !== server && !isClient(other));
   const tell = (what: string, to: Address | null): UiCommand => {
-    const label = getLessonFormatters().getLessonActionLabel(what, to === null ? null : name(to), texts);
+    const label = getProtocolFormatters().getProtocolActionLabel(what, to === null ? null : name(to), texts);
     const run = (): void => {
       const named = what === 'event' ? nextEventName(store) : what;
       performActions({ do: 'tell', address: server, order: { type: 'Act', what: named, to } });
@@ -320,7 +320,7 @@ function lessonCommands(host: ClusterHost, context: CommandContext): readonly Ui
   }
 
   const commands: UiCommand[] = [];
-  for (const { what, only = server, toOthers = false } of LESSON_ACTIONS[lesson.protocol] ?? []) {
+  for (const { what, only = server, toOthers = false } of PROTOCOL_ACTIONS[lesson.protocol] ?? []) {
     if (only !== server) continue;
     if (toOthers) commands.push(...others.map((other) => tell(what, other)));
     else commands.push(tell(what, null));

@@ -75,7 +75,7 @@ import { CausalConeArea, ClaimRows, DiagramHighlights, TimeCursor } from './over
 const HIT_RADIUS = 9;
 const ZOOM_STEP = 1.6;
 const MemoizedMarks = memo(SvgMarks);
-const LessonAccents = lazyComponent(
+const ProtocolAccents = lazyComponent(
   () => import('./protocols/accents.tsx'),
   'part',
   () => null,
@@ -175,8 +175,8 @@ function useDiagram(size: Size, showsIdle: boolean) {
   }));
   const drawn = useMemo(() => {
     const range = getVisibleStepRange(timeline, shown.lastStep, frame);
-    // A lesson stops where a message is sent, so its lanes and messages go on under the veil to show where it goes.
-    const untilUs = name.isLesson === true ? frame.window.fromUs + frame.window.spanUs : shown.atUs;
+    // A small protocol stops where a message is sent, so its lanes and messages go on under the veil to show where it goes.
+    const untilUs = name.isSmallProtocol === true ? frame.window.fromUs + frame.window.spanUs : shown.atUs;
     const run = { timeline, step: shown.lastStep, atUs: untilUs, name, stamps, texts, ...focus };
     const passages =
       hidesIdle && range.passages !== null
@@ -205,7 +205,7 @@ function Diagram() {
   const [showsIdle, setShowsIdle] = useState(false);
   const { timeline, step, frame, svg, stamps, zoom, stretch: range, picture } = useDiagram(size, showsIdle);
   const { slants, stations } = picture;
-  const isLesson = timeline.spec.lesson !== undefined;
+  const isSmallProtocol = timeline.spec.lesson !== undefined;
   const hasSelection = useAppState(({ selection }) => selection !== null);
   const [above, setAbove] = useState<SVGSVGElement | null>(null);
   const playing = useAppState((state) => state.playing);
@@ -251,8 +251,8 @@ function Diagram() {
           {cones !== null && <CausalConeArea frame={frame} timeline={timeline} cones={cones} side="past" />}
           {effects !== null && <CausalConeArea frame={frame} timeline={timeline} cones={effects} side="future" />}
           <MemoizedMarks marks={picture.marks} />
-          {!playing && !hasSelection && isLesson && above !== null && (
-            <LessonAccents {...{ frame, timeline, step, stamps, slants, stations, above }} />
+          {!playing && !hasSelection && isSmallProtocol && above !== null && (
+            <ProtocolAccents {...{ frame, timeline, step, stamps, slants, stations, above }} />
           )}
           {!playing && <DiagramHighlights {...{ frame, timeline, step, slants }} cones={ofSelected} />}
           <MemoizedMarks marks={picture.labels} />
@@ -269,7 +269,7 @@ function Diagram() {
           <rect className="st-spot" width={2 * HIT_RADIUS} height={2 * HIT_RADIUS} />
         </SvgCanvas>
         <TimeCursor frame={frame} futureOpacity={veilOpacity} />
-        {isLesson && <SvgCanvas ref={setAbove} className="st-above" {...size} />}
+        {isSmallProtocol && <SvgCanvas ref={setAbove} className="st-above" {...size} />}
       </div>
       {range.passages === null && <p>{text.tooMany((range.toStep - range.fromStep).toLocaleString('en'))}</p>}
       {cones !== null && hasPaneControls && <p className="st-legend">{effects !== null ? text.reached : text.known}</p>}

@@ -6,7 +6,7 @@ import { arrangeStage, type Stage, type StageNeeds } from './stage.ts';
 
 /** What the layout depends on in the scene, at the cursor. */
 export interface SceneFacts {
-  readonly isLesson: boolean;
+  readonly isSmallProtocol: boolean;
   readonly hasDiagram: boolean;
   /** The cluster, unless a small protocol is about something else. */
   readonly mainPane: PaneId;
@@ -221,9 +221,9 @@ function describeFoot(inputs: Inputs): Foot {
     hasCompactActionBar: !hasSpace || scene.isScriptOpen,
     hasSafetyStatus: hasSpace && (!scene.isScriptOpen || choice.isDebuggerOpen),
     hasLegendButton: hasSpace,
-    hasImproviseButton: !scene.isLesson && !scene.isScriptOpen && !isFrame && !isSmall,
+    hasImproviseButton: !scene.isSmallProtocol && !scene.isScriptOpen && !isFrame && !isSmall,
     hasDebuggerButton: hasSpace && !(isFrame && view.view.panels !== undefined),
-    hasScriptButton: hasSpace && !isFrame && !scene.isLesson,
+    hasScriptButton: hasSpace && !isFrame && !scene.isSmallProtocol,
   };
 }
 
@@ -244,14 +244,17 @@ function arrangeDebugger(open: readonly PaneId[], inputs: Inputs): NonNullable<L
   const rules = open.filter((pane) => pane === 'rules');
   return {
     story: createSlot(['story', 'spaceTime', ...listOfferedLists(inputs), ...rules], inputs),
-    table: createSlot(open.includes('picture') && !inputs.scene.isLesson ? ['picture', 'logs'] : ['logs'], inputs),
+    table: createSlot(
+      open.includes('picture') && !inputs.scene.isSmallProtocol ? ['picture', 'logs'] : ['logs'],
+      inputs,
+    ),
     side: inputs.isRoomy ? null : createSlot(['logs', 'details'], inputs),
   };
 }
 
 /** The small protocols have no values to watch. */
 function listOfferedLists({ scene, choice }: Inputs): readonly PaneId[] {
-  return LIST_PANES.filter((pane) => choice.isDebuggerOpen && !(scene.isLesson && pane === 'list-watches'));
+  return LIST_PANES.filter((pane) => choice.isDebuggerOpen && !(scene.isSmallProtocol && pane === 'list-watches'));
 }
 
 function chooseShell({ view: { route, isOpeningLink, view } }: Inputs): Layout['shell'] {
@@ -260,8 +263,12 @@ function chooseShell({ view: { route, isOpeningLink, view } }: Inputs): Layout['
   return view.mode === 'presentation' || view.mode === 'speaker' || view.mode === 'embed' ? view.mode : 'app';
 }
 
-function listOfferedPanes({ isLesson, hasDiagram }: SceneFacts): readonly PaneId[] {
-  return [...(hasDiagram ? (['picture'] as const) : []), ...DEBUGGER_PANES, ...(isLesson ? [] : (['rules'] as const))];
+function listOfferedPanes({ isSmallProtocol, hasDiagram }: SceneFacts): readonly PaneId[] {
+  return [
+    ...(hasDiagram ? (['picture'] as const) : []),
+    ...DEBUGGER_PANES,
+    ...(isSmallProtocol ? [] : (['rules'] as const)),
+  ];
 }
 
 function isPaneOpen(pane: PaneId, { view, isPresenting, choice, wanted }: Inputs): boolean {
@@ -277,7 +284,7 @@ function isPaneOpen(pane: PaneId, { view, isPresenting, choice, wanted }: Inputs
 function arrangePicture(open: readonly PaneId[], inputs: Inputs): readonly (readonly PaneId[])[] {
   const { scene, isSmall, given } = inputs;
   if (inputs.isPresenting && inputs.view.overlay.showsStory) return [['story']];
-  if (scene.isLesson && given.length === 0) return arrangeLesson(open, inputs);
+  if (scene.isSmallProtocol && given.length === 0) return arrangeProtocol(open, inputs);
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((pane) => pane !== main);
   const hasOwnTable = given.length === 0;
@@ -298,7 +305,7 @@ function isTableAlone({ scene, screen, isSmall, isVeryTall, isPresenting }: Inpu
 }
 
 /** A drawing has the cluster beside it where there is space, because that is where the user acts on a process. */
-function arrangeLesson(open: readonly PaneId[], inputs: Inputs): (readonly PaneId[])[] {
+function arrangeProtocol(open: readonly PaneId[], inputs: Inputs): (readonly PaneId[])[] {
   const { scene, screen, isSmall, isTall, isPresenting, isFrame } = inputs;
   const main = scene.mainPane;
   const beside = open.filter((pane) => pane !== main);
@@ -348,7 +355,7 @@ function arrangePhone(
 function createSlot(panes: readonly PaneId[], { view, scene, choice, given, wanted }: Inputs): PaneSlot {
   // Words can stand in for the ring, but not for the logs.
   const needsLogs = scene.asksForTap || scene.premises?.hasLogs === true;
-  const isPrimaryNeeded = !scene.isLesson && (scene.primaryPane !== 'logs' || needsLogs);
+  const isPrimaryNeeded = !scene.isSmallProtocol && (scene.primaryPane !== 'logs' || needsLogs);
   const needed = given[0] ?? (isPrimaryNeeded ? scene.primaryPane : undefined);
   const [active = 'cluster'] = [...view.tabs, needed, ...panes].flatMap((name) =>
     panes.filter((pane) => pane === name),
@@ -368,7 +375,7 @@ function describeTable(
     canFold: !isFrame && !choice.isDebuggerOpen,
     canUnfold:
       !isOpen &&
-      !scene.isLesson &&
+      !scene.isSmallProtocol &&
       given.length === 0 &&
       (!isPresenting || (scene.primaryPane === 'cluster' && !view.overlay.showsStory)),
   };

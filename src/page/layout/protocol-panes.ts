@@ -2,7 +2,7 @@ import type { ProtocolName } from '#engine/protocols/index.ts';
 import type { AppState } from '../store/types.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
 
-interface LessonPanes {
+interface ProtocolPanes {
   readonly main: PaneId;
   /** What the pane 'picture' draws. */
   readonly drawing?: 'clocks' | 'majorities';
@@ -15,7 +15,7 @@ interface LessonPanes {
 const CLOCKS = { main: 'picture', drawing: 'clocks' } as const;
 
 /** Each small protocol opens on the thing that it is about. */
-const LESSON_PANES: { readonly [P in ProtocolName]: LessonPanes } = {
+const PROTOCOL_PANES: { readonly [P in ProtocolName]: ProtocolPanes } = {
   'drifting-clocks': CLOCKS,
   'averaging-clocks': CLOCKS,
   events: { main: 'spaceTime' },
@@ -31,6 +31,6 @@ const LESSON_PANES: { readonly [P in ProtocolName]: LessonPanes } = {
 };
 
 /** Null for a run of Raft. */
-export function getLessonPanes({ scenario: { lesson } }: AppState): LessonPanes | null {
-  return lesson === undefined ? null : LESSON_PANES[lesson.protocol];
+export function getProtocolPanes({ scenario: { lesson } }: AppState): ProtocolPanes | null {
+  return lesson === undefined ? null : PROTOCOL_PANES[lesson.protocol];
 }

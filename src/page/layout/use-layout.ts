@@ -23,17 +23,18 @@ import type { PaneId } from '../store/view/pane-choice.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
 import type { Layout, SceneFacts } from './layout.ts';
 import { computeLayout, PANES_BY_LINK_NAME } from './layout.ts';
-import { getLessonPanes } from './protocol-panes.ts';
+import { getProtocolPanes } from './protocol-panes.ts';
 import type { StageNeeds } from './stage.ts';
 
 /** Connects the pure layout function to the store and the window. */
 
 function getPrimaryPane(state: AppState): PaneId {
-  const lesson = getLessonPanes(state);
+  const protocolPanes = getProtocolPanes(state);
   const focus = PANES_BY_LINK_NAME.get(getRequestedView(state));
   if (focus !== undefined) return focus;
   if (getSceneDiagram(state) !== 'none') return 'picture';
-  if (lesson !== null) return lesson.hasTable === true || shouldShowFileSystemComparison(state) ? 'logs' : 'cluster';
+  if (protocolPanes !== null)
+    return protocolPanes.hasTable === true || shouldShowFileSystemComparison(state) ? 'logs' : 'cluster';
   return getTablePlacement(state) === 'folded' ? 'cluster' : 'logs';
 }
 
@@ -71,20 +72,20 @@ function getPremises(state: AppState, survey: SceneSurvey): SceneFacts['premises
 }
 
 function getSceneFacts(state: AppState): SceneFacts {
-  const lesson = getLessonPanes(state);
+  const protocolPanes = getProtocolPanes(state);
   const survey = getSceneSurvey(state);
   const presentsLongLogs = isScriptPresented(state) && (survey?.entries ?? 0) > MAX_ENTRIES_BESIDE_CLUSTER;
 
   return {
     needs: survey && getStageNeeds(survey, state.scenario),
-    isLesson: lesson !== null,
-    hasDiagram: getSceneDiagram(state) !== 'none' || lesson?.drawing !== undefined,
-    mainPane: lesson?.main ?? 'cluster',
-    needsFullHeight: lesson?.needsFullHeight === true,
+    isSmallProtocol: protocolPanes !== null,
+    hasDiagram: getSceneDiagram(state) !== 'none' || protocolPanes?.drawing !== undefined,
+    mainPane: protocolPanes?.main ?? 'cluster',
+    needsFullHeight: protocolPanes?.needsFullHeight === true,
     primaryPane: getPrimaryPane(state),
     isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs,
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
-    premises: survey === null || lesson !== null ? null : getPremises(state, survey),
+    premises: survey === null || protocolPanes !== null ? null : getPremises(state, survey),
     isFreePlay: !hasStops(state) && isOwnRun(state),
     isFirstVisit: state.firstVisit,
     isScriptOpen: state.scriptDraft !== null,

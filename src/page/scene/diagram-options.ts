@@ -6,7 +6,7 @@ export function getTimestampMode({ timestamps, scenario }: AppState): LogicalClo
   return timestamps ?? scenario.view?.stamps ?? 'none';
 }
 
-/** Returns the diagram that replaces the server table. Lessons have none, because these diagrams are about Raft. */
+/** Returns the diagram that replaces the server table. Small protocols have none, because these diagrams are about Raft. */
 export function getSceneDiagram({ diagram, scenario }: AppState): PictureName {
   return scenario.lesson === undefined ? (diagram ?? scenario.view?.picture ?? 'none') : 'none';
 }

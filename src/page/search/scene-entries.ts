@@ -33,7 +33,7 @@ export function toSceneEntry(
   scene: ListedScene,
   language: Language,
 ): SearchEntry & Required<Pick<SearchEntry, 'topics' | 'summary' | 'boost'>> {
-  const { id, title, goal, slide, aliases = [], words = [], isLesson, lectureMinutes } = scene;
+  const { id, title, goal, slide, aliases = [], words = [], isSmallProtocol, lectureMinutes } = scene;
   const { sayings } = getTexts(language);
 
   const topics = [id, ...aliases, ...words];
@@ -45,8 +45,8 @@ export function toSceneEntry(
     titles: withTranslations([title], sayings),
     topics: withTranslations(topics, sayings),
     summary: withTranslations([goal], sayings),
-    boost: (isLesson ? OTHER_PROTOCOL_BOOST : 1) * (lectureMinutes === undefined ? 1 : LECTURE_BOOST),
-    ...(isLesson && { rate: rateOtherProtocol }),
+    boost: (isSmallProtocol ? OTHER_PROTOCOL_BOOST : 1) * (lectureMinutes === undefined ? 1 : LECTURE_BOOST),
+    ...(isSmallProtocol && { rate: rateOtherProtocol }),
     getLabel: (pageLanguage) => localize(title, pageLanguage),
     open: () => void openSceneByRef({ id, variant: null }),
   };
@@ -54,11 +54,11 @@ export function toSceneEntry(
 
 /** Returns the scenes with all that they say. Fails on a class's phones, from which the answers are withheld. */
 export async function loadSceneEntries(language: Language): Promise<SearchEntry[]> {
-  const [{ SCENE_TEXTS }, lessons] = await Promise.all([
+  const [{ SCENE_TEXTS }, protocols] = await Promise.all([
     import('virtual:search/scene-texts'),
-    SCENE_TRANSLATIONS[language]?.lessons(),
+    SCENE_TRANSLATIONS[language]?.protocols(),
   ]);
-  const translations = { ...getTexts(language).sayings, ...lessons?.scenes };
+  const translations = { ...getTexts(language).sayings, ...protocols?.scenes };
 
   return LIBRARY.map((scene) => {
     const entry = toSceneEntry(scene, language);

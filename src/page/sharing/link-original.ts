@@ -4,7 +4,7 @@ import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { RunLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch, createScenarioPatch, type LinkOriginal } from '#scenario/links/link-screen.ts';
-import { loadLesson } from '#scenario/protocols.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { getTexts } from '#texts/index.ts';
@@ -74,7 +74,7 @@ export async function* loadOriginal(whatIf: Scenario, original: LinkOriginal): A
   if (!parsed.ok) return null;
 
   const scenario = parsed.value;
-  await loadLesson(scenario);
+  await loadProtocol(scenario);
   const timeline = Timeline.of(scenarioToSpec(scenario));
   if ((yield* computeFingerprint(timeline, cursor)) !== fingerprint) return null;
 

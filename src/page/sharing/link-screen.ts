@@ -6,7 +6,7 @@ import {
   isAboutExistingHosts,
   type LinkScreen,
 } from '#scenario/links/link-screen.ts';
-import { loadLesson } from '#scenario/protocols.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { findMatchingStep } from '#timeline/editing/comparison.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
@@ -122,7 +122,7 @@ export async function* openBeside(beside: Beside): AsyncWork<'fine' | 'damaged' 
   const parsed = applyScenarioPatch(toScenarioWithActions(appStore.getState().scenario, first.timeline), patch);
   if (!parsed.ok) return 'damaged';
   const scenario = parsed.value;
-  await loadLesson(scenario);
+  await loadProtocol(scenario);
   const timeline = Timeline.of(shareActions(scenarioToSpec(scenario), first.timeline.spec.actions));
   const { atUs } = appStore.playhead.position();
   while (timeline.extendTo({ steps: step, atUs, maxSteps: MAX_SYNC_SEEK_STEPS }) > 0) yield;

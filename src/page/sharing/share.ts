@@ -29,7 +29,7 @@ import { failWithLinkProblem } from '#scenario/links/mangled-link.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '#scenario/links/scene-link.ts';
 import { parseScenarioFile } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { loadLesson } from '#scenario/protocols.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import { listQuestionParseErrors } from '#scenario/question.ts';
 import { finalServerCount, getStops, type Scenario, withStops } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
@@ -426,7 +426,7 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   const { scenario } = read.value;
   const warnings = [...read.value.warnings, ...read.value.notes];
 
-  await loadLesson(scenario);
+  await loadProtocol(scenario);
   const problem = await runWork(validateQuestions(scenario));
   if (problem !== null) return { kind: 'problem', message: problem };
   if (!navigation.open(scenario, { kind: 'file', name: file.name })) return SUPERSEDED;

@@ -15,7 +15,7 @@ export { startUrlSync } from '../sharing/url-sync.ts';
 export { installConsoleApi } from './console.ts';
 
 /**
- * Shows a notice for unhandled load failures. A user action may need a scene, a language or a lesson protocol that is
+ * Shows a notice for unhandled load failures. A user action may need a scene, a language or a small protocol that is
  * loaded on demand; if that fails, the state is unchanged.
  */
 export function reportFailedLoads(): void {

@@ -96,7 +96,7 @@ function Spacers({ layout: { stage, screen } }: { readonly layout: Layout }) {
 function RunPicture({ layout }: { readonly layout: Layout }) {
   const { screen, main, beside, stage, debugger: areas, headlineActions } = layout;
   const rows = useAppState(countTableRows);
-  const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
+  const isSmallProtocol = useAppState((state) => state.scenario.lesson !== undefined);
   const isReplaced = useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
 
   const asks = <Asks hasActions={headlineActions === 'asks'} />;
@@ -109,7 +109,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
       data-subject={stage?.subject}
       data-answers={stage?.answers}
       data-long-logs={stage?.hasLongLogs}
-      data-lesson={isLesson || undefined}
+      data-small-protocol={isSmallProtocol || undefined}
       style={{ '--rows': rows, '--table-share': stage && `${stage.tableShare}%` } as CSSProperties}
       {...useSwipe()}
     >

@@ -7,7 +7,7 @@ import { TabList } from '../controls/tab-list.tsx';
 import { slideInFromRight, useEnterAnimation } from '../hooks/motion.ts';
 import type { Layout, PaneSlot } from '../layout/layout.ts';
 import { bringTabToFront, closePane, toggleDebugger } from '../layout/panes.ts';
-import { getLessonPanes } from '../layout/protocol-panes.ts';
+import { getProtocolPanes } from '../layout/protocol-panes.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane } from '../loading/feature-slot.tsx';
@@ -23,18 +23,18 @@ import type { PaneId } from '../store/view/pane-choice.ts';
 
 const ProcessesView = lazyComponent(() => import('../diagrams/protocols/processes-view.tsx'));
 
-const isLesson = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;
+const isSmallProtocol = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;
 
-/** Lessons show the state of their processes in place of the logs. */
+/** Small protocols show the state of their processes in place of the logs. */
 function LogsOrProcesses() {
-  return useAppState(isLesson) ? <ProcessesView /> : <LogsView />;
+  return useAppState(isSmallProtocol) ? <ProcessesView /> : <LogsView />;
 }
 
 const SceneDiagram = lazyComponent(() => import('../diagrams/picture-panel.tsx'));
-const LessonPicture = lazyComponent(() => import('../diagrams/protocols/protocol-picture.tsx'));
+const ProtocolPicture = lazyComponent(() => import('../diagrams/protocols/protocol-picture.tsx'));
 
 function ScenePicture() {
-  return useAppState(isLesson) ? <LessonPicture /> : <SceneDiagram />;
+  return useAppState(isSmallProtocol) ? <ProtocolPicture /> : <SceneDiagram />;
 }
 
 const Debugger = preload(lazyComponent(() => import('./debugger-frame.tsx')));
@@ -57,18 +57,18 @@ function PaneContent({ id }: { readonly id: PaneId }) {
 }
 
 function useTitles(areShort = false): { readonly [P in PaneId]: string } {
-  const { shell, lessons, pictures, branches } = useTexts();
+  const { shell, protocols, pictures, branches } = useTexts();
   const picture = useAppState(getSceneDiagram);
-  const drawing = useAppState(getLessonPanes)?.drawing;
+  const drawing = useAppState(getProtocolPanes)?.drawing;
   return {
     ...shell,
     'list-breakpoints': shell.breakpoints,
     'list-watches': shell.watches,
     'list-whatIfs': branches.title,
-    ...(useAppState(isLesson) && { logs: lessons.processes }),
+    ...(useAppState(isSmallProtocol) && { logs: protocols.processes }),
     ...(areShort && { spaceTime: shell.time, rules: shell.rulesTab }),
     picture: picture === 'none' ? '' : (areShort ? pictures.tabs : pictures.names)[picture],
-    ...(drawing !== undefined && { picture: lessons.drawings[drawing] }),
+    ...(drawing !== undefined && { picture: protocols.drawings[drawing] }),
   };
 }
 

@@ -56,7 +56,7 @@ function needsIntroduction({ source, scenario, view }: AppState): boolean {
     : getActivePlaylist({ view }).length === 1;
 }
 
-/** Shows the current title, the navigation links, the menu of features, the share button and the main menu. */
+/** Shows the current title, the navigation links, the menu of tools, the share button and the main menu. */
 export function TopBar({ children }: { readonly children?: ReactNode }) {
   const { topbar } = useTexts();
   const title = useScenarioTitle();

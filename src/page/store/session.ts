@@ -1,7 +1,7 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { fromStoredMode, type LinkViewOptions, toStoredView } from '#scenario/links/scene-link.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { loadLesson } from '#scenario/protocols.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ScheduledActionJson, StopJson } from '#scenario/types.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
@@ -85,10 +85,10 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
   return { session: 1, scenario, source, view, branches, branchId, cursor, firstVisit, guesses, ...optional };
 }
 
-/** Loads the lesson protocol that a session may need. Await this before `restoreSession`. */
+/** Loads the small protocol that a session may need. Await this before `restoreSession`. */
 export async function loadSessionDependencies(stored: unknown): Promise<void> {
   const { scenario } = (stored ?? {}) as Partial<SerializedSession>;
-  if (scenario !== undefined) await loadLesson(scenario);
+  if (scenario !== undefined) await loadProtocol(scenario);
 }
 
 function restoreBranches(session: SerializedSession): Branch[] | null {

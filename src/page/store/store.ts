@@ -4,11 +4,11 @@ import { US_PER_SECOND } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { setLessonTextsLoader } from '#scenario/protocols.ts';
+import { setProtocolTextsLoader } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { getTexts } from '#texts/index.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import type { Texts } from '#texts/texts.ts';
 import { isStepAmong } from '#timeline/playback/following.ts';
 import { findLastScriptedStep, skipScaffolding } from '#timeline/source-map.ts';
@@ -65,8 +65,8 @@ appStore.subscribe((state, before) => {
   if (state.isChoosing && state.playing) appStore.setState({ isChoosing: false, hover: null });
 });
 
-// Load the lesson texts together with the lesson protocols, so that no lesson is shown without them.
-setLessonTextsLoader(() => loadLessonTexts(appStore.getState().language));
+// Load the small protocol texts together with the small protocols, so that no small protocol is shown without them.
+setProtocolTextsLoader(() => loadProtocolTexts(appStore.getState().language));
 
 function texts(): Texts['shell'] {
   return getTexts(appStore.getState().language).shell;

@@ -5,7 +5,7 @@ import { formsRing, isEmptyChordPosition } from '#engine/protocols/process-state
 import type { Address } from '#engine/simulation/types.ts';
 import { isVoter } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { distance, ORIGIN, type Point, type Size } from '../layout/point.ts';
@@ -104,7 +104,7 @@ export function listViolatingServers({ timeline, step }: Pick<FigureInput, 'time
   return timeline.violations.flatMap((violation) => (violation.step === step ? violation.servers : []));
 }
 
-export interface LessonMoment extends Pick<FigureInput, 'timeline' | 'step'> {
+export interface ProtocolMoment extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly world: World;
   readonly layer?: RingLayer | undefined;
 }
@@ -112,7 +112,7 @@ export interface LessonMoment extends Pick<FigureInput, 'timeline' | 'step'> {
 /** Adds the annotations of a small protocol or of the trail, and returns their lines. Passed in, to be loaded lazily. */
 export type ClusterOverlay = (
   notes: AnnotationLayout,
-  moment: LessonMoment,
+  moment: ProtocolMoment,
   setting: ClusterDrawContext,
 ) => readonly FigureMark[];
 
@@ -314,15 +314,15 @@ function getProcessMeaning(host: ClusterHost, leads: boolean): Meaning {
   return { kind: leads ? 'coordinator' : 'process', server };
 }
 
-/** Draws a lesson process. Its state summary goes inside the disc if it fits, and is otherwise returned in `beside`. */
+/** Draws a small protocol process. Its state summary goes inside the disc if it fits, and is otherwise returned in `beside`. */
 export function buildProcessFigure(host: ClusterHost, { scene, name, texts }: ClusterDrawContext): HostFigure {
   const { address, up, paused, state } = host;
-  const { common, lessons } = texts;
+  const { common, protocols } = texts;
   const { values, leads } = state.kind === 'process' ? state : { values: {}, leads: false };
   const { promised = 0, phase = 'idle' } = values as { readonly promised?: number; readonly phase?: string };
 
-  const summary = up ? getLessonFormatters().summarizeProcessState(values, leads, { name, texts }) : lessons.down;
-  const status = [summary, paused ? lessons.paused : ''].filter(Boolean).join(common.signs.part);
+  const summary = up ? getProtocolFormatters().summarizeProcessState(values, leads, { name, texts }) : protocols.down;
+  const status = [summary, paused ? protocols.paused : ''].filter(Boolean).join(common.signs.part);
 
   // In Paxos, the promised proposal number takes the role of the term.
   const paxosRole = phase === 'idle' ? 'follower' : 'candidate';

@@ -217,7 +217,7 @@ function getAwaitedServer({ pending, errand }: ClientMember): number | undefined
   return call === null || call.resting ? undefined : call.server;
 }
 
-/** The fields in which lesson protocols store references to other processes. */
+/** The fields in which small protocols store references to other processes. */
 interface PeerReferences {
   readonly successors?: readonly Address[];
   readonly hub?: Address | null;

@@ -6,7 +6,7 @@ import type { ClientResponse, ClusterEnvelope, ClusterSpec, WireMessage } from '
 import type { DirectRead } from '#raft/command.ts';
 import { entriesOf } from '#raft/log.ts';
 import type { AppendEntriesRequest } from '#raft/messages.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { truncateWithEllipsis } from '../layout/text-metrics.ts';
@@ -73,7 +73,7 @@ export function getPayloadAppearance(
   const appearance = getMessageAppearance(message);
   if (message.type === 'Telling' && !message.isQuiet) {
     const isCell = /^(?:PART \d|FILE)$/.test(message.name);
-    return { ...appearance, label: getLessonFormatters().describePayload(message, { name, texts }), isCell };
+    return { ...appearance, label: getProtocolFormatters().describePayload(message, { name, texts }), isCell };
   }
   if (message.type === 'ClientResponse' && hidden.commitment) return { ...appearance, answer: null, label: '' };
   const count = message.type === 'AppendEntriesRequest' ? message.entries.count : 0;

@@ -40,7 +40,7 @@ const FLOOD_PROGRESS = 0.3;
 
 /** At both ends of a lane, there is space for a glyph like these. A small protocol writes its names on the glyphs. */
 const TYPICAL_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'x=1' };
-const TYPICAL_LESSON_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'PREPARE 1' };
+const TYPICAL_PROTOCOL_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'PREPARE 1' };
 /** That space takes at most this share of a lane at each end. */
 const MAX_INSET_SHARE = 0.3;
 /** Keeps a glyph and the cross in front of it on their side of a cut. */
@@ -234,7 +234,7 @@ function getCommonAppearance(
 
 /** Returns the share of a lane at each end that its messages do not travel. */
 function getInset({ start, end, length }: MessageLane, { lesson }: ClusterSpec): number {
-  const glyph = lesson === undefined ? TYPICAL_GLYPH : TYPICAL_LESSON_GLYPH;
+  const glyph = lesson === undefined ? TYPICAL_GLYPH : TYPICAL_PROTOCOL_GLYPH;
   return Math.min(MAX_INSET_SHARE, getGlyphEdgeDistance(glyph, angleTo(start, end)) / length);
 }
 

@@ -1,6 +1,6 @@
 import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import type { LessonMoment } from '../cluster/cluster.ts';
+import type { ProtocolMoment } from '../cluster/cluster.ts';
 import { drawLostMessage } from '../cluster/connections.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -84,7 +84,7 @@ export function addAccentArrows(
 /** Draws the message that the moment is about, with those of the same broadcast that have arrived before it. */
 export function addSubjectArrows(
   notes: AnnotationLayout,
-  moment: LessonMoment,
+  moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
   const [subject] = moment.layer?.accented ?? [];
@@ -101,7 +101,7 @@ export function addSubjectArrows(
 export function addLostRequests(
   notes: AnnotationLayout,
   losses: readonly TraceEvent[],
-  { timeline }: LessonMoment,
+  { timeline }: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
   const paths = losses.flatMap((loss) => drawLostMessage(loss, notes, context, timeline, false));

@@ -1,6 +1,6 @@
 import type { Address } from '#engine/simulation/types.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { LessonMoment } from '../cluster/cluster.ts';
+import type { ProtocolMoment } from '../cluster/cluster.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import type { AnnotationLayout } from '../marks/annotations.ts';
 import type { FigureMark } from '../marks/mark.ts';
@@ -10,11 +10,11 @@ import { listLosses, listProcessEvents, listRecentEvents } from './recent-events
 /** Shows why a process has lost or won: a higher one has replied, none has, or there is none. */
 export function addBullyMarks(
   notes: AnnotationLayout,
-  moment: LessonMoment,
+  moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
   const { name, texts, hidden } = context;
-  const { reasons } = texts.lessonTexts;
+  const { reasons } = texts.protocolTexts;
   if (moment.layer === undefined || hidden.outcomes) return [];
 
   const addArrows = (): FigureMark[] => addSubjectArrows(notes, moment, context);

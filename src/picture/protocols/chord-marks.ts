@@ -3,7 +3,7 @@ import type { ChordNode } from '#engine/protocols/chord-ring.ts';
 import { isEmptyChordPosition } from '#engine/protocols/process-state.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { LessonMoment } from '../cluster/cluster.ts';
+import type { ProtocolMoment } from '../cluster/cluster.ts';
 import { type ClusterLayout, getHostPosition } from '../cluster/cluster-layout.ts';
 import { getRingPointerPath } from '../cluster/connections.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
@@ -44,10 +44,10 @@ function findLookup(events: readonly TraceEvent[]): Lookup | undefined {
 /** Shows the keys, the numbered hops of the latest lookup, its result, and the range in which its key lies. */
 export function addChordMarks(
   notes: AnnotationLayout,
-  moment: LessonMoment,
+  moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { lessonTexts } = context.texts;
+  const { protocolTexts } = context.texts;
   const events = sinceLatestOrder(listRecentEvents(moment));
   addKeys(notes, moment, events, context);
 
@@ -56,7 +56,7 @@ export function addChordMarks(
     const { key, node } = finger.values as { readonly key: number; readonly node: Address };
     const from = finger.process;
     const arrows = from === node ? [] : addAccentArrows(notes, '', [{ from, to: node }], context);
-    addReason(notes, [from], fillTemplate(lessonTexts.reasons.finger, { key, node: context.name(node) }), context);
+    addReason(notes, [from], fillTemplate(protocolTexts.reasons.finger, { key, node: context.name(node) }), context);
     addRange(notes, moment.world, key, context);
     // The arrow is a row of the table, and not a message.
     return arrows.map((mark) => ({ ...mark, meaning: { kind: 'processReason' } }));
@@ -70,7 +70,12 @@ export function addChordMarks(
   const hops = isHandingOver ? [] : addHops(notes, way, context.scene);
   const [miss] = listProcessEvents(events, 'hasNoValue');
   if (miss !== undefined)
-    addReason(notes, [miss.process, ...way.slice(0, 1)], fillTemplate(lessonTexts.reasons.notFound, { key }), context);
+    addReason(
+      notes,
+      [miss.process, ...way.slice(0, 1)],
+      fillTemplate(protocolTexts.reasons.notFound, { key }),
+      context,
+    );
 
   // An answer is about the way of a lookup, and not about the reply that ends it.
   const hasEnded = listProcessEvents(events, 'learnsValue', 'learnsOfNoValue').length > 0;
@@ -83,11 +88,11 @@ export function addChordMarks(
 /** Puts each key at its position on the circle. The keys of a crashed node are marked as lost. */
 function addKeys(
   notes: AnnotationLayout,
-  moment: LessonMoment,
+  moment: ProtocolMoment,
   events: readonly TraceEvent[],
   { scene, name, texts, hidden }: ClusterDrawContext,
 ): void {
-  const { storedAt, reasons } = texts.lessonTexts;
+  const { storedAt, reasons } = texts.protocolTexts;
   // Nodes store only keys, so a name is known only while it is being looked up.
   const hashed = listProcessEvents(events, 'hashes')[0]?.values;
 
@@ -97,7 +102,7 @@ function addKeys(
     const { keys = [] }: Partial<ChordNode> = up ? state.values : getValuesBeforeCrash(moment, address);
     for (const [key, value] of keys) {
       const cells = [
-        { label: fillTemplate(texts.lessonTexts.storedKey, { key, value }), look: up ? 'solid' : 'lost' },
+        { label: fillTemplate(texts.protocolTexts.storedKey, { key, value }), look: up ? 'solid' : 'lost' },
       ] as const;
       const caption = fillTemplate(up ? storedAt : reasons.lostWith, { node: name(address) });
       const named = hashed?.['key'] === key ? [`${String(hashed['name'])} ${caption}`] : [];
@@ -147,7 +152,7 @@ function addRange(notes: AnnotationLayout, { hosts }: World, key: number, contex
 
   const range = { node: name(owner), first: first - 1, last: owner - 1 };
   const beforeOwner = owner === 1 ? hosts.length : owner - 1;
-  addReason(notes, [owner, beforeOwner, first], fillTemplate(texts.lessonTexts.reasons.owns, range), context);
+  addReason(notes, [owner, beforeOwner, first], fillTemplate(texts.protocolTexts.reasons.owns, range), context);
   notes.backdrop.push(drawArc(scene, first, owner));
 }
 

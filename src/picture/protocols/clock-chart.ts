@@ -18,7 +18,7 @@ const AXIS_LABEL_OFFSET = 16;
 const TAG_INSET = 12;
 const TAG_Y = 36;
 
-/** The chart of the clock lessons: how far each process's clock is ahead of the true time, over time. */
+/** The chart of the clock small protocols: how far each process's clock is ahead of the true time, over time. */
 
 type ChartInput = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'fromUs' | 'name' | 'texts' | 'hidden'>;
 
@@ -116,7 +116,7 @@ function spreadLabels(heights: readonly number[], bottom: number): number[] {
 /** Draws the chart. Its time axis reaches from `fromUs` to `untilUs`, and the lines end at the moment. */
 export function buildClockChart(input: ChartInput, size: Size, untilUs = input.atUs): Figure {
   const { timeline, step, fromUs, name, texts } = input;
-  const { chart } = texts.lessonTexts;
+  const { chart } = texts.protocolTexts;
   const world = timeline.worldAt(step);
   const clocks = sampleClocks(input);
   const latest = clocks.map((samples) => samples.at(-1)?.aheadUs ?? 0);
@@ -155,8 +155,8 @@ export function buildClockChart(input: ChartInput, size: Size, untilUs = input.a
     captionAt(box.left, 12, chart.title, small),
     verticalLine(box.left, box.top - 10, box.bottom + 4, { stroke: 'line-strong' }),
     horizontalLine(box.left, box.right, zero, { stroke: 'line', thickness: 5, meaning: { kind: 'trueTime' } }),
-    captionAt(box.left, box.bottom + AXIS_LABEL_OFFSET, texts.lessons.time(formatMs(fromUs)), small),
-    captionAt(box.right, box.bottom + AXIS_LABEL_OFFSET, texts.lessons.time(formatMs(untilUs)), {
+    captionAt(box.left, box.bottom + AXIS_LABEL_OFFSET, texts.protocols.time(formatMs(fromUs)), small),
+    captionAt(box.right, box.bottom + AXIS_LABEL_OFFSET, texts.protocols.time(formatMs(untilUs)), {
       ...small,
       anchor: 'end',
     }),
@@ -201,7 +201,9 @@ function drawAverage(
   const end = toPoint({ atUs, aheadUs: averageUs });
   const arrows = moves.map(({ aheadUs }) => drawArrowToDot(toPoint({ atUs, aheadUs }), end));
   const names = averaged.map((address) => name(address)).join(texts.betweenNames);
-  const tag = buildReasonTag(fillTemplate(texts.lessonTexts.chart.average, { names, amount: formatAhead(averageUs) }));
+  const tag = buildReasonTag(
+    fillTemplate(texts.protocolTexts.chart.average, { names, amount: formatAhead(averageUs) }),
+  );
   // Early in a run, the line is too short for the tag, which would cover the clocks' names.
   const y = end.x - start.x > tag.width + TAG_INSET ? start.y - LABEL_OFFSET : TAG_Y;
   return [
@@ -230,7 +232,7 @@ function drawNamedEvents(
   zero: number,
   bottom: number,
 ): FigureMark[] {
-  const { chart } = texts.lessonTexts;
+  const { chart } = texts.protocolTexts;
   const arrows: FigureMark[] = [];
   const named: { readonly atUs: number; readonly point: Point; readonly label: string; otherY: number }[] = [];
   let reason: FigureMark[] = [];
@@ -249,7 +251,7 @@ function drawNamedEvents(
     const point = toPoint({ atUs, aheadUs: us - atUs });
     const envelope = events.map(({ fact }) => fact).find((fact) => fact.type === 'MessageReceived')?.envelope;
     const cause = named.findLast((event) => event.atUs === envelope?.sentAtUs);
-    const time = texts.lessons.time(String(Math.round(us / 100) / 10));
+    const time = texts.protocols.time(String(Math.round(us / 100) / 10));
     let template: string = chart.event;
     if (!hidden.outcomes && events.some(({ fact }) => fact.type === 'MessageSent')) template = chart.sent;
     if (!hidden.outcomes && envelope !== undefined) template = chart.received;
@@ -282,6 +284,6 @@ function drawInversion(event: string, skewUs: number, delayUs: number, texts: Ch
   const delay = Math.round(delayUs / US_PER_MS);
   if (skew <= delay) return [];
 
-  const tag = buildReasonTag(fillTemplate(texts.lessonTexts.chart.inversion, { event, skew, delay }));
+  const tag = buildReasonTag(fillTemplate(texts.protocolTexts.chart.inversion, { event, skew, delay }));
   return [groupAt({ x: TAG_INSET + tag.width / 2, y: TAG_Y }, tag.marks, { className: 'reason' })];
 }

@@ -4,7 +4,7 @@ import { formsRing } from '#engine/protocols/process-state.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { LessonMoment } from '../cluster/cluster.ts';
+import type { ProtocolMoment } from '../cluster/cluster.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import type { AnnotationLayout } from '../marks/annotations.ts';
 import type { FigureMark } from '../marks/mark.ts';
@@ -25,9 +25,9 @@ const LOCK_MESSAGES = ['REQUEST', 'GRANT', 'RELEASE'];
 const MAX_LISTS = 3;
 
 /** Adds the annotations, and returns the lines that go below the processes. */
-export function addLessonMarks(
+export function addProtocolMarks(
   notes: AnnotationLayout,
-  moment: LessonMoment,
+  moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
   const processes = listRunningProcesses(moment.world);
@@ -51,7 +51,7 @@ export function addLessonMarks(
 }
 
 /** An answer about a later attempt rests on the promise of the server that both majorities share. */
-function addPaxosMarks(notes: AnnotationLayout, moment: LessonMoment, context: ClusterDrawContext): FigureMark[] {
+function addPaxosMarks(notes: AnnotationLayout, moment: ProtocolMoment, context: ClusterDrawContext): FigureMark[] {
   if (moment.layer?.isAnswer !== true) return addSubjectArrows(notes, moment, context);
 
   const { tallies, shared } = findPaxosMajorities(moment);
@@ -59,13 +59,13 @@ function addPaxosMarks(notes: AnnotationLayout, moment: LessonMoment, context: C
   const witness = shared.find(({ address }) => address !== attempt?.proposer && attempt?.counted.promises.has(address));
   if (attempt === undefined || witness === undefined) return addSubjectArrows(notes, moment, context);
 
-  const { common, lessonTexts } = context.texts;
-  const name = `PROMISE ${attempt.number}${common.signs.colon}${witness.reported ?? lessonTexts.majorities.nothing}`;
+  const { common, protocolTexts } = context.texts;
+  const name = `PROMISE ${attempt.number}${common.signs.colon}${witness.reported ?? protocolTexts.majorities.nothing}`;
   return addAccentArrows(notes, name, [{ from: witness.address, to: attempt.proposer }], context);
 }
 
 /** Shows what its latest command has given each replica, and compares the copies, once all messages have arrived. */
-function addReplicaValues(notes: AnnotationLayout, moment: LessonMoment, context: ClusterDrawContext): void {
+function addReplicaValues(notes: AnnotationLayout, moment: ProtocolMoment, context: ClusterDrawContext): void {
   const { world, layer } = moment;
   const replicas = listRunningProcesses(world);
   if (layer === undefined || context.hidden.outcomes || replicas.length < 2 || messagesInFlight(world).length > 0)
@@ -83,7 +83,7 @@ function addReplicaValues(notes: AnnotationLayout, moment: LessonMoment, context
 }
 
 /** Shows the coordinator's queue and its latest messages, or the requests that it has lost in a crash. */
-function addLockMarks(notes: AnnotationLayout, moment: LessonMoment, context: ClusterDrawContext): FigureMark[] {
+function addLockMarks(notes: AnnotationLayout, moment: ProtocolMoment, context: ClusterDrawContext): FigureMark[] {
   const { name, texts, hidden } = context;
   const processes = listRunningProcesses(moment.world);
   const coordinator = processes.find(({ leads }) => leads);
@@ -105,7 +105,7 @@ function addLockMarks(notes: AnnotationLayout, moment: LessonMoment, context: Cl
   );
   addQueue(notes, coordinator, forgotten, context);
   for (const address of forgotten)
-    addReason(notes, [address], fillTemplate(texts.lessonTexts.reasons.noReply, { silent: name(to) }), context);
+    addReason(notes, [address], fillTemplate(texts.protocolTexts.reasons.noReply, { silent: name(to) }), context);
 
   const events = listRecentEvents(moment);
   const latest = LOCK_MESSAGES.flatMap((kind) =>
@@ -134,7 +134,7 @@ function addQueue(
   { scene, name, texts }: ClusterDrawContext,
 ): void {
   const { holder, queue } = values as LockQueue;
-  const { fields, reasons } = texts.lessonTexts;
+  const { fields, reasons } = texts.protocolTexts;
   const free = { label: '', look: 'empty' } as const;
   const waiting = queue.map((address): Cell => ({ label: name(address), look: 'outlined' }));
   const lost = forgotten.map((address): Cell => ({ label: name(address), look: 'lost' }));
@@ -166,7 +166,7 @@ function addElectionLists(notes: AnnotationLayout, processes: readonly Process[]
       const cells = list.map(
         (address): Cell => ({ label: name(address), look: address === winner ? 'accented' : 'outlined' }),
       );
-      return buildCellRow(cells, fillTemplate(texts.lessonTexts.unacknowledged, { message: kind, to: name(to) }));
+      return buildCellRow(cells, fillTemplate(texts.protocolTexts.unacknowledged, { message: kind, to: name(to) }));
     });
   if (rows.length === 0) return;
   const { center } = scene.ring;

@@ -12,7 +12,7 @@ import type { DiagramEventDot } from '../space-time/stamps.ts';
 import { ACCENT_LINE, buildReasonTag, REASON_FRAME } from './accents.ts';
 import { listPastEvents, listProcessEvents, type ProcessEvent } from './recent-events.ts';
 
-/** What the lessons on time and snapshots stress in the space-time diagram. */
+/** What the small protocols on time and snapshots stress in the space-time diagram. */
 
 export interface DiagramMoment
   extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts' | 'stamps' | 'hidden'>,
@@ -83,7 +83,7 @@ function drawSnapshot(events: readonly TraceEvent[], moment: DiagramMoment): Dia
     .worldAt(0)
     .hosts.reduce((sum, { state }) => sum + (state.kind === 'process' ? Number(state.values['balance']) : 0), 0);
 
-  const { reasons } = texts.lessonTexts;
+  const { reasons } = texts.protocolTexts;
   const terms = inTransit > 0 ? [...balances, fillTemplate(reasons.inTransit, { amount: inTransit })] : balances;
   const equation = `${terms.join(' + ')} = ${total}`;
   const tag = buildReasonTag(
@@ -126,7 +126,7 @@ function drawComparison(events: readonly TraceEvent[], moment: DiagramMoment): D
   );
   if (current === undefined || other === undefined || stamps === 'none') return undefined;
 
-  const { reasons } = texts.lessonTexts;
+  const { reasons } = texts.protocolTexts;
   const isConcurrent = getLogicalClocks(timeline).compare(other.step, step) === 'concurrent';
   const verdict: string[] = isConcurrent
     ? [reasons.concurrent]

@@ -1,7 +1,7 @@
 import type { ClusterEnvelope, TraceEvent, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { LessonMoment } from '../cluster/cluster.ts';
+import type { ProtocolMoment } from '../cluster/cluster.ts';
 import { getPathBetweenHosts } from '../cluster/cluster-layout.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
@@ -50,10 +50,10 @@ function listRunningMachines({ hosts }: World): Machine[] {
 /** Shows who has the file and who keeps a list, and returns the ways of a question and its answers. */
 export function addFileSearchMarks(
   notes: AnnotationLayout,
-  moment: LessonMoment,
+  moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { file, emptyList } = context.texts.lessonTexts;
+  const { file, emptyList } = context.texts.protocolTexts;
   const machines = listRunningMachines(moment.world);
   for (const { address, hasFile, index = [] } of machines) {
     if (hasFile === true)
@@ -89,7 +89,7 @@ function addRoute(
   { process: asker, values }: ProcessEvent,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { lessonTexts } = context.texts;
+  const { protocolTexts } = context.texts;
   const owner = values['from'] as Address;
   const hits = listProcessEvents(events, 'hasFile', 'findsInIndex').filter((hit) =>
     (hit.values['owners'] as readonly Address[]).includes(owner),
@@ -102,7 +102,7 @@ function addRoute(
     ...addAccentArrows(notes, 'QUERY', route, context),
     ...addMessageTrail(
       notes,
-      { name: lessonTexts.file, envelopes: [{ from: owner, to: asker }], isDashed: true },
+      { name: protocolTexts.file, envelopes: [{ from: owner, to: asker }], isDashed: true },
       context,
     ),
   ];
@@ -113,7 +113,7 @@ function addRoute(
 
   const hub = route.at(-1)?.to ?? owner;
   if (hub !== owner)
-    addReason(notes, [hub], fillTemplate(lessonTexts.reasons.lists, { owner: context.name(owner) }), context);
+    addReason(notes, [hub], fillTemplate(protocolTexts.reasons.lists, { owner: context.name(owner) }), context);
   return arrows;
 }
 
@@ -129,12 +129,12 @@ function traceQuery(events: readonly TraceEvent[], lastStep: number): ClusterEnv
 /** Shows the query that got no reply and, if the hub has crashed, the list that was lost with it. */
 function addSilentHub(
   notes: AnnotationLayout,
-  moment: LessonMoment,
+  moment: ProtocolMoment,
   { process: asker, values }: ProcessEvent,
   context: ClusterDrawContext,
 ): FigureMark[] {
   const { scene, name, texts } = context;
-  const { reasons } = texts.lessonTexts;
+  const { reasons } = texts.protocolTexts;
   const hub = values['gone'] as Address;
   const losses = listLosses(listRecentEvents(moment), 'QUERY', asker).slice(-1);
   const lines = addLostRequests(notes, losses, moment, context);
@@ -158,7 +158,7 @@ function addSilentHub(
  */
 export function addFilePartMarks(
   notes: AnnotationLayout,
-  moment: LessonMoment,
+  moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
   const { scene, name, texts } = context;
@@ -181,7 +181,7 @@ export function addFilePartMarks(
     const known = peers.map(([peer]) => peer).sort((a, b) => a - b);
     if (address === tracker?.address) {
       const cells = known.map((peer): Cell => ({ label: name(peer), look: 'outlined' }));
-      notes.add(address, 'tracker-list', listSizes(buildCellRow(cells, texts.lessonTexts.tracker), scene.ring), {
+      notes.add(address, 'tracker-list', listSizes(buildCellRow(cells, texts.protocolTexts.tracker), scene.ring), {
         kind: 'processState',
         server: address,
       });
@@ -194,7 +194,7 @@ export function addFilePartMarks(
       const withoutOrigins = buildCellRow(cells.map(({ label, look }) => ({ label, look })));
       const forms = [...listSizes(buildCellRow(cells), scene.ring), withoutOrigins];
       if (parts.length === FILE_PARTS.length)
-        forms.push(buildCellRow([{ label: texts.lessonTexts.file, look: 'solid' }]));
+        forms.push(buildCellRow([{ label: texts.protocolTexts.file, look: 'solid' }]));
       coverArrowsIfNeeded(
         notes,
         () => notes.add(address, 'file-parts', forms, { kind: 'fileParts', server: address }) !== null,

@@ -27,7 +27,7 @@ export function describeMessagesInFlight({
     to: listHosts(sent.map(({ to }) => to)),
   }));
 
-  const { sentence, item, separator } = texts.lessonTexts.inFlight;
+  const { sentence, item, separator } = texts.protocolTexts.inFlight;
   const items = groupBy(broadcasts, ({ message, to }) => `${message} ${to}`).map((alike) =>
     fillTemplate(item, { ...alike[0], from: listHosts(alike.map(({ from }) => from)) }),
   );

@@ -1,7 +1,7 @@
 import { clamp } from '#base/clamp.ts';
 import { listPaxosChosenValues } from '#engine/protocols/process-state.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { layOutCluster } from '../cluster/cluster-layout.ts';
 import { drawSeat, drawSeatTrack } from '../cluster/seat.ts';
@@ -96,7 +96,7 @@ export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
   const isDisplaced = isCompact && reason !== '';
   if (!isDisplaced && footerTop + footer.height <= height) marks.push(...footer.marks);
   return {
-    title: texts.lessons.drawings.majorities,
+    title: texts.protocols.drawings.majorities,
     width,
     height,
     marks: withMeaning('decoration', marks),
@@ -119,7 +119,7 @@ function shortenValue(value: string): string {
 function drawChosenValues({ timeline, step, texts }: TalliesInput, width: number): readonly FigureMark[] {
   const servers = timeline.worldAt(step).hosts.flatMap(({ state }) => (state.kind === 'process' ? [state.values] : []));
   const chosen = listPaxosChosenValues(servers);
-  const sentence = getLessonFormatters().describePaxosChosenValues(chosen, texts);
+  const sentence = getProtocolFormatters().describePaxosChosenValues(chosen, texts);
   const ink = chosen.length > 1 ? 'violation' : 'text';
   return drawParagraph(sentence, 0, 0, width, { size: FontSize.label, isStrong: true, ink }).marks;
 }
@@ -135,9 +135,9 @@ function drawRows(context: Context, size: Size): FigureMark[] {
   return hosts.flatMap(({ address, up, state }) => {
     if (state.kind !== 'process') return [];
 
-    let status = getLessonFormatters().summarizeProcessState(state.values, state.leads, { name, texts });
-    if (cutOff.includes(address)) status = texts.lessonTexts.majorities.cutOff;
-    if (!up) status = texts.lessons.down;
+    let status = getProtocolFormatters().summarizeProcessState(state.values, state.leads, { name, texts });
+    if (cutOff.includes(address)) status = texts.protocolTexts.majorities.cutOff;
+    if (!up) status = texts.protocols.down;
 
     const y = getSeatY(address, context);
     const label = truncateWithEllipsis(name(address), MAX_NAME_LETTERS);
@@ -166,7 +166,7 @@ function isOutbid(tally: PaxosTally, { servers, majority }: Context): boolean {
 }
 
 function describeResult(tally: PaxosTally, context: Context): string {
-  const { results, outbid } = context.texts.lessonTexts.majorities;
+  const { results, outbid } = context.texts.protocolTexts.majorities;
   if (context.hidden.outcomes) return '';
   if (tally.attempt.counted[tally.phase].size >= context.majority) return results[tally.phase];
   return isOutbid(tally, context) ? outbid : '';
@@ -175,7 +175,7 @@ function describeResult(tally: PaxosTally, context: Context): string {
 function drawTally(tally: PaxosTally, column: number, context: Context): FigureMark {
   const { attempt, phase } = tally;
   const { servers, radius, top, bottom, name, texts } = context;
-  const words = texts.lessonTexts.majorities;
+  const words = texts.protocolTexts.majorities;
   const x = getColumnX(column, context);
 
   const seats = servers.map((address) => {
@@ -218,7 +218,7 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
 
 /** Raft's shared server refuses. That of Paxos promises, and reports what it has accepted. */
 function drawTie({ address, reported, hasForgotten }: SharedServer, context: Context): FigureMark {
-  const { reports, nothing } = context.texts.lessonTexts.majorities;
+  const { reports, nothing } = context.texts.protocolTexts.majorities;
   const from = getColumnX(0, context) + context.radius;
   const to = getColumnX(1, context) - context.radius;
   const y = getSeatY(address, context);
@@ -235,7 +235,7 @@ function drawTie({ address, reported, hasForgotten }: SharedServer, context: Con
 /** Says what the proposer has made of the reports, or that attempts keep failing. */
 function describeReason(context: Context): string {
   const { tallies, shared, name, texts } = context;
-  const words = texts.lessonTexts.majorities;
+  const words = texts.protocolTexts.majorities;
   const latest = tallies.at(-1)?.attempt;
   const failed = tallies.filter((tally) => tally.phase === 'acceptances' && isOutbid(tally, context));
   if (latest?.value === undefined) return failed.length > 1 ? words.outbidAgain : '';

@@ -1,7 +1,7 @@
 import { formatFixedMs } from '#base/time.ts';
 import type { ClusterHost, World } from '#engine/cluster/types.ts';
 import { takesPart } from '#engine/protocols/process-state.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { FigureInput } from '../figure-input.ts';
@@ -23,7 +23,7 @@ interface Column {
   readonly cells: readonly string[];
 }
 
-/** Draws the state of each process of a lesson protocol as a table. */
+/** Draws the state of each process of a small protocol as a table. */
 export function buildProcessTableFigure(subject: FigureInput): Figure {
   const { texts } = subject;
   const { columns } = buildProcessTable(subject);
@@ -53,7 +53,7 @@ export function buildProcessTableFigure(subject: FigureInput): Figure {
     return { kind: 'line', points, stroke: row === 0 ? 'line-strong' : 'line', thickness: 1 };
   });
 
-  const title = formatFigureTitle(texts.lessons.processes, subject);
+  const title = formatFigureTitle(texts.protocols.processes, subject);
   return { title, width, height, marks: [...lines, ...marks] };
 }
 
@@ -65,28 +65,28 @@ export function buildProcessTable({
   name,
   texts,
 }: Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'texts'>) {
-  const { lessons, common } = texts;
+  const { protocols, common } = texts;
   const processes = listProcessRows(timeline.worldAt(step), texts, name);
   const clocks = processes.flatMap(({ host }) => readProcessClock(host, atUs) ?? []);
 
   const names = processes.map(({ host: { address, up }, leads }) => {
-    const state = up ? leads && lessons.coordinates : lessons.down;
+    const state = up ? leads && protocols.coordinates : protocols.down;
     return state === false ? name(address) : `${name(address)}${common.signs.part}${state}`;
   });
-  const times = clocks.map((us) => lessons.time(formatFixedMs(us)));
+  const times = clocks.map((us) => protocols.time(formatFixedMs(us)));
 
   const columns: Column[] = [
-    { head: lessons.process, cells: names },
-    ...(clocks.length > 0 ? [{ head: lessons.clock, cells: times }] : []),
+    { head: protocols.process, cells: names },
+    ...(clocks.length > 0 ? [{ head: protocols.clock, cells: times }] : []),
     ...listColumnHeaders(processes).map((head) => ({
       head,
-      cells: processes.map(({ host, fields }) => (host.up && fields.get(head)) || lessons.nothing),
+      cells: processes.map(({ host, fields }) => (host.up && fields.get(head)) || protocols.nothing),
     })),
   ];
   return { hosts: processes.map(({ host }) => host), columns };
 }
 
-/** The displayed state of one lesson process. */
+/** The displayed state of one small protocol process. */
 interface ProcessRow {
   readonly host: ClusterHost;
   readonly leads: boolean;
@@ -101,7 +101,7 @@ function listProcessRows({ hosts }: World, texts: Texts, name: HostNamer): Proce
     const { values, leads } = host.state;
     if (!takesPart(values)) return [];
 
-    const fields = getLessonFormatters().formatProcessFields(values, { name, texts });
+    const fields = getProtocolFormatters().formatProcessFields(values, { name, texts });
     return [{ host, leads, fields: new Map(fields) }];
   });
 }

@@ -75,7 +75,7 @@ export function drawSpaceTimeDiagram(
 ): SpaceTimeDrawing {
   const { timeline, step, atUs, name, stamps, texts } = source;
   const until = Math.min(frame.right, timeToX(frame, atUs));
-  const stations = name.isLesson === true || stamps !== 'none' ? layOutEventDots(frame, source, stretch) : [];
+  const stations = name.isSmallProtocol === true || stamps !== 'none' ? layOutEventDots(frame, source, stretch) : [];
 
   const laneChanges = timeline.laneChanges.filter((change) => change.step <= step);
   const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
@@ -143,7 +143,7 @@ function findFigureEndUs(subject: FigureInput): number {
   if (recording !== undefined) return recording.last.atUs;
   if (hidden.outcomes || name.script !== undefined) return atUs;
   // The comparison of two timestamps stands after the moment.
-  if (name.isLesson === true && subject.stamps !== 'none') return atUs + Math.round((atUs - fromUs) / 2);
+  if (name.isSmallProtocol === true && subject.stamps !== 'none') return atUs + Math.round((atUs - fromUs) / 2);
   return Math.min(findBarsEndUs(subject), atUs + (atUs - fromUs));
 }
 
@@ -168,7 +168,7 @@ export function buildSpaceTimeFigure(
   const fromStep = timeline.index.stepAt(fromUs);
   const passages = step - fromStep > MAX_DRAWN_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
   const notes = [
-    name.isLesson === true ? texts.spacetime.lessonLegend : texts.spacetime.legend,
+    name.isSmallProtocol === true ? texts.spacetime.protocolLegend : texts.spacetime.legend,
     ...(passages === null ? [texts.figureLabels.bars(step - fromStep)] : []),
   ].flatMap((note) => (estimateMaxTextWidth(note, FontSize.caption) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
 
@@ -367,7 +367,7 @@ function commandMarks(frame: SpaceTimeFrame, slants: readonly MessageLine[]): Fi
 /** Candidate positions of a message's label as fractions of its line, best first. */
 const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.22, 0.78, 0.125, 0.875];
 
-/** Names a lesson's message and, if asked, a request between servers. Entries are named by what they carry. */
+/** Names a small protocol's message and, if asked, a request between servers. Entries are named by what they carry. */
 function getLineLabel(message: WireMessage, source: DiagramSource, labelsRequests: boolean): string | null {
   const { kind, reply, label } = getPayloadAppearance(message, { ...source, spec: source.timeline.spec });
   if (message.type === 'Telling') return message.isQuiet ? null : label.startsWith(message.name) ? label : message.name;

@@ -1,5 +1,5 @@
 import { type Address, isClient } from '#engine/simulation/types.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causality.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -96,7 +96,7 @@ export function drawInitialStamp(frame: SpaceTimeFrame, address: Address, stamps
 interface StampedEvent {
   readonly step: number;
   readonly address: Address;
-  /** The event's name in a lesson, or else empty. */
+  /** The event's name in a small protocol, or else empty. */
   readonly name: string;
   /** Its Lamport timestamp, or its vector clock over `servers`. Empty if timestamps are off. */
   readonly stamp: string;
@@ -113,7 +113,7 @@ function eventsWithStamps(
   if (timeline.spec.lesson !== undefined)
     timeline.visitEvents(from, to, (step, events) => {
       for (const { fact } of events)
-        if (fact.type === 'Did') names.set(step, getLessonFormatters().labelLessonEvent(fact, texts));
+        if (fact.type === 'Did') names.set(step, getProtocolFormatters().labelProtocolEvent(fact, texts));
     });
 
   const found: StampedEvent[] = [];

@@ -225,7 +225,7 @@ export class StoryPainter {
     const servers = hosts.flatMap((host) => getRaftState(host) ?? []).map((server) => ({ server }));
     const states = hosts.map((after) => ({ before: null, after }));
     const logs =
-      this.context.name.isLesson === true
+      this.context.name.isSmallProtocol === true
         ? drawProcessStates(states, this.y + 4, this.layout, this.context)
         : drawLogs(servers, this.y + 4 + leaders.height, this.layout);
     this.header.push(
@@ -378,7 +378,7 @@ export class StoryPainter {
 
   /** Draws the logs or, in a small protocol, what the steps have changed in each process. */
   private drawStates(steps: readonly StoryStep[], top: number, logs: readonly ShownLog[]): Block {
-    if (this.context.name.isLesson !== true) return drawLogs(logs, top, this.layout);
+    if (this.context.name.isSmallProtocol !== true) return drawLogs(logs, top, this.layout);
     const changes = groupBy(steps, ({ host }) => host).flatMap((own) => {
       const after = own.at(-1)?.after ?? null;
       return after === null ? [] : { before: own[0].before, after };

@@ -49,13 +49,13 @@ function drawValues(
   { texts, name }: StoryTextContext,
 ): FigureMark[][] {
   const { promised = 0, accepted, chosen, coordinator } = getShownValues(host);
-  const { lessonTexts } = texts;
+  const { protocolTexts } = texts;
   const chooseForm = (...forms: string[]): string =>
     forms.find((form) => estimateTextWidth(form, FONT_SIZE) + 8 <= laneWidth) ?? forms.at(-1) ?? '';
 
   const lines: FigureMark[][] = [];
   if (promised > (accepted?.[0] ?? 0))
-    lines.push(drawChip(chooseForm(fillTemplate(lessonTexts.hasPromised, { number: promised }), `≥ ${promised}`)));
+    lines.push(drawChip(chooseForm(fillTemplate(protocolTexts.hasPromised, { number: promised }), `≥ ${promised}`)));
   if (accepted) {
     const [term, command] = accepted;
     const size = { width: 34 + command.length * 8, height: HEIGHT };
@@ -68,9 +68,10 @@ function drawValues(
   }
 
   if (typeof coordinator !== 'number') return lines;
-  if (coordinator === host?.address) return [drawChip(chooseForm(lessonTexts.coordinates, lessonTexts.leads), true)];
+  if (coordinator === host?.address)
+    return [drawChip(chooseForm(protocolTexts.coordinates, protocolTexts.leads), true)];
   const other = name(coordinator);
-  return [drawChip(chooseForm(fillTemplate(lessonTexts.follows, { coordinator: other }), `→${other}`))];
+  return [drawChip(chooseForm(fillTemplate(protocolTexts.follows, { coordinator: other }), `→${other}`))];
 }
 
 function drawChip(label: string, isSolid = false): FigureMark[] {

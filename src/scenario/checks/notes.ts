@@ -6,7 +6,7 @@ import { isOn } from './warnings.ts';
 /** Returns notes about members of a scenario that have no effect. Unlike warnings, notes do not fail `--strict`. */
 export function findScenarioNotes(scenario: Scenario): readonly ScenarioProblem[] {
   const problems = new ProblemCollector();
-  checkLessonMembers(scenario, problems);
+  checkProtocolMembers(scenario, problems);
   checkDependentSwitches(scenario, problems);
   checkActions(scenario, problems);
   return problems.list;
@@ -14,7 +14,7 @@ export function findScenarioNotes(scenario: Scenario): readonly ScenarioProblem[
 
 const ONLY_FOR_RAFT = 'this is not used, because the servers run a lesson protocol instead of Raft';
 
-function checkLessonMembers(scenario: Scenario, problems: ProblemCollector): void {
+function checkProtocolMembers(scenario: Scenario, problems: ProblemCollector): void {
   const { lesson, servers, timers } = scenario;
   if (lesson === undefined) return;
   for (const name of ['configuration', 'raft', 'broken', 'messages'] as const)

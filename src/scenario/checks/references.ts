@@ -52,11 +52,11 @@ export function checkReferences(scenario: Scenario, problems: ProblemCollector):
     checkAction(action, ['actions', index], known, problems);
   });
   checkStops(scenario, known, problems);
-  checkLesson(scenario, problems);
+  checkProtocol(scenario, problems);
 }
 
-/** Checks that a lesson has no clients and no Raft orders, and that `act` is used only in lessons. */
-function checkLesson(scenario: Scenario, problems: ProblemCollector): void {
+/** Checks that a small protocol has no clients and no Raft orders, and that `act` is used only in small protocols. */
+function checkProtocol(scenario: Scenario, problems: ProblemCollector): void {
   const { lesson } = scenario;
   scenario.actions?.forEach((action, index) => {
     if ((action.do === 'act') !== (lesson !== undefined) && PROTOCOL_SPECIFIC_ACTIONS.includes(action.do)) {

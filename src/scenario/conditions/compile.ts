@@ -19,7 +19,7 @@ import {
   applyArithmetic,
   applyComparison,
   countServers,
-  excludeLessonProcess,
+  excludeProtocolProcess,
   findHostOrNull,
   findLogDivergence,
   isRunningLeader,
@@ -542,5 +542,5 @@ function clientExpression(address: number): CompiledExpression {
 }
 
 function serverExpression(address: number): CompiledExpression {
-  return { kind: 'server', read: ({ hosts }) => excludeLessonProcess(findHostOrNull(hosts, address)) };
+  return { kind: 'server', read: ({ hosts }) => excludeProtocolProcess(findHostOrNull(hosts, address)) };
 }

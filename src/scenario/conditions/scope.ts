@@ -3,7 +3,7 @@ import type { InvariantName } from '#engine/safety/invariants.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { QueryScalar } from './values.ts';
 
-export type LessonQueryFunction = 'order' | 'lamport' | 'vector' | 'remembers';
+export type ProtocolQueryFunction = 'order' | 'lamport' | 'vector' | 'remembers';
 
 /**
  * The context in which a query is evaluated: the state right after a step and, for an event query, one of its events.
@@ -34,10 +34,10 @@ export interface RunQueryScope {
   /** Returns the highest index of the server's log that no currently winnable election could overwrite. */
   readonly safeIndex: (server: Address) => number;
   /**
-   * Answers a query about a lesson: the order of two events (`c e` gives `before`, `after` or `concurrent`), the
+   * Answers a query about a small protocol: the order of two events (`c e` gives `before`, `after` or `concurrent`), the
    * logical clocks of an event (`c`), or a value of a process (`S5.election`).
    */
-  readonly lesson: (what: LessonQueryFunction, about: string) => QueryScalar;
+  readonly lesson: (what: ProtocolQueryFunction, about: string) => QueryScalar;
 }
 
 /** Returns the hosts as they were before a run's last step, which has changed at most one of them. */

@@ -114,8 +114,8 @@ export function minOrMaxOverServers(
   return best;
 }
 
-/** Returns null for a lesson process, which has none of the fields of a Raft server. */
-export function excludeLessonProcess(host: ClusterHost | null): ClusterHost | null {
+/** Returns null for a small protocol process, which has none of the fields of a Raft server. */
+export function excludeProtocolProcess(host: ClusterHost | null): ClusterHost | null {
   return host?.state.kind === 'process' ? null : host;
 }
 

@@ -25,7 +25,7 @@ export function predicateToJson(predicate: EventPredicate): PredicateJson {
 
 /**
  * Converts a validated predicate to the engine's form. A string that looks like a host name is converted to an address;
- * the only other trace values that can look like one are the event names of a lesson.
+ * the only other trace values that can look like one are the event names of a small protocol.
  */
 export function predicateFromJson({ type, server, nth = 1, ...when }: PredicateJson): EventPredicate {
   const fields: { [name: string]: ComparedValue } = {};

@@ -13,7 +13,7 @@ export function serversToJson(world: World): Json {
   return world.hosts.map(serverJson).filter((server) => server !== null);
 }
 
-/** Converts every lesson process to JSON, with its complete state. */
+/** Converts every small protocol process to JSON, with its complete state. */
 export function processesToJson({ hosts }: World): Json {
   return hosts.flatMap((host) => {
     const { state } = host;

@@ -38,8 +38,8 @@ declare module 'virtual:library' {
     readonly lectureMinutes?: number;
     /** The section of the lecture slides. Absent for scenes that go beyond them. */
     readonly slide?: string;
-    /** Whether the scene runs a lesson protocol instead of Raft. */
-    readonly isLesson: boolean;
+    /** Whether the scene runs a small protocol instead of Raft. */
+    readonly isSmallProtocol: boolean;
     /** Which of its stops ask a question. */
     readonly questions: readonly number[];
     readonly variants: readonly { readonly id: string; readonly title: string }[];
@@ -78,7 +78,7 @@ declare module 'virtual:demonstrations' {
 declare module 'virtual:sayings/*' {
   /**
    * The scenes' texts in this language, keyed by the English text. Where scenes disagree, the key is the scene's
-   * `about`, a line break and the English text. With `/lessons`, only those of the lesson scenes.
+   * `about`, a line break and the English text. With `/protocols`, only those of the small protocol scenes.
    */
   export const scenes: Readonly<Record<string, string>>;
 }
@@ -86,7 +86,7 @@ declare module 'virtual:sayings/*' {
 declare module 'virtual:scene-translations' {
   type Load = () => Promise<{ readonly scenes: Readonly<Record<string, string>> }>;
   /** Loaders of the `virtual:sayings` modules, for each language that has a folder in src/scenes. */
-  export const SCENE_TRANSLATIONS: { readonly [language: string]: { readonly raft: Load; readonly lessons: Load } };
+  export const SCENE_TRANSLATIONS: { readonly [language: string]: { readonly raft: Load; readonly protocols: Load } };
 }
 
 /** The page as a single HTML file. Only available in the package build (scripts/lib/build-package.mjs). */

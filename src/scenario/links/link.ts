@@ -9,7 +9,7 @@ import { formatPlaylist, type Playlist, playlistToJson } from '../library/playli
 import { validatePlaylist } from '../library/playlist-file.ts';
 import { parseScenario } from '../parse.ts';
 import { formatScenarioProblem } from '../problem.ts';
-import { loadLesson } from '../protocols.ts';
+import { loadProtocol } from '../protocols.ts';
 import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
 import type { Scenario, ScheduledActionJson } from '../types.ts';
 import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
@@ -371,7 +371,7 @@ async function parseListLink(received: string, compression: Compression): Promis
   const common = { fingerprint, view: { ...payload.output.view, list: formatPlaylist(list.value) } };
   if (ref.own === undefined) return ok({ ...common, kind: 'scene', scene: ref.id, variant: ref.variant, position });
   const { scenario } = ref.own;
-  await loadLesson(scenario);
+  await loadProtocol(scenario);
   const run = { scenario, position: position ?? { step: 0, offsetUs: 0 }, engine: ENGINE_VERSION, branch: null };
   return ok({ ...common, ...run, kind: 'run', ownScene: ref.id });
 }
@@ -396,7 +396,7 @@ async function* parsePayload(bytes: Uint8Array, version: number): AsyncWork<Resu
   const excludedVersion = choices === undefined ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
   if (version === excludedVersion) return failWithLinkProblem('foreign');
   const read = parseLinkedScenario(payload.output.scenario);
-  if (read.ok) await loadLesson(read.value.scenario);
+  if (read.ok) await loadProtocol(read.value.scenario);
   const restored = read.ok && choices !== undefined ? yield* restoreChoices(read.value, choices) : read;
   if (!restored.ok) return fail({ kind: 'scenario', message: restored.error });
   const { scenario, same } = restored.value;

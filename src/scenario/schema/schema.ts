@@ -482,12 +482,12 @@ const action = taggedUnionSchema(
     snapshot: { server: serverOrLeaderSchema },
     /** The server is told to hand its leadership over. */
     transfer: { server: serverOrLeaderSchema, to: serverRefSchema },
-    /** Makes a lesson process perform the action that its protocol knows by this name. */
+    /** Makes a small protocol process perform the action that its protocol knows by this name. */
     act: { server: serverRefSchema, what: textSchema(40), to: optionalSchema(serverRefSchema) },
   },
 );
 
-/** A lesson protocol. The servers are its processes, and their labels are its names for them. */
+/** A small protocol. The servers are its processes, and their labels are its names for them. */
 const lesson = objectSchema({
   protocol: enumSchema(
     'events',

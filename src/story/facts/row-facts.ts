@@ -11,7 +11,7 @@ import { getVoteRequest } from './elections.ts';
 import { readFaultRow } from './faults.ts';
 import { getImportance, isTurningFact } from './importance.ts';
 import { getContentKey, mergeFacts, toFact } from './merge.ts';
-import { selectDecidingFacts, selectLessonFacts } from './selection.ts';
+import { selectDecidingFacts, selectProtocolFacts } from './selection.ts';
 import { listPlainFacts, listStepFacts } from './step-facts.ts';
 import type { StoryFact } from './types.ts';
 import { withVoteArrival } from './vote-arrivals.ts';
@@ -40,7 +40,7 @@ function readExchangeRow(row: StoryRow, timeline: Timeline): readonly StoryFact[
 
   const merged = mergeFacts(facts);
   if (merged.length > 0)
-    return timeline.spec.lesson === undefined ? merged.map(withoutRepeatedReassurance) : selectLessonFacts(merged);
+    return timeline.spec.lesson === undefined ? merged.map(withoutRepeatedReassurance) : selectProtocolFacts(merged);
 
   const first = listStepFacts(getFirstStep(row), timeline).flatMap(addArrival);
   return withCauses(first.length > 0 ? first : listPlainFacts(getFirstStep(row)), row, timeline);

@@ -143,12 +143,12 @@ function isIdleReply({ transit }: StoryStep, facts: readonly StoryFact[]): boole
 }
 
 /** A row of a small protocol tells at most this many reactions of its processes. */
-const MAX_LESSON_REACTIONS = 3;
+const MAX_PROTOCOL_REACTIONS = 3;
 
 /** Keeps the first message of a small protocol's exchange, and the last reactions. */
-export function selectLessonFacts(facts: readonly StoryFact[]): StoryFact[] {
+export function selectProtocolFacts(facts: readonly StoryFact[]): StoryFact[] {
   const messages = facts.filter((fact) => fact.kind === 'receives' && fact.manner === 'punctual');
   const reactions = facts.filter(({ kind, steps }) => kind === 'event' && getReceived(steps[0]) !== null);
-  const omitted = new Set([...messages.slice(1), ...reactions.slice(0, -MAX_LESSON_REACTIONS)]);
+  const omitted = new Set([...messages.slice(1), ...reactions.slice(0, -MAX_PROTOCOL_REACTIONS)]);
   return facts.filter((fact) => !omitted.has(fact));
 }

@@ -23,7 +23,7 @@ export function listStepFacts(step: StoryStep, timeline: Timeline): readonly Sto
 
 function readStep(step: StoryStep, timeline: Timeline): Statement[] {
   const effects =
-    timeline.spec.lesson === undefined ? readRaftEffects(step, timeline) : readEvents(step, isLessonEvent);
+    timeline.spec.lesson === undefined ? readRaftEffects(step, timeline) : readEvents(step, isProtocolEvent);
   const envelope = getReceived(step);
   if (envelope === null) return [...readMishap(step), ...effects];
 
@@ -61,7 +61,7 @@ function readEvents(step: StoryStep, isTold: (event: Fact, step: StoryStep) => b
   return step.facts.filter((event) => isTold(event, step)).map((event) => ({ kind: 'event', event }));
 }
 
-function isLessonEvent({ type }: Fact, step: StoryStep): boolean {
+function isProtocolEvent({ type }: Fact, step: StoryStep): boolean {
   return type === 'Did' || (type === 'ActionIgnored' && isUserAction(step));
 }
 

@@ -78,7 +78,7 @@ export function describeServerOrder(
 }
 
 export function getTimerLabel(timer: number, { self, name, texts: { timers } }: Omit<EventTextContext, 'who'>): string {
-  if (name.isLesson === true) return timers.any;
+  if (name.isSmallProtocol === true) return timers.any;
   if (self !== null && isClient(self)) return timers.client;
   return timer === ELECTION_TIMER ? timers.election : timers.heartbeat;
 }

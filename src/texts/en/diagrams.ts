@@ -60,7 +60,7 @@ export const spacetime = {
   tick: (ms: string, isFirst: boolean) => (isFirst ? `${ms} ms` : ms),
   now: (ms: string) => `${ms} ms`,
   legend: 'Each line is a server, and its colour is the term. The leader’s line is thick.',
-  lessonLegend: 'Each line is a process, and each dot an event. The coordinator’s line is thick.',
+  protocolLegend: 'Each line is a process, and each dot an event. The coordinator’s line is thick.',
   causes: 'Causes and effects',
   clocks: 'Logical clocks',
   known: 'Shaded: what may have caused this event.',

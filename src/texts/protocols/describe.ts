@@ -13,7 +13,7 @@ import type { Texts } from '../texts.ts';
 type Value = Remembered[string];
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 
-/** The formatter for each field of a lesson protocol. Fields not listed here are printed as they are. */
+/** The formatter for each field of a small protocol. Fields not listed here are printed as they are. */
 const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: FormatContext) => string } = {
   ...Object.fromEntries(
     [
@@ -38,7 +38,7 @@ const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: Form
   keys: (value, context) => formatList(context, value as readonly (readonly string[])[], (item) => item.join(' = ')),
   fingers: (value, context) =>
     formatList(context, value as readonly [number, Value][], ([key, node]) =>
-      fillTemplate(context.texts.lessonTexts.finger, { key, node: formatAddress(node, context) || '–' }),
+      fillTemplate(context.texts.protocolTexts.finger, { key, node: formatAddress(node, context) || '–' }),
     ),
   election: formatState,
   standing: formatState,
@@ -55,7 +55,7 @@ const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: Form
     ),
   pending: (value, context) =>
     formatList(context, value as readonly [string, Value, number][], ([message, , to]) =>
-      fillTemplate(context.texts.lessonTexts.unacknowledged, { message, to: context.name(to) }),
+      fillTemplate(context.texts.protocolTexts.unacknowledged, { message, to: context.name(to) }),
     ),
 };
 
@@ -69,11 +69,11 @@ function formatAddresses(value: Value, context: FormatContext): string {
 
 function formatProposal(value: Value, { texts }: FormatContext): string {
   const [number = 0, what = ''] = value as readonly (number | string)[];
-  return fillTemplate(texts.lessonTexts.proposal, { value: what, number });
+  return fillTemplate(texts.protocolTexts.proposal, { value: what, number });
 }
 
 function formatState(value: Value, { texts }: FormatContext): string {
-  const states: Readonly<Record<string, string>> = texts.lessonTexts.states;
+  const states: Readonly<Record<string, string>> = texts.protocolTexts.states;
   return states[String(value)] ?? String(value);
 }
 
@@ -94,12 +94,12 @@ function formatValue(field: string, value: Value, context: FormatContext): strin
   return Array.isArray(value) ? formatList(context, value, String) : String(value);
 }
 
-/** Returns the title and the sentence for an event of a lesson process. */
-export function describeLessonEvent(
+/** Returns the title and the sentence for an event of a small protocol process. */
+export function describeProtocolEvent(
   { deed: kind, event, values }: FactOfType<'Did'>,
   context: EventTextContext,
 ): readonly [string, string] {
-  const { eventTitles, eventSentences } = context.texts.lessonTexts;
+  const { eventTitles, eventSentences } = context.texts.protocolTexts;
   // Keep plain numbers numeric, because plural forms depend on them.
   const isPlain = (field: string, value: Value): value is number =>
     typeof value === 'number' && !(field in FIELD_FORMATTERS);
@@ -118,47 +118,47 @@ export function describeLessonEvent(
 }
 
 /** Describes the furthest stage that a Paxos server has reached: chosen, accepted or promised. */
-function describePaxosState({ promised, accepted, chosen }: Remembered, { lessonTexts }: Texts): string {
-  if (typeof chosen === 'string') return fillTemplate(lessonTexts.isChosen, { value: chosen });
-  if (Array.isArray(accepted)) return fillTemplate(lessonTexts.hasAccepted, { value: String(accepted[1]) });
-  return promised === 0 ? '' : fillTemplate(lessonTexts.hasPromised, { number: Number(promised) });
+function describePaxosState({ promised, accepted, chosen }: Remembered, { protocolTexts }: Texts): string {
+  if (typeof chosen === 'string') return fillTemplate(protocolTexts.isChosen, { value: chosen });
+  if (Array.isArray(accepted)) return fillTemplate(protocolTexts.hasAccepted, { value: String(accepted[1]) });
+  return promised === 0 ? '' : fillTemplate(protocolTexts.hasPromised, { number: Number(promised) });
 }
 
 /** Returns what a message shows in a picture: its name, with an amount, or only the list or part that it carries. */
 export function describePayload({ name, values }: ProcessMessage, context: FormatContext): string {
   const { amount, list, part } = values;
   if (Array.isArray(list)) return formatAddresses(list, context).replace(/[,、] ?/g, ' ');
-  if (name === 'FILE') return context.texts.lessonTexts.file;
+  if (name === 'FILE') return context.texts.protocolTexts.file;
   if (name.startsWith('PART')) return String(part);
   return amount === undefined ? name : `${name} ${String(amount)}`;
 }
 
 /** Returns the label of an event's dot in a diagram, which is empty for most events that have no name. */
-export function labelLessonEvent({ deed, event, values }: ProcessNote, { lessonTexts }: Texts): string {
-  const labels: Readonly<Partial<Record<ProcessEventKind, string>>> = lessonTexts.eventLabels;
+export function labelProtocolEvent({ deed, event, values }: ProcessNote, { protocolTexts }: Texts): string {
+  const labels: Readonly<Partial<Record<ProcessEventKind, string>>> = protocolTexts.eventLabels;
   const { amount, balance } = values;
   return event || fillTemplateUnchecked(labels[deed] ?? '', { amount: Number(amount), balance: Number(balance) });
 }
 
 /** Summarizes a process's state in a word or two. */
 export function summarizeProcessState(values: Remembered, leads: boolean, context: FormatContext): string {
-  const { lessonTexts } = context.texts;
+  const { protocolTexts } = context.texts;
   const { coordinator, election, standing, balance, x, events } = values;
   if ('promised' in values) return describePaxosState(values, context.texts);
   if ('index' in values) {
     const owners = formatValue('index', values['index'] ?? null, context);
-    return owners === '' ? '' : fillTemplate(lessonTexts.fileAt, { owners });
+    return owners === '' ? '' : fillTemplate(protocolTexts.fileAt, { owners });
   }
   if (typeof balance === 'number') return String(balance);
   if (typeof x === 'number') return `x=${x}`;
   if (Array.isArray(events)) return String(events.at(-1) ?? '');
-  if (leads) return lessonTexts.coordinates;
+  if (leads) return protocolTexts.coordinates;
   if (typeof standing === 'string') return formatState(standing, context);
   if (election === 'asks' || election === 'waits') return formatState(election, context);
   if (coordinator === undefined) return '';
   return coordinator === null
-    ? lessonTexts.knowsNobody
-    : fillTemplate(lessonTexts.follows, { coordinator: formatAddress(coordinator, context) });
+    ? protocolTexts.knowsNobody
+    : fillTemplate(protocolTexts.follows, { coordinator: formatAddress(coordinator, context) });
 }
 
 /** Returns the label and formatted value of each labelled field. The value is empty if the field holds nothing. */
@@ -166,25 +166,25 @@ export function formatProcessFields(
   values: Remembered,
   context: FormatContext,
 ): readonly (readonly [label: string, value: string])[] {
-  return Object.entries(context.texts.lessonTexts.fields).flatMap(([field, label]) => {
+  return Object.entries(context.texts.protocolTexts.fields).flatMap(([field, label]) => {
     const value = values[field];
     return value === undefined ? [] : [[label, formatValue(field, value, context)] as const];
   });
 }
 
 /** Returns the menu label of an action that the user can make a process perform. */
-export function getLessonActionLabel(what: string, to: string | null, { lessonTexts }: Texts): string {
-  const acts: Readonly<Record<string, string>> = lessonTexts.acts;
+export function getProtocolActionLabel(what: string, to: string | null, { protocolTexts }: Texts): string {
+  const acts: Readonly<Record<string, string>> = protocolTexts.acts;
   if (to !== null)
-    return fillTemplate(what === 'pay' || what === 'join' ? lessonTexts[what] : lessonTexts.eventTo, { to });
+    return fillTemplate(what === 'pay' || what === 'join' ? protocolTexts[what] : protocolTexts.eventTo, { to });
   const [verb, key = '', value = ''] = what.split(' ');
-  if (verb === 'get' || verb === 'put') return fillTemplateUnchecked(lessonTexts[verb], { key, value });
-  return acts[what] ?? fillTemplate(lessonTexts.execute, { command: what });
+  if (verb === 'get' || verb === 'put') return fillTemplateUnchecked(protocolTexts[verb], { key, value });
+  return acts[what] ?? fillTemplate(protocolTexts.execute, { command: what });
 }
 
 /** Describes the values that Paxos has chosen: at most one, unless the protocol is broken. */
 export function describePaxosChosenValues(values: readonly string[], texts: Texts): string {
-  const { noneChosen, oneChosen, twoChosen } = texts.lessonTexts;
+  const { noneChosen, oneChosen, twoChosen } = texts.protocolTexts;
   if (values.length < 2) return fillTemplate(values.length === 0 ? noneChosen : oneChosen, { value: values[0] ?? '' });
   return fillTemplate(twoChosen, { values: formatListWithAnd(values, texts) });
 }
@@ -194,10 +194,10 @@ export function describeMoneyTotals(
   balances: number,
   onTheWay: number,
   writtenDown: number | null,
-  { lessonTexts }: Texts,
+  { protocolTexts }: Texts,
 ): string {
   const values = { balances, onTheWay, sum: balances + onTheWay };
   return writtenDown === null
-    ? fillTemplate(lessonTexts.money, values)
-    : fillTemplate(lessonTexts.moneyWithRecord, { ...values, writtenDown });
+    ? fillTemplate(protocolTexts.money, values)
+    : fillTemplate(protocolTexts.moneyWithRecord, { ...values, writtenDown });
 }

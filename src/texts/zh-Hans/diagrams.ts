@@ -53,7 +53,7 @@ export const spacetime: Texts['spacetime'] = {
   tick: (ms, isFirst) => (isFirst ? `${ms} ms` : ms),
   now: (ms) => `${ms} ms`,
   legend: '每条线是一台服务器，颜色表示所处任期，粗线表示领导者。',
-  lessonLegend: '每条线是一个进程，每个点是一个事件。粗线表示该进程担任协调者。',
+  protocolLegend: '每条线是一个进程，每个点是一个事件。粗线表示该进程担任协调者。',
   causes: '原因与影响',
   clocks: '逻辑时钟',
   known: '阴影：可能引起此事件的部分。',

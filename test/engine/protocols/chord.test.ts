@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { ChordNode } from '#engine/protocols/chord-ring.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { SimulatedLesson, simulateLesson } from './support.ts';
+import { SimulatedProtocol, simulateProtocol } from './support.ts';
 
 /** Nodes 0, 1, 4 and 6 on a ring of 8, with changes. */
-async function ring(changes: Partial<Scenario>, untilMs = 1500): Promise<SimulatedLesson> {
-  const { scenario } = await simulateLesson('chord', null, 0);
+async function ring(changes: Partial<Scenario>, untilMs = 1500): Promise<SimulatedProtocol> {
+  const { scenario } = await simulateProtocol('chord', null, 0);
   const { beats: _, ...plain } = scenario;
   const start = { S1: 1, S2: 1, S5: 1, S7: 1 };
   const numbers = { fingers: 0, everyMs: 200, 'key 2': 5 };
-  return new SimulatedLesson({ ...plain, lesson: { protocol: 'chord', numbers, start }, ...changes }, untilMs);
+  return new SimulatedProtocol({ ...plain, lesson: { protocol: 'chord', numbers, start }, ...changes }, untilMs);
 }
 
-const nodeOf = (run: SimulatedLesson, position: number, ms: number): Partial<ChordNode> => ({
+const nodeOf = (run: SimulatedProtocol, position: number, ms: number): Partial<ChordNode> => ({
   successors: run.values('successors', ms)[position] as ChordNode['successors'],
   predecessor: run.values('predecessor', ms)[position] as ChordNode['predecessor'],
   keys: run.values('keys', ms)[position] as ChordNode['keys'],
@@ -20,7 +20,7 @@ const nodeOf = (run: SimulatedLesson, position: number, ms: number): Partial<Cho
 
 describe('chord', () => {
   it('adds node 6 as on the slides, and transfers its keys to it', async () => {
-    const run = await simulateLesson('chord', null, 300);
+    const run = await simulateProtocol('chord', null, 300);
     expect(run.sent('JOIN 6')).toEqual(['20 S7>S2', '35 S2>S5']);
     expect(nodeOf(run, 0, 300)).toEqual({ successors: [2, 5], predecessor: 7, keys: [[7, '70']] });
     expect(nodeOf(run, 6, 300)).toEqual({ successors: [1, 2], predecessor: 5, keys: [[5, '50']] });
@@ -29,14 +29,14 @@ describe('chord', () => {
   });
 
   it('stores FOO at node 4 along the route on the slides, and node 1 finds it there in one step', async () => {
-    const run = await simulateLesson('chord', null, 480);
+    const run = await simulateProtocol('chord', null, 480);
     expect(run.sent('PUT 2')).toEqual(['320 S7>S1', '335 S1>S2', '350 S2>S5']);
     expect(run.sent('GET 2')).toEqual(['420 S2>S5']);
     expect(run.sent('2 = 5')).toEqual(['435 S5>S2']);
   });
 
   it('fills row i of a finger table with the first node that is at least 2^(i-1) positions away', async () => {
-    const run = await simulateLesson('finger-tables', 'new-node', 500);
+    const run = await simulateProtocol('finger-tables', 'new-node', 500);
     const nodes = [0, 1, 4, 6];
     const firstFrom = (position: number): number => nodes.find((node) => node >= position) ?? 0;
     const rowsOf = (node: number) =>

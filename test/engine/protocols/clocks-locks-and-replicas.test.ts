@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { readClockAt } from '#engine/simulation/clock.ts';
 import { getLogicalClocks } from '#timeline/causality/causality.ts';
-import { type SimulatedLesson, simulateLesson } from './support.ts';
+import { type SimulatedProtocol, simulateProtocol } from './support.ts';
 
 /** How far the clocks of p1 and p2 are apart at a time. */
-function gapMs(run: SimulatedLesson, ms: number): number {
+function gapMs(run: SimulatedProtocol, ms: number): number {
   const { hosts } = run.timeline.worldAt(run.timeline.index.stepAt(ms * 1000));
   const read = hosts.flatMap(({ clock, state }) =>
     state.kind === 'process' && state.address > 1
@@ -16,21 +16,21 @@ function gapMs(run: SimulatedLesson, ms: number): number {
 
 describe('clocks', () => {
   it('drift apart by 2 % until they are set', async () => {
-    const run = await simulateLesson('clocks-drift', null, 2500);
+    const run = await simulateProtocol('clocks-drift', null, 2500);
     expect([gapMs(run, 1000), gapMs(run, 1900), gapMs(run, 2016)]).toEqual([20, 38, 0.02]);
-    const often = await simulateLesson('clocks-drift', 'often', 2500);
+    const often = await simulateProtocol('clocks-drift', 'often', 2500);
     expect([gapMs(often, 1000), gapMs(often, 1900)]).toEqual([20, 17.7]);
   });
 
   it('can show an earlier time for an effect than for its cause', async () => {
-    const run = await simulateLesson('clocks-drift', null, 2000);
+    const run = await simulateProtocol('clocks-drift', null, 2000);
     const read = run.events().flatMap(({ fact }) => (fact.type === 'Did' && fact.deed === 'readsClock' ? [fact] : []));
     expect(read.map(({ event, values }) => `${event} ${String(values['us'])}`)).toEqual(['x 1898800', 'y 1876050']);
     expect(getLogicalClocks(run.timeline).compare(run.stepOf('x'), run.stepOf('y'))).toBe('before');
   });
 
   it('converge on their average, which one faulty clock skews', async () => {
-    const run = await simulateLesson('averaging-clocks', null, 300);
+    const run = await simulateProtocol('averaging-clocks', null, 300);
     expect(run.values('offsetUs', 110)).toEqual([5000, 5000, 5000, 5000]);
     expect(run.values('offsetUs', 300)).toEqual([20_005_000, 20_005_000, 20_005_000, 20_005_000]);
   });
@@ -38,7 +38,7 @@ describe('clocks', () => {
 
 describe('a coordinator with a queue', () => {
   it('admits one process at a time, and loses the queue when it crashes', async () => {
-    const run = await simulateLesson('coordinator', null, 400);
+    const run = await simulateProtocol('coordinator', null, 400);
     const standings = (ms: number) => run.values('standing', ms).slice(1);
     expect(standings(45)).toEqual(['inside', 'outside', 'outside']);
     expect(standings(70)).toEqual(['inside', 'waiting', 'outside']);
@@ -51,10 +51,10 @@ describe('a coordinator with a queue', () => {
 
 describe('a global state', () => {
   it('misses messages in flight unless they are recorded too', async () => {
-    const run = await simulateLesson('global-state', null, 100);
+    const run = await simulateProtocol('global-state', null, 100);
     expect(run.values('recorded', 100)).toEqual([70, 50]);
     expect(run.values('balance', 100)).toEqual([70, 80]);
-    const marked = await simulateLesson('global-state', 'markers', 200);
+    const marked = await simulateProtocol('global-state', 'markers', 200);
     expect([marked.values('recorded', 200), marked.values('onTheWay', 200)]).toEqual([
       [70, 50],
       [0, 30],
@@ -64,11 +64,11 @@ describe('a global state', () => {
 
 describe('replicas', () => {
   it('diverge when a random command is replicated, and agree when the state is', async () => {
-    const shipped = await simulateLesson('state-transfer', null, 60);
+    const shipped = await simulateProtocol('state-transfer', null, 60);
     expect(shipped.values('x', 60)).toEqual([9, 9, 9]);
-    const drawn = await simulateLesson('state-transfer', null, 200);
+    const drawn = await simulateProtocol('state-transfer', null, 200);
     expect(new Set(drawn.values('x', 200)).size).toBe(3);
-    const states = await simulateLesson('state-transfer', 'state', 200);
+    const states = await simulateProtocol('state-transfer', 'state', 200);
     expect(new Set(states.values('x', 200)).size).toBe(1);
   });
 });

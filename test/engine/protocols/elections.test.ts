@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { simulateLesson } from './support.ts';
+import { simulateProtocol } from './support.ts';
 
 describe('bully', () => {
   it('asks, answers and wins as in the lecture', async () => {
-    const run = await simulateLesson('bully', null, 290);
+    const run = await simulateProtocol('bully', null, 290);
     expect(run.sent('ELECTION')).toEqual(['20 S5>S6', '20 S5>S7', '20 S5>S8', '35 S6>S7', '35 S6>S8', '35 S7>S8']);
     expect(run.sent('OK')).toEqual(['35 S6>S5', '35 S7>S5', '50 S7>S6']);
     expect(run.leaders(60)).toEqual([]);
@@ -12,14 +12,14 @@ describe('bully', () => {
   });
 
   it('lets the highest process take over when it restarts, although another is coordinator', async () => {
-    const run = await simulateLesson('bully', null, 500);
+    const run = await simulateProtocol('bully', null, 500);
     expect(run.processEvents('leads')).toEqual(['95 S7 leads', '300 S8 leads']);
     expect(run.values('coordinator', 500)).toEqual([8, 8, 8, 8, 8, 8, 8, 8]);
     expect(run.leaders(500)).toEqual([8]);
   });
 
   it('has two coordinators during a partition, and keeps both after it heals', async () => {
-    const run = await simulateLesson('split-brain', null, 800);
+    const run = await simulateProtocol('split-brain', null, 800);
     expect(run.leaders(15)).toEqual([5]);
     expect(run.leaders(250)).toEqual([2, 5]);
     expect(run.values('coordinator', 250)).toEqual([2, 2, 5, 5, 5]);
@@ -27,7 +27,7 @@ describe('bully', () => {
   });
 
   it('holds another election after a further crash', async () => {
-    const run = await simulateLesson('bully', null, 200);
+    const run = await simulateProtocol('bully', null, 200);
     const { timeline } = run;
     const { steps } = timeline;
     const place = { afterStep: steps };
@@ -45,7 +45,7 @@ describe('bully', () => {
 
 describe('ring', () => {
   it('passes both lists around the ring and elects one coordinator', async () => {
-    const run = await simulateLesson('ring', null, 1000);
+    const run = await simulateProtocol('ring', null, 1000);
     const lists = run.events().flatMap(({ fact, server }) => {
       if (fact.type !== 'Did' || (fact.deed !== 'startsList' && fact.deed !== 'passesOn')) return [];
       return [`S${server} ${String(fact.values['list'])}`];

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { evaluateLessonQuery } from '#analysis/questions/answer.ts';
+import { evaluateProtocolQuery } from '#analysis/questions/answer.ts';
 import { getLogicalClocks } from '#timeline/causality/causality.ts';
-import { simulateLesson } from './support.ts';
+import { simulateProtocol } from './support.ts';
 
 const EVENTS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 describe('six events on three processes', () => {
   it('have the timestamps from the lecture', async () => {
-    const run = await simulateLesson('happens-before', null, 200);
+    const run = await simulateProtocol('happens-before', null, 200);
     expect(EVENTS.map((event) => `${event}${run.lamport(event)}`)).toEqual(['a1', 'b2', 'c3', 'd4', 'e1', 'f5']);
     expect(EVENTS.map((event) => event + run.vector(event))).toEqual([
       'a(1,0,0)',
@@ -20,7 +20,7 @@ describe('six events on three processes', () => {
   });
 
   it('are ordered by messages and process order', async () => {
-    const run = await simulateLesson('happens-before', null, 200);
+    const run = await simulateProtocol('happens-before', null, 200);
     const clocks = getLogicalClocks(run.timeline);
     const before = EVENTS.map((event) =>
       EVENTS.filter((other) => clocks.compare(run.stepOf(event), run.stepOf(other)) === 'before').join(''),
@@ -30,15 +30,15 @@ describe('six events on three processes', () => {
   });
 
   it('are compared as a question requests', async () => {
-    const { timeline } = await simulateLesson('happens-before', null, 200);
+    const { timeline } = await simulateProtocol('happens-before', null, 200);
     const asked = (what: 'order' | 'lamport' | 'vector', about: string) =>
-      evaluateLessonQuery(timeline, timeline.steps, what, about);
+      evaluateProtocolQuery(timeline, timeline.steps, what, about);
     expect([asked('order', 'e c'), asked('order', 'a f'), asked('order', 'f a')]).toEqual([
       'concurrent',
       'before',
       'after',
     ]);
     expect([asked('lamport', 'f'), asked('vector', 'c'), asked('vector', 'z')]).toEqual([5, '(2,1,0)', null]);
-    expect(evaluateLessonQuery(timeline, 2, 'lamport', 'f')).toBeNull();
+    expect(evaluateProtocolQuery(timeline, 2, 'lamport', 'f')).toBeNull();
   });
 });

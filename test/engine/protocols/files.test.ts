@@ -3,7 +3,7 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterRun } from '#engine/cluster/types.ts';
 import { bitTorrentProtocol } from '#engine/protocols/file-parts.ts';
 import { fileSearchProtocol } from '#engine/protocols/file-search.ts';
-import type { LessonProtocol, LessonSetting } from '#engine/protocols/process.ts';
+import type { ProtocolSetting, SmallProtocol } from '#engine/protocols/process.ts';
 import { measureFileSharingCosts } from '#engine/safety/file-costs.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { runActionNow } from '#engine/simulation/actions.ts';
@@ -15,8 +15,8 @@ import { createTestSpec } from '../safety/spec.ts';
 const MS = 1000;
 
 function open(
-  protocol: (setting: LessonSetting) => LessonProtocol,
-  setting: Partial<LessonSetting>,
+  protocol: (setting: ProtocolSetting) => SmallProtocol,
+  setting: Partial<ProtocolSetting>,
   seed = 1,
 ): ClusterRun {
   const processes = setting.processes ?? 9;

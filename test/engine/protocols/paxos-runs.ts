@@ -1,6 +1,6 @@
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
-import { resolveLessonSetting } from '#engine/protocols/index.ts';
+import { resolveProtocolSetting } from '#engine/protocols/index.ts';
 import { paxosProtocol } from '#engine/protocols/paxos.ts';
 import { listPaxosChosenValues } from '#engine/protocols/process-state.ts';
 import { sampleFault } from '#engine/safety/swarm/faults.ts';
@@ -9,17 +9,17 @@ import { runActionNow } from '#engine/simulation/actions.ts';
 import type { NetworkLink } from '#engine/simulation/types.ts';
 import { createTestSpec } from '../safety/spec.ts';
 
-export type LessonParameters = { readonly [name: string]: number };
+export type ProtocolParameters = { readonly [name: string]: number };
 
 /** Returns a spec of servers that run Paxos, with these link settings. */
 export function paxosSpec(
   servers: number,
-  numbers: LessonParameters = {},
+  numbers: ProtocolParameters = {},
   link: Partial<NetworkLink> = {},
 ): ClusterSpec {
   const spec = createTestSpec({ servers, clients: 0 });
   const names = Array.from({ length: servers }, (_, index) => `S${index + 1}`);
-  const lesson = paxosProtocol(resolveLessonSetting({ numbers }, names, () => 1));
+  const lesson = paxosProtocol(resolveProtocolSetting({ numbers }, names, () => 1));
   return { ...spec, lesson, links: spec.links.map((original) => ({ ...original, ...link })) };
 }
 

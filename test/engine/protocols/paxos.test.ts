@@ -3,11 +3,11 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { actionAtMs } from '../safety/spec.ts';
 import { listChosenValues, paxosSpec, processOrder } from './paxos-runs.ts';
-import { simulateLesson } from './support.ts';
+import { simulateProtocol } from './support.ts';
 
 describe('paxos', () => {
   it('asks for promises first, and only then for a value', async () => {
-    const run = await simulateLesson('paxos', null, 100);
+    const run = await simulateProtocol('paxos', null, 100);
     expect(run.sent('PREPARE 1')).toEqual(['20 S1>S2', '20 S1>S3']);
     expect(run.sent('PROMISE 1')).toEqual(['35 S2>S1']);
     expect(run.sent('ACCEPT 1')).toEqual(['50 S1>S2', '50 S1>S3']);
@@ -16,19 +16,19 @@ describe('paxos', () => {
   });
 
   it('makes a later proposer take over what may have been chosen, also after a restart', async () => {
-    const run = await simulateLesson('paxos', null, 300);
+    const run = await simulateProtocol('paxos', null, 300);
     expect(run.processEvents('promisesAndReports', 'adopts')).toEqual(['165 S2 promisesAndReports', '180 S3 adopts']);
     expect(run.values('accepted', 300)).toEqual([
       [1, 'x=1'],
       [3, 'x=1'],
       [3, 'x=1'],
     ]);
-    const forgetful = await simulateLesson('paxos', 'off', 300);
+    const forgetful = await simulateProtocol('paxos', 'off', 300);
     expect(forgetful.values('chosen', 300)).toEqual(['x=1', 'x=2', 'x=2']);
   });
 
   it('chooses nothing while two proposers outbid each other, until one becomes coordinator', async () => {
-    const run = await simulateLesson('two-proposers', null, 400);
+    const run = await simulateProtocol('two-proposers', null, 400);
     expect(run.values('chosen', 240)).toEqual([null, null, null]);
     const attempts = run
       .events()

@@ -2,7 +2,7 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterRun } from '#engine/cluster/types.ts';
 import { chordProtocol } from '#engine/protocols/chord.ts';
 import type { ChordNode } from '#engine/protocols/chord-ring.ts';
-import type { LessonSetting } from '#engine/protocols/process.ts';
+import type { ProtocolSetting } from '#engine/protocols/process.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { runActionNow } from '#engine/simulation/actions.ts';
 import type { Address } from '#engine/simulation/types.ts';
@@ -40,7 +40,7 @@ export function simulateRandomChordRing(seed: number): ChordRingResult {
   const first = new Set<Address>();
   const wanted = random.between(successors + 1, Math.min(size, 12));
   while (first.size < wanted) first.add(random.pick(addresses));
-  const setting: LessonSetting = {
+  const setting: ProtocolSetting = {
     processes: size,
     numbers: { everyMs: EVERY_MS, successors, ...Object.fromEntries(addresses.map((_, key) => [`key ${key}`, key])) },
     start: (address) => (first.has(address) ? 1 : 0),

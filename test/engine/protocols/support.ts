@@ -7,8 +7,8 @@ import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causali
 import { Timeline } from '#timeline/timeline.ts';
 import { loadScene } from '../../scenes/support.ts';
 
-/** A lesson simulated up to a given time, with query helpers for tests. */
-export class SimulatedLesson {
+/** A small protocol simulated up to a given time, with query helpers for tests. */
+export class SimulatedProtocol {
   readonly scenario: Scenario;
   readonly timeline: Timeline;
 
@@ -75,6 +75,10 @@ export class SimulatedLesson {
   }
 }
 
-export async function simulateLesson(id: string, variant: string | null, untilMs: number): Promise<SimulatedLesson> {
-  return new SimulatedLesson(await loadScene(id, variant), untilMs);
+export async function simulateProtocol(
+  id: string,
+  variant: string | null,
+  untilMs: number,
+): Promise<SimulatedProtocol> {
+  return new SimulatedProtocol(await loadScene(id, variant), untilMs);
 }

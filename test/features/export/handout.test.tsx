@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { buildPrintedStops, type PrintedStop, splitQuestionsIntoSheets } from '#features/export/printed-stops.ts';
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { app, openSceneAt } from '../../page/page.tsx';
 import { anyOf } from '../../text-patterns.ts';
 
 async function stripOf(id: string) {
   await openSceneAt(id);
-  await loadLessonTexts('en');
+  await loadProtocolTexts('en');
   const words = { texts: en, localize: (text: unknown) => String(text), name: getHostNamer(app().scenario) };
   const stops = await buildPrintedStops(app(), words, null, true);
   return stops.flatMap(({ pictures }) => pictures.slice(-1));

@@ -203,7 +203,8 @@ it.each([
   expect(findIds(contracted)).toEqual(findIds(full));
 });
 
-const isOtherProtocol = (found: string | undefined) => LIBRARY.some(({ id, isLesson }) => isLesson && id === found);
+const isOtherProtocol = (found: string | undefined) =>
+  LIBRARY.some(({ id, isSmallProtocol }) => isSmallProtocol && id === found);
 
 it.each(['6 nodes no leader', 'a node crashes', 'a node joins', '节点崩溃'])('begins with Raft for “%s”', (query) => {
   expect(findIds(query).slice(0, 3).filter(isOtherProtocol)).toEqual([]);

@@ -91,7 +91,7 @@ function listCauses(step: number): string[] {
 }
 
 /** A small protocol also stresses the delivered rest of a broadcast, and the request of a process that still waits. */
-function listLessonCauses(deciding: readonly number[]): string[] {
+function listProtocolCauses(deciding: readonly number[]): string[] {
   if (app().scenario.lesson === undefined) return [];
 
   const sendSteps = deciding.map((step) => timeline().index.sendStep(step));
@@ -108,7 +108,7 @@ function listLessonCauses(deciding: readonly number[]): string[] {
 function expectAccentOnlyOn(steps: readonly number[], where: string): void {
   const violation = timeline().violations.findLast(({ step }) => step <= app().cursor.step);
   const deciding = [...steps, violation?.step ?? 0].filter((step) => step > 0);
-  const causes = [...deciding.flatMap(listCauses), ...listLessonCauses(deciding)];
+  const causes = [...deciding.flatMap(listCauses), ...listProtocolCauses(deciding)];
   const arrows = readArrows();
   expect
     .soft(

@@ -6,7 +6,7 @@ import type { ScreenSize } from '#page/store/view/view-types.ts';
 
 const SCENE: SceneFacts = {
   needs: null,
-  isLesson: false,
+  isSmallProtocol: false,
   mainPane: 'cluster',
   hasDiagram: false,
   primaryPane: 'logs',
@@ -82,14 +82,14 @@ const CASES: readonly (readonly [string, Given, desktop: string, phone: string, 
   ],
   [
     'a lesson with a table',
-    { scene: { isLesson: true } },
+    { scene: { isSmallProtocol: true } },
     'cluster | logs',
     '*cluster/story/spaceTime/details | logs',
     '*cluster/logs/story/spaceTime/details',
   ],
   [
     'a lesson with its own drawing',
-    { scene: { isLesson: true, hasDiagram: true, mainPane: 'picture', primaryPane: 'cluster' } },
+    { scene: { isSmallProtocol: true, hasDiagram: true, mainPane: 'picture', primaryPane: 'cluster' } },
     'picture | cluster',
     '*picture/cluster/logs/story/spaceTime/details',
     '*picture/cluster/logs/story/spaceTime/details',

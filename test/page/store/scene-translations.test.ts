@@ -3,7 +3,7 @@ import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { listLanguages } from '#texts/languages.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 
 interface SceneFile {
   readonly about?: string;
@@ -20,7 +20,7 @@ function listStopTexts(json: unknown): readonly string[] {
 
 describe.each(listLanguages().filter((language) => language !== 'en'))('in %s', (language) => {
   it('every scene and variant shows the translations of its own file', async () => {
-    await loadLessonTexts(language);
+    await loadProtocolTexts(language);
 
     for (const { id } of SCENES) {
       const { variants = {}, ...scene } = readJson(id) as SceneFile;
@@ -35,7 +35,7 @@ describe.each(listLanguages().filter((language) => language !== 'en'))('in %s', 
   });
 
   it('a scenario that is no scene of the library still gets a translation', async () => {
-    await loadLessonTexts(language);
+    await loadProtocolTexts(language);
     expect(createSceneTextLocalizer(language, 'My own lesson')({ en: 'Three' })).not.toBe('Three');
   });
 });

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { EXPORT_VIEWS, FIGURE_BUILDERS } from '#features/export/formats/picture.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster.ts';
 import { buildClockChart } from '#picture/protocols/clock-chart.ts';
-import { addLessonMarks } from '#picture/protocols/cluster-marks.ts';
+import { addProtocolMarks } from '#picture/protocols/cluster-marks.ts';
 import { describeMessagesInFlight } from '#picture/protocols/in-flight.ts';
-import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { protocolTexts } from '#texts/en/protocols/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { createFigureInputAt, loadTestScene } from '../moments.ts';
 import { findTexts } from './find-texts.ts';
@@ -18,7 +18,7 @@ async function openAt(id: string, atMs: number, variant: string | null = null) {
 
 describe.each([LAPTOP, PHONE])('at a width of $width px', (size) => {
   const read = async (className: string, ...moment: Parameters<typeof openAt>) =>
-    findTexts(buildClusterFigure(await openAt(...moment), size, { addMarks: addLessonMarks }).marks, className);
+    findTexts(buildClusterFigure(await openAt(...moment), size, { addMarks: addProtocolMarks }).marks, className);
 
   it('shows the queue of the coordinator, until it crashes', async () => {
     expect(await read('lock-queue', 'coordinator', 66)).toMatchSnapshot();
@@ -47,8 +47,8 @@ describe.each([LAPTOP, PHONE])('at a width of $width px', (size) => {
 
   it('shows the lists of super-peers, and the ways of a question and its answer', async () => {
     expect(await read('empty-list', 'who-has-the-file', 11, 'super-peers')).toEqual([
-      lessonTexts.emptyList,
-      lessonTexts.emptyList,
+      protocolTexts.emptyList,
+      protocolTexts.emptyList,
     ]);
     expect(await read('trail-name', 'who-has-the-file', 81, 'super-peers')).toEqual(['HIT', 'QUERY']);
     expect(await read('trail-name', 'who-has-the-file', 399, 'super-peers')).toEqual(['QUERY', 'file']);
@@ -65,9 +65,9 @@ describe.each([LAPTOP, PHONE])('at a width of $width px', (size) => {
   });
 
   it('shows whom the tracker knows, and which machines know each other', async () => {
-    expect(await read('tracker-list', 'who-has-the-file', 11, 'tracker')).toEqual(['P8', lessonTexts.tracker]);
+    expect(await read('tracker-list', 'who-has-the-file', 11, 'tracker')).toEqual(['P8', protocolTexts.tracker]);
     const { marks } = buildClusterFigure(await openAt('who-has-the-file', 101, 'tracker'), size, {
-      addMarks: addLessonMarks,
+      addMarks: addProtocolMarks,
     });
     const count = (name: string): number => marks.filter(({ className }) => className?.endsWith(name)).length;
     expect(count('knows'), 'pairs of P1, P2, P3 and P8').toBe(6);
@@ -98,8 +98,8 @@ describe.each([LAPTOP, PHONE])('at a width of $width px', (size) => {
     const readChart = async (atMs: number) =>
       findTexts(buildClockChart(await openAt('averaging-clocks', atMs), size).marks);
     expect((await readChart(51)).join()).toMatchSnapshot();
-    expect(await readChart(119)).toContain(lessonTexts.chart.agree);
-    expect(await readChart(121)).toContain(fillTemplate(lessonTexts.chart.apart, { amount: '60 s' }));
+    expect(await readChart(119)).toContain(protocolTexts.chart.agree);
+    expect(await readChart(121)).toContain(fillTemplate(protocolTexts.chart.apart, { amount: '60 s' }));
   });
 });
 
@@ -111,7 +111,7 @@ it('shows coordinators, promises and accepted values on the lanes of a story', a
   const bully = findTexts(EXPORT_VIEWS.story(await openAt('bully', 299)).marks);
   expect(bully.filter((text) => /^(follows |→)P6$/.test(text))).toHaveLength(6);
   expect(findTexts(EXPORT_VIEWS.story(await openAt('paxos', 151)).marks)).toEqual(
-    expect.arrayContaining([fillTemplate(lessonTexts.hasPromised, { number: 1 }), 'x=1']),
+    expect.arrayContaining([fillTemplate(protocolTexts.hasPromised, { number: 1 }), 'x=1']),
   );
 });
 

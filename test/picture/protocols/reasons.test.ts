@@ -7,16 +7,16 @@ import { listArrows } from '#picture/story/arrows.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { buildStory } from '#story/story.ts';
-import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { protocolTexts } from '#texts/en/protocols/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { createFigureInputAt, HIDDEN_BY_QUESTION, loadTestScene } from '../moments.ts';
 import { findTexts } from './find-texts.ts';
 
 type Action = NonNullable<Scenario['actions']>[number];
 
-const { reasons, majorities, chart } = lessonTexts;
+const { reasons, majorities, chart } = protocolTexts;
 
-// Opening a scene loads its protocol and the lessons' texts.
+// Opening a scene loads its protocol and the small protocols' texts.
 beforeAll(async () => {
   const scenes = [
     'paxos',

@@ -9,7 +9,7 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { buildStory } from '#story/story.ts';
 import { en } from '#texts/en/index.ts';
 import { getTexts, listLanguages } from '#texts/index.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleCases } from '../../level.ts';
 import { playForStory, SAMPLE_RUNS } from '../../story/samples.ts';
@@ -17,7 +17,7 @@ import { patternOf, startingWith } from '../../text-patterns.ts';
 import { loadTestScene } from '../moments.ts';
 import { findGroups, findOverlaps } from './marks.ts';
 
-await Promise.all(listLanguages().map(loadLessonTexts));
+await Promise.all(listLanguages().map(loadProtocolTexts));
 
 const WIDTHS = [390, 1366];
 

@@ -6,7 +6,7 @@ import { type RuleId, rules } from '#raft/rules.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { HOST_FIELD_NAMES } from '#texts/describe/template-values.ts';
 import { en } from '#texts/en/index.ts';
-import { loadLessonTexts } from '#texts/protocols/load.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { fillTemplate } from '#texts/template.ts';
 import type { EventText } from '#texts/types.ts';
 import { COVERAGE_STEP_EVENTS } from '../../every-step.ts';
@@ -14,7 +14,7 @@ import { ALL_SCENES } from '../../scenes/answer-keys.ts';
 import { loadScene, SimulatedScene } from '../../scenes/support.ts';
 import { patternOf } from '../../text-patterns.ts';
 
-await loadLessonTexts('en');
+await loadProtocolTexts('en');
 
 const text = (event: TraceEvent): EventText => describeEvent(event, formatAddress, en, null);
 const event = (server: number, fact: Fact): TraceEvent => ({ step: 1, i: 0, atUs: 0, server, causes: [], fact });
@@ -40,8 +40,8 @@ const vote = (values: Record<string, number | null>, granted: boolean): TraceEve
 };
 
 const scenes = await Promise.all(ALL_SCENES.map(({ id, variant }) => loadScene(id, variant)));
-const lessons = scenes.filter(({ lesson }) => lesson !== undefined);
-const events = [...COVERAGE_STEP_EVENTS.flat(), ...lessons.flatMap((scene) => new SimulatedScene(scene, 2500).all())];
+const protocols = scenes.filter(({ lesson }) => lesson !== undefined);
+const events = [...COVERAGE_STEP_EVENTS.flat(), ...protocols.flatMap((scene) => new SimulatedScene(scene, 2500).all())];
 
 describe('every event of a run', () => {
   const texts = events.map(text);

@@ -6,9 +6,9 @@ import { advanceUntilNewLeader, crashLeaderAtRandomTime, openExperimentRun } fro
 import type { ExperimentWorkload } from './settings.ts';
 
 /** Submits a command, using the clients in round-robin order. */
-function submitCommand(run: ClusterRun, spec: ClusterSpec, nth: number, atUs: number, knowsLeader: boolean): void {
-  const address = CLIENT_ADDRESS_BASE + 1 + (nth % spec.clients);
-  const operation = { kind: 'set', key: 'x', value: nth } as const;
+function submitCommand(run: ClusterRun, spec: ClusterSpec, runIndex: number, atUs: number, knowsLeader: boolean): void {
+  const address = CLIENT_ADDRESS_BASE + 1 + (runIndex % spec.clients);
+  const operation = { kind: 'set', key: 'x', value: runIndex } as const;
   const server = knowsLeader ? (findCurrentLeader(run)?.raft.id ?? null) : null;
   runActionStep(run, { do: 'tell', address, order: { operation, server } }, atUs);
 }
@@ -37,9 +37,9 @@ const MEASURED_ROUNDS = 10;
 export function measureLatencyAndThroughput(
   spec: ClusterSpec,
   { commandsAtOnce }: ExperimentWorkload,
-  nth: number,
+  runIndex: number,
 ): LatencyAndThroughput {
-  const run = openExperimentRun(spec, nth);
+  const run = openExperimentRun(spec, runIndex);
   if (advanceUntilNewLeader(run, 0, spec) === null) return UNAVAILABLE;
 
   const wanted = (WARM_UP_ROUNDS + MEASURED_ROUNDS) * commandsAtOnce;
@@ -71,9 +71,9 @@ export function measureLatencyAndThroughput(
 export function countCommandsLostInFailover(
   spec: ClusterSpec,
   { commandsPerSecond }: ExperimentWorkload,
-  nth: number,
+  runIndex: number,
 ): number {
-  const run = openExperimentRun(spec, nth);
+  const run = openExperimentRun(spec, runIndex);
   const crash = crashLeaderAtRandomTime(run, spec);
   if (crash === null) return Infinity;
 

@@ -12,13 +12,13 @@ function getMaxWaitUs({ electionTimeout }: ClusterSpec): number {
   return MAX_WAIT_TIMEOUTS * electionTimeout.highUs;
 }
 
-/** Opens the nth run of an experiment. Its randomness depends only on the scenario's seed and on `nth`. */
-export function openExperimentRun(spec: ClusterSpec, nth: number): ClusterRun {
-  return createEngine({ ...spec, seed: deriveExperimentRunSeed(spec, nth) }).open(null, false);
+/** Opens the runIndex run of an experiment. Its randomness depends only on the scenario's seed and on `runIndex`. */
+export function openExperimentRun(spec: ClusterSpec, runIndex: number): ClusterRun {
+  return createEngine({ ...spec, seed: deriveExperimentRunSeed(spec, runIndex) }).open(null, false);
 }
 
-export function deriveExperimentRunSeed({ seed }: ClusterSpec, nth: number): number {
-  return randomBits(seed, RandomPurpose.experiment, 0, 0, nth);
+export function deriveExperimentRunSeed({ seed }: ClusterSpec, runIndex: number): number {
+  return randomBits(seed, RandomPurpose.experiment, 0, 0, runIndex);
 }
 
 interface Leadership {
@@ -73,15 +73,15 @@ export interface LeaderlessRun {
 }
 
 /** Opens a run and crashes its leader. Null if the cluster never elects a first leader. */
-export function openRunAfterLeaderCrash(spec: ClusterSpec, nth: number): LeaderlessRun | null {
-  const run = openExperimentRun(spec, nth);
+export function openRunAfterLeaderCrash(spec: ClusterSpec, runIndex: number): LeaderlessRun | null {
+  const run = openExperimentRun(spec, runIndex);
   const crash = crashLeaderAtRandomTime(run, spec);
   return crash === null ? null : { run, atUs: crash.atUs, term: crash.term, crash };
 }
 
 /** Opens a run in which all servers have just started together. */
-export function openRunAtClusterStart(spec: ClusterSpec, nth: number): LeaderlessRun {
-  const run = openExperimentRun(spec, nth);
+export function openRunAtClusterStart(spec: ClusterSpec, runIndex: number): LeaderlessRun {
+  const run = openExperimentRun(spec, runIndex);
   return { run, atUs: 0, term: highestTerm(run), crash: null };
 }
 
@@ -135,8 +135,8 @@ const WATCHED_HEARTBEATS = 200;
  * Estimates the seconds per year without a leader. It extrapolates from one crash with its recovery, and from a
  * fault-free period in which only late or lost heartbeats cause elections.
  */
-export function estimateLeaderlessSecondsPerYear(spec: ClusterSpec, nth: number): number {
-  const run = openExperimentRun(spec, nth);
+export function estimateLeaderlessSecondsPerYear(spec: ClusterSpec, runIndex: number): number {
+  const run = openExperimentRun(spec, runIndex);
   const crash = crashLeaderAtRandomTime(run, spec);
   if (crash === null) return SECONDS_PER_YEAR;
   const recoveryUs = RECOVERY_TIMEOUTS * spec.electionTimeout.highUs;

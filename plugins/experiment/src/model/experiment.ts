@@ -130,11 +130,11 @@ export function measureRuns(
 export function getExperimentRunScenario(
   { cluster }: SettingCombination,
   measure: ExperimentMeasureName,
-  nth: number,
+  runIndex: number,
 ): { scenario: Scenario; atUs: number } {
-  const scenario: Scenario = { ...cluster.scenario, seed: deriveExperimentRunSeed(cluster.spec, nth) };
+  const scenario: Scenario = { ...cluster.scenario, seed: deriveExperimentRunSeed(cluster.spec, runIndex) };
   const crash = EXPERIMENT_MEASURES[measure].crashes
-    ? crashLeaderAtRandomTime(openExperimentRun(cluster.spec, nth), cluster.spec)
+    ? crashLeaderAtRandomTime(openExperimentRun(cluster.spec, runIndex), cluster.spec)
     : null;
   if (crash === null) return { scenario, atUs: 0 };
   const actions = [{ at: usToMs(crash.atUs), do: 'crash', server: formatAddress(crash.server) }] as const;

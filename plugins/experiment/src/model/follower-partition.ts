@@ -19,9 +19,9 @@ export function measureLeaderDisruption(
   spec: ClusterSpec,
   from: FollowerPartitionScope,
   { cutTimeouts }: ExperimentWorkload,
-  nth: number,
+  runIndex: number,
 ): number {
-  const run = openExperimentRun(spec, nth);
+  const run = openExperimentRun(spec, runIndex);
   if (advanceUntilNewLeader(run, 0, spec) === null) return Infinity;
 
   const { lowUs, highUs } = spec.electionTimeout;
@@ -32,7 +32,7 @@ export function measureLeaderDisruption(
 
   const voters = votersOf(leader.configuration).filter((id) => run.host(id).up);
   const followers = voters.filter((id) => id !== leader.id);
-  const follower = followers[nth % followers.length];
+  const follower = followers[runIndex % followers.length];
   if (follower === undefined) return 0;
   const connections = (from === 'all' ? voters.filter((id) => id !== follower) : [leader.id])
     .flatMap((id) => [

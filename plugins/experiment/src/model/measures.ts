@@ -24,8 +24,8 @@ interface Measure {
   readonly unit: 'ms' | 'share' | 'leaderLost' | 'perSecond' | 'secondsPerYear' | 'commands';
   /** Whether the leader crashes in each run. */
   readonly crashes: boolean;
-  /** Simulates the nth run and returns its measurement. Infinity if the measured event did not happen in time. */
-  simulate(cluster: PreparedExperimentCluster, nth: number): number;
+  /** Simulates the runIndex run and returns its measurement. Infinity if the measured event did not happen in time. */
+  simulate(cluster: PreparedExperimentCluster, runIndex: number): number;
 }
 
 /** The quantities that an experiment can measure. */
@@ -34,66 +34,66 @@ export const EXPERIMENT_MEASURES = {
   newLeader: {
     unit: 'ms',
     crashes: true,
-    simulate: ({ spec }, nth) => measureTimeToLeader(openRunAfterLeaderCrash(spec, nth), spec) / 1000,
+    simulate: ({ spec }, runIndex) => measureTimeToLeader(openRunAfterLeaderCrash(spec, runIndex), spec) / 1000,
   },
   /** The time from the leader's crash until every running server has heard from the new leader. */
   newLeaderHeard: {
     unit: 'ms',
     crashes: true,
-    simulate: ({ spec }, nth) => measureTimeUntilAllFollow(openRunAfterLeaderCrash(spec, nth), spec) / 1000,
+    simulate: ({ spec }, runIndex) => measureTimeUntilAllFollow(openRunAfterLeaderCrash(spec, runIndex), spec) / 1000,
   },
   /** Whether the first term after the crash ended without a leader. */
   splitVotes: {
     unit: 'share',
     crashes: true,
-    simulate: ({ spec }, nth) => Number(endsInSplitVote(openRunAfterLeaderCrash(spec, nth))),
+    simulate: ({ spec }, runIndex) => Number(endsInSplitVote(openRunAfterLeaderCrash(spec, runIndex))),
   },
   /** The time from the cluster's start until the first leader is elected. */
   firstLeader: {
     unit: 'ms',
     crashes: false,
-    simulate: ({ spec }, nth) => measureTimeToLeader(openRunAtClusterStart(spec, nth), spec) / 1000,
+    simulate: ({ spec }, runIndex) => measureTimeToLeader(openRunAtClusterStart(spec, runIndex), spec) / 1000,
   },
   /** Whether the first term after the start ended without a leader. */
   firstSplitVotes: {
     unit: 'share',
     crashes: false,
-    simulate: ({ spec }, nth) => Number(endsInSplitVote(openRunAtClusterStart(spec, nth))),
+    simulate: ({ spec }, runIndex) => Number(endsInSplitVote(openRunAtClusterStart(spec, runIndex))),
   },
   /** The seconds per year without a leader, if the leader crashes once a month. */
   withoutLeader: {
     unit: 'secondsPerYear',
     crashes: true,
-    simulate: ({ spec }, nth) => estimateLeaderlessSecondsPerYear(spec, nth),
+    simulate: ({ spec }, runIndex) => estimateLeaderlessSecondsPerYear(spec, runIndex),
   },
   /** The time from a client sending a command until it receives the response. */
   latency: {
     unit: 'ms',
     crashes: false,
-    simulate: ({ spec, load }, nth) => measureLatencyAndThroughput(spec, load, nth).latencyUs / 1000,
+    simulate: ({ spec, load }, runIndex) => measureLatencyAndThroughput(spec, load, runIndex).latencyUs / 1000,
   },
   throughput: {
     unit: 'perSecond',
     crashes: false,
-    simulate: ({ spec, load }, nth) => measureLatencyAndThroughput(spec, load, nth).perSecond,
+    simulate: ({ spec, load }, runIndex) => measureLatencyAndThroughput(spec, load, runIndex).perSecond,
   },
   /** The number of commands per leader crash that are never acknowledged to their client. */
   lostCommands: {
     unit: 'commands',
     crashes: true,
-    simulate: ({ spec, load }, nth) => countCommandsLostInFailover(spec, load, nth),
+    simulate: ({ spec, load }, runIndex) => countCommandsLostInFailover(spec, load, runIndex),
   },
   /** Whether the leader is deposed when a fully isolated follower reconnects. */
   returningServer: {
     unit: 'leaderLost',
     crashes: false,
-    simulate: ({ spec, load }, nth) => measureLeaderDisruption(spec, 'all', load, nth),
+    simulate: ({ spec, load }, runIndex) => measureLeaderDisruption(spec, 'all', load, runIndex),
   },
   /** Whether the leader is deposed when a follower is partitioned from the leader only. */
   cutConnection: {
     unit: 'leaderLost',
     crashes: false,
-    simulate: ({ spec, load }, nth) => measureLeaderDisruption(spec, 'leader', load, nth),
+    simulate: ({ spec, load }, runIndex) => measureLeaderDisruption(spec, 'leader', load, runIndex),
   },
 } as const satisfies { readonly [name: string]: Measure };
 

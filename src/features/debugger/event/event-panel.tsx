@@ -53,7 +53,7 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
     workbench.receives(name(received.to), getMessageName(received.message, texts, hidden), name(received.from));
   // The checks of a handler have their own links to their rules.
   const showsChecks = !hidden.outcomes && (ruling !== null || received !== undefined);
-  const rule = name.isLesson === true || showsChecks ? null : getCitedRule(event.fact);
+  const rule = name.isSmallProtocol === true || showsChecks ? null : getCitedRule(event.fact);
   const stale = timeline.staleReads.find((read) => read.step === step);
 
   return (

@@ -216,7 +216,7 @@ function describeSentMessages(events: readonly TraceEvent[], texts: Texts, name:
     receivers.set(kind, (receivers.get(kind) ?? new Set<string>()).add(name(fact.envelope.to)));
   }
   const sentences = [...receivers].map(([kind, hosts]) => texts.workbench.sends(kind, [...hosts].join(', ')));
-  if (name.isLesson !== true && events.some(setsElectionTimer)) sentences.push(texts.workbench.restartsTimer);
+  if (name.isSmallProtocol !== true && events.some(setsElectionTimer)) sentences.push(texts.workbench.restartsTimer);
   if (events.some(({ fact }) => fact.type === 'MessagesHeldBack')) sentences.push(texts.workbench.waitsForDisk);
   return sentences.join(texts.betweenSentences);
 }

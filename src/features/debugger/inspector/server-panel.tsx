@@ -34,7 +34,7 @@ import type { Leader } from '#raft/server.ts';
 import { type Durable, followersOf, peersOf, type Server } from '#raft/server.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
 import { describeClockRate, getMessageNoun } from '#texts/describe/phrases.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
@@ -216,20 +216,20 @@ function KeyValueSection(props: {
   );
 }
 
-/** Details panel for a process of a lesson protocol: its local state. */
+/** Details panel for a process of a small protocol: its local state. */
 export function ProcessPanel({ host, process }: { readonly host: ClusterHost; readonly process: ProcessMember }) {
   const texts = useTexts();
-  const { inspector, lessons } = texts;
+  const { inspector, protocols } = texts;
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
 
   const { clock } = host;
   let status = '';
-  if (!host.up) status = lessons.down;
-  else if (host.paused) status = lessons.paused;
-  else if (process.leads) status = lessons.coordinates;
+  if (!host.up) status = protocols.down;
+  else if (host.paused) status = protocols.paused;
+  else if (process.leads) status = protocols.coordinates;
 
-  const fields = getLessonFormatters()
+  const fields = getProtocolFormatters()
     .formatProcessFields(process.values, { name, texts })
     .filter(([, value]) => value !== '');
   const reads = inspector.clockReads(
@@ -241,8 +241,8 @@ export function ProcessPanel({ host, process }: { readonly host: ClusterHost; re
     <>
       <InspectorHeader title={name(host.address)} about={status} />
       {host.up && (
-        <InspectorSection title={lessons.remembers}>
-          {fields.length === 0 && <p className="insp-note">{lessons.remembersNothing}</p>}
+        <InspectorSection title={protocols.remembers}>
+          {fields.length === 0 && <p className="insp-note">{protocols.remembersNothing}</p>}
           <NameValueList rows={clock === null ? fields : [...fields, [inspector.clock, reads]]} />
         </InspectorSection>
       )}

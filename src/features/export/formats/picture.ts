@@ -9,7 +9,7 @@ import { type Figure, type FigureTheme, groupAt } from '#picture/marks/mark.ts';
 import { createRingLayer, createTableLayers } from '#picture/moment-layers.ts';
 import { formatNotRaftWarning } from '#picture/not-raft.ts';
 import { buildClockChart, hasClocks } from '#picture/protocols/clock-chart.ts';
-import { addLessonMarks } from '#picture/protocols/cluster-marks.ts';
+import { addProtocolMarks } from '#picture/protocols/cluster-marks.ts';
 import { drawDiagramAccents } from '#picture/protocols/diagram-marks.ts';
 import { isPaxos } from '#picture/protocols/paxos-attempts.ts';
 import { buildPaxosTallies } from '#picture/protocols/paxos-tallies.ts';
@@ -29,18 +29,18 @@ const NOTE_MARGIN = 16;
 /** The builder for each figure of a moment. */
 export const FIGURE_BUILDERS = {
   cluster: withNotRaftWarning((subject) => {
-    const addMarks = subject.name.isLesson === true ? addLessonMarks : undefined;
+    const addMarks = subject.name.isSmallProtocol === true ? addProtocolMarks : undefined;
     const layer = createRingLayer(deriveFigureView(subject));
     return withMargins(buildClusterFigure(subject, undefined, { addMarks, layer }));
   }),
-  /** Lessons have no logs, so the state of their processes is shown instead. */
+  /** Small protocols have no logs, so the state of their processes is shown instead. */
   logs: withNotRaftWarning((subject) =>
-    subject.name.isLesson === true
+    subject.name.isSmallProtocol === true
       ? buildProcessesFigure(subject)
       : (buildLogAnswerFigure(subject) ?? buildLogsFigure({ ...subject, ...buildTableLayers(subject) })),
   ),
   diagram: withNotRaftWarning((subject) =>
-    subject.name.isLesson === true
+    subject.name.isSmallProtocol === true
       ? buildSpaceTimeFigure(subject, (frame, picture) => drawDiagramAccents({ ...subject, ...picture, frame }))
       : buildSpaceTimeFigure({ keptMessages: listKeptMessages(subject), ...subject }),
   ),
@@ -72,13 +72,13 @@ function deriveFigureView(input: FigureInput): MomentView {
   return deriveMomentView(input.recording === undefined ? input : { ...input, topic: undefined, isMoving: true });
 }
 
-const LESSON_FIGURE_SIZE = { width: 560, height: 300 };
+const PROTOCOL_FIGURE_SIZE = { width: 560, height: 300 };
 
 function buildProcessesFigure(subject: FigureInput): Figure {
   const world = subject.timeline.worldAt(subject.step);
-  if (isPaxos(world)) return withMargins(buildPaxosTallies(subject, LESSON_FIGURE_SIZE));
+  if (isPaxos(world)) return withMargins(buildPaxosTallies(subject, PROTOCOL_FIGURE_SIZE));
   if (!hasClocks(world)) return buildProcessTableFigure(subject);
-  return withMargins(buildClockChart({ ...subject, fromUs: 0 }, LESSON_FIGURE_SIZE));
+  return withMargins(buildClockChart({ ...subject, fromUs: 0 }, PROTOCOL_FIGURE_SIZE));
 }
 
 /** Adds side margins, because labels can reach the edge and a viewer's font may be wider than the page's. */

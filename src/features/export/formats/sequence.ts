@@ -11,7 +11,7 @@ import { countsTowardsRead, findProducingStep } from '#story/origins.ts';
 import { findStoryStep } from '#story/rows.ts';
 import { describeWireMessage } from '#texts/describe/events/message.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import type { LaneChange } from '#timeline/changes.ts';
 import { listMessageTransits, type MessageTransit } from '#timeline/history/message-transits.ts';
 import { StepMark } from '#timeline/step-index.ts';
@@ -84,7 +84,7 @@ function stateText({ step, address, state, role, term }: LaneChange, { timeline,
   const member = timeline.worldAt(step).hosts.find((host) => host.address === address)?.state;
   const parts =
     member?.kind === 'process'
-      ? [getLessonFormatters().summarizeProcessState(member.values, member.leads, { name, texts })]
+      ? [getProtocolFormatters().summarizeProcessState(member.values, member.leads, { name, texts })]
       : [common.roles[role], cluster.term(term)];
   return [...parts, ...(state === 'paused' ? [common.paused] : [])].join(common.signs.part);
 }

@@ -41,7 +41,7 @@ export const QUIZ_CHAPTERS = [false, true].flatMap((isOther) =>
 );
 
 function isMostlyNonRaft(scenes: readonly ListedScene[]): boolean {
-  return scenes.filter(({ isLesson }) => isLesson).length > scenes.length / 2;
+  return scenes.filter(({ isSmallProtocol }) => isSmallProtocol).length > scenes.length / 2;
 }
 
 /** Without a chosen subject, every third question is a random one. */
@@ -74,7 +74,9 @@ export async function openSceneAtQuestion(scene: ListedScene): Promise<void> {
 export async function openNextQuizQuestion(): Promise<void> {
   const { about, level } = quizStore.getState();
   const scenes =
-    about === '' ? LIBRARY.filter(({ isLesson }) => !isLesson) : CHAPTERS.find(({ title }) => title === about)?.scenes;
+    about === ''
+      ? LIBRARY.filter(({ isSmallProtocol }) => !isSmallProtocol)
+      : CHAPTERS.find(({ title }) => title === about)?.scenes;
   const scene = scenes?.find((candidate) => findUnansweredStop(candidate) !== undefined);
   count++;
   if (scene !== undefined && (about !== '' || count % RANDOM_EVERY !== 0)) return openSceneAtQuestion(scene);

@@ -11,7 +11,7 @@ interface Props extends Omit<DiagramMoment, 'name' | 'texts' | 'hidden'> {
 }
 
 /** The marks of the small protocols in the space-time diagram, which a page of Raft does not load. */
-export default function LessonAccents({ above, ...moment }: Props) {
+export default function ProtocolAccents({ above, ...moment }: Props) {
   const name = useHostNamer();
   const texts = useTexts();
   const hidden = useAppState(getHiddenValues);

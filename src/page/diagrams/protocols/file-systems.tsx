@@ -30,8 +30,8 @@ export default function FileSystemComparison() {
     void costsPromise.then(setRows);
   }, []);
 
-  const { lessonTexts, lessons } = useTexts();
-  const { filesTable: labels } = lessonTexts;
+  const { protocolTexts, protocols } = useTexts();
+  const { filesTable: labels } = protocolTexts;
   if (rows.length === 0) return <LoadingPlaceholder />;
 
   return (
@@ -53,7 +53,7 @@ export default function FileSystemComparison() {
           <tr key={system}>
             <th scope="row">{labels.systems[system]}</th>
             <td>{messages}</td>
-            <td>{lessons.time(String(tookUs / 1000))}</td>
+            <td>{protocols.time(String(tookUs / 1000))}</td>
             <td>{questions}</td>
             <td>{parts}</td>
             <td>{survives ? labels.yes : labels.no}</td>

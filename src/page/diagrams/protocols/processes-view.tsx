@@ -1,7 +1,7 @@
 import type { World } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { buildProcessTable } from '#picture/protocols/processes.ts';
-import { getLessonFormatters } from '#texts/protocols/formatters.ts';
+import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import { useDisplayedStep } from '../../hooks/displayed-step.ts';
 import { useLayout } from '../../layout/use-layout.ts';
 import { lazyComponent } from '../../loading/lazy-component.ts';
@@ -14,7 +14,7 @@ import { AutoFitBox, HostMenuButton } from '../picture-panel.tsx';
 
 const FileSystemComparison = lazyComponent(() => import('./file-systems.tsx'));
 
-/** Table of each lesson process's state, shown in place of the logs. Only the debugger has all of its columns. */
+/** Table of each small protocol process's state, shown in place of the logs. Only the debugger has all of its columns. */
 export default function ProcessesView() {
   const texts = useTexts();
   const name = useHostNamer();
@@ -28,7 +28,7 @@ export default function ProcessesView() {
   );
 
   const { hosts, columns } = buildProcessTable({ timeline, step, atUs, name, texts });
-  const { pending, awaits, keys, fingers, successors, predecessor } = texts.lessonTexts.fields;
+  const { pending, awaits, keys, fingers, successors, predecessor } = texts.protocolTexts.fields;
   // The ring shows the keys, and the first finger is the successor.
   const hasFingers = columns.some(({ head }) => head === fingers);
   const omitted: string[] = [pending, awaits, keys, ...(hasFingers ? [successors, predecessor] : [])];
@@ -62,7 +62,7 @@ export default function ProcessesView() {
         </tbody>
       </table>
       {money !== null && (
-        <p>{getLessonFormatters().describeMoneyTotals(money.balances, money.onTheRoad, money.writtenDown, texts)}</p>
+        <p>{getProtocolFormatters().describeMoneyTotals(money.balances, money.onTheRoad, money.writtenDown, texts)}</p>
       )}
     </AutoFitBox>
   );
@@ -76,7 +76,7 @@ interface Money {
   readonly writtenDown: number | null;
 }
 
-/** Sums up the money in a lesson's accounts and messages. Null if the lesson has no accounts. */
+/** Sums up the money in a small protocol's accounts and messages. Null if the small protocol has no accounts. */
 function sumMoney(world: World): Money | null {
   const accounts = world.hosts.flatMap(({ state }) =>
     state.kind === 'process' && 'balance' in state.values ? [state.values] : [],

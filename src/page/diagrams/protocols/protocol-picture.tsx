@@ -9,7 +9,7 @@ import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useDisplayedStep } from '../../hooks/displayed-step.ts';
 import { useElementSize } from '../../hooks/use-size.ts';
 import { ariaRoleProps, openClickedMark } from '../../input/pointing.ts';
-import { getLessonPanes } from '../../layout/protocol-panes.ts';
+import { getProtocolPanes } from '../../layout/protocol-panes.ts';
 import { getHiddenValues } from '../../scene/focus.ts';
 import { useAppState } from '../../store/hooks.ts';
 import { getDrawnCursor } from '../../store/playback/drawn-moment.ts';
@@ -24,13 +24,13 @@ const DEFAULT_SPAN_MS = 2000;
 const INCREMENTS = 200;
 
 /** The main picture of a small protocol that is not about its network: its clocks over time, or its majorities. */
-export default function LessonPicture() {
+export default function ProtocolPicture() {
   const [box, { width, height }] = useElementSize<HTMLDivElement>(DESIGN_SIZE);
   const scale = Math.max(1, Math.min(width / DESIGN_SIZE.width, height / DESIGN_SIZE.height));
   const size = useMemo(() => ({ width: width / scale, height: height / scale }), [width, height, scale]);
-  const Drawing = useAppState((state) => getLessonPanes(state)?.drawing) === 'clocks' ? ClockChart : PaxosTallies;
+  const Drawing = useAppState((state) => getProtocolPanes(state)?.drawing) === 'clocks' ? ClockChart : PaxosTallies;
   return (
-    <div ref={box} className="lesson-picture">
+    <div ref={box} className="protocol-picture">
       {width > 0 && <Drawing size={size} />}
     </div>
   );

@@ -1,6 +1,6 @@
 import type { RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts';
 import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
-import { getLessonFormatters } from '../../protocols/formatters.ts';
+import { getProtocolFormatters } from '../../protocols/formatters.ts';
 import { fillTemplateUnchecked } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
 import type { EventText, HostNamer } from '../../types.ts';
@@ -53,7 +53,7 @@ export function describeEvent(
   const context: EventTextContext = { self: server, who: server === null ? '' : name(server), name, texts };
   const [title, sentence] =
     fact.type === 'Did'
-      ? getLessonFormatters().describeLessonEvent(fact, context)
+      ? getProtocolFormatters().describeProtocolEvent(fact, context)
       : describeFact(fact, context, doubts);
   return { title, sentence, ruling: explainDecision(fact, context, doubts) };
 }

@@ -57,7 +57,9 @@ export const simulationEventDescribers = {
 
   Started: (_, { self, name }) => {
     if (self !== null && isClient(self)) return chooseEventText('Started', {}, 'clientStarts');
-    return name.isLesson === true ? chooseEventText('Started', {}) : chooseEventText('Started', {}, 'startsAsFollower');
+    return name.isSmallProtocol === true
+      ? chooseEventText('Started', {})
+      : chooseEventText('Started', {}, 'startsAsFollower');
   },
   TimerSet: ({ timer, delayUs }, context) =>
     chooseEventText('TimerSet', { timer: getTimerLabel(timer, context), duration: formatDurationMs(delayUs) }),
@@ -81,13 +83,13 @@ export const simulationEventDescribers = {
   SwitchesSet: ({ switches }, { texts }) =>
     chooseEventText('SwitchesSet', { switches: formatSwitches(switches, texts) }),
   Crashed: ({ lostWrites }, { name }) => {
-    if (name.isLesson === true) return chooseEventText('Crashed', {}, 'processCrashed');
+    if (name.isSmallProtocol === true) return chooseEventText('Crashed', {}, 'processCrashed');
     return lostWrites === 0
       ? chooseEventText('Crashed', {})
       : chooseEventText('Crashed', { count: lostWrites }, 'crashedWhileWriting');
   },
   Restarted: (_, { name }) =>
-    chooseEventText('Restarted', {}, name.isLesson === true ? 'processRestarted' : 'Restarted'),
+    chooseEventText('Restarted', {}, name.isSmallProtocol === true ? 'processRestarted' : 'Restarted'),
 
   Partitioned: ({ groups }, context) =>
     chooseEventText('Partitioned', { sides: formatPartitionGroups(groups, context) }),

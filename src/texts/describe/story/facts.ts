@@ -156,9 +156,9 @@ const DESCRIBERS: Describers = {
       return fillTemplate(words.messages.arrives.queued, { ...nameMessage(fact, words), message });
     }
 
-    const isLessonMessage = fact.message.type === 'Telling' && fact.manner === 'punctual';
+    const isProtocolMessage = fact.message.type === 'Telling' && fact.manner === 'punctual';
     return fillTemplate(
-      isLessonMessage ? words.messages.sends : words.messages.arrives[fact.manner],
+      isProtocolMessage ? words.messages.sends : words.messages.arrives[fact.manner],
       nameMessage(fact, words),
     );
   },

@@ -1,4 +1,4 @@
-/** Event texts for the file-sharing lessons, in which machines locate and download a file. */
+/** Event texts for the file-sharing small protocols, in which machines locate and download a file. */
 export const filesTitles = {
   asksHub: '{who} asks {hub} who has the file',
   knowsQuestion: '{who} has seen this query before',

@@ -2,7 +2,7 @@ import { chordActs, chordFields, chordSentences, chordTitles } from './chord.ts'
 import { filesActs, filesFields, filesSentences, filesTable, filesTitles } from './files.ts';
 import { paxosActs, paxosFields, paxosSentences, paxosTitles } from './paxos.ts';
 
-/** Short titles for the events of a lesson process. */
+/** Short titles for the events of a small protocol process. */
 const eventTitles = {
   event: 'Event {event} happens at {who}',
   holdsElection: '{who} holds an election',
@@ -60,8 +60,8 @@ const eventSentences = {
   ...filesSentences,
 } as const;
 
-/** Texts for the lesson protocols: the small, non-Raft algorithms taught in lectures. */
-export const lessonTexts = {
+/** Texts for the small protocols: the small, non-Raft algorithms taught in lectures. */
+export const protocolTexts = {
   eventTitles,
   eventSentences,
   /** Labels of process state and message fields. Fields without a label are hidden. */
@@ -188,4 +188,4 @@ export const lessonTexts = {
   moneyWithRecord: 'Balances {balances}, in transit {onTheWay}, total {sum}. Recorded: {writtenDown}.',
 } as const;
 
-export type LessonTexts = typeof lessonTexts;
+export type ProtocolTexts = typeof protocolTexts;

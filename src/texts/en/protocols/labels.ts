@@ -1,11 +1,11 @@
-import type { LessonTexts } from './index.ts';
+import type { ProtocolTexts } from './index.ts';
 
 /**
- * Filled in when the first lesson loads (src/texts/protocols/load.ts), so that Raft-only pages do not download these texts.
+ * Filled in when the first small protocol loads (src/texts/protocols/load.ts), so that Raft-only pages do not download these texts.
  */
-export const lessonTexts = {} as LessonTexts;
+export const protocolTexts = {} as ProtocolTexts;
 
-export const lessons = {
+export const protocols = {
   processes: 'Processes',
   drawings: { clocks: 'Clocks', majorities: 'Tallies' },
   process: 'process',

@@ -1,4 +1,4 @@
-import type { LessonTexts } from '../../en/protocols/index.ts';
+import type { ProtocolTexts } from '../../en/protocols/index.ts';
 import type { Translated } from '../../template.ts';
 import { chordActs, chordFields, chordSentences, chordTitles } from './chord.ts';
 import { filesActs, filesFields, filesSentences, filesTable, filesTitles } from './files.ts';
@@ -181,4 +181,4 @@ const own = {
   moneyWithRecord: '余额共 {balances}，在途 {onTheWay}，合计 {sum}。已记下：{writtenDown}。',
 } as const;
 
-export const lessonTexts = own satisfies Translated<LessonTexts, typeof own> as unknown as LessonTexts;
+export const protocolTexts = own satisfies Translated<ProtocolTexts, typeof own> as unknown as ProtocolTexts;

@@ -1,9 +1,9 @@
 import type { Texts } from '../../texts.ts';
 
 /** 小协议说的话，随第一个小协议一起加载。 */
-export const lessonTexts = {} as Texts['lessonTexts'];
+export const protocolTexts = {} as Texts['protocolTexts'];
 
-export const lessons: Texts['lessons'] = {
+export const protocols: Texts['protocols'] = {
   processes: '进程',
   drawings: { clocks: '时钟', majorities: '计票' },
   process: '进程',

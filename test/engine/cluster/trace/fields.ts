@@ -268,7 +268,7 @@ const CLIENT: { readonly [field: string]: readonly ChangeExplanation[] } = {
   queued: [orderGiven, ...any('OperationStarted', 'OperationFinished')],
 };
 
-/** A lesson protocol has no Raft rules: its processes emit their own named events (src/engine/protocols). */
+/** A small protocol has no Raft rules: its processes emit their own named events (src/engine/protocols). */
 const OWN_PROTOCOL = 'the protocol of the lesson';
 const PROCESS: { readonly [field: string]: readonly ChangeExplanation[] } = {
   values: [

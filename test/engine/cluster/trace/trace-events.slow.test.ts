@@ -53,7 +53,7 @@ describe('every change is explained, and every decision follows from its values'
     const found = await sceneRun(id, variant);
     const { complaints: problems, decisions } = check(found);
     expect(problems).toEqual([]);
-    // Figure 3.6 only shows given states and has no activity, and a lesson protocol uses no Raft rule.
+    // Figure 3.6 only shows given states and has no activity, and a small protocol uses no Raft rule.
     expect(decisions > 0).toBe(id !== 'figure-3-6' && found.spec.lesson === undefined);
   });
 

@@ -123,7 +123,7 @@ function listEventTypes(events: readonly TraceEvent[]): string {
   return events.map(({ fact }) => fact.type).join(' ') || 'nothing';
 }
 
-/** In a lesson protocol, any incoming message can also stop a timer, because it may be the awaited acknowledgement. */
+/** In a small protocol, any incoming message can also stop a timer, because it may be the awaited acknowledgement. */
 function stopsTimer(fact: Fact): boolean {
   return (
     TIMER_AFFECTING_EVENTS.has(fact.type) ||

@@ -1,24 +1,24 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import LessonPicture from '#page/diagrams/protocols/protocol-picture.tsx';
-import { lessonTexts } from '#texts/en/protocols/index.ts';
+import ProtocolPicture from '#page/diagrams/protocols/protocol-picture.tsx';
+import { protocolTexts } from '#texts/en/protocols/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { patternOf, startingWith } from '../../../text-patterns.ts';
 import { openSceneAt, seekToMs } from '../../page.tsx';
 
 it('shows the chosen value at each event, and in red when there are two', async () => {
   await openSceneAt('paxos', 'off');
-  render(<LessonPicture />);
-  expect(screen.getByText(lessonTexts.noneChosen)).toBeInTheDocument();
+  render(<ProtocolPicture />);
+  expect(screen.getByText(protocolTexts.noneChosen)).toBeInTheDocument();
   seekToMs(64);
-  expect(screen.getByText(lessonTexts.noneChosen)).toBeInTheDocument();
+  expect(screen.getByText(protocolTexts.noneChosen)).toBeInTheDocument();
   seekToMs(65);
-  expect(screen.getByText(fillTemplate(lessonTexts.oneChosen, { value: 'x=1' }))).toHaveAttribute(
+  expect(screen.getByText(fillTemplate(protocolTexts.oneChosen, { value: 'x=1' }))).toHaveAttribute(
     'fill',
     'var(--text)',
   );
   seekToMs(195);
-  expect(screen.getByText(startingWith(patternOf(lessonTexts.twoChosen, { values: 'x=1 and x=2' })))).toHaveAttribute(
+  expect(screen.getByText(startingWith(patternOf(protocolTexts.twoChosen, { values: 'x=1 and x=2' })))).toHaveAttribute(
     'fill',
     'var(--violation)',
   );

@@ -2,7 +2,7 @@ import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import SpaceTimeView from '#page/diagrams/space-time-view.tsx';
 import LivePicture from '#page/shell/live-picture.tsx';
-import { lessonTexts } from '#texts/en/protocols/index.ts';
+import { protocolTexts } from '#texts/en/protocols/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { openSceneAt, seekToMs } from '../../page.tsx';
 import { stubElementSize } from '../../stub-element-size.ts';
@@ -29,10 +29,10 @@ it('ends the label of an event before its dot, where the line of the cursor may 
 it('draws a message that has just been sent, but not the events that a question ahead asks about', async () => {
   await openSceneAt('global-state', null, 40);
   render(<SpaceTimeView />);
-  expect(screen.getByText(fillTemplate(lessonTexts.eventLabels.records, { balance: 70 }))).toBeInTheDocument();
+  expect(screen.getByText(fillTemplate(protocolTexts.eventLabels.records, { balance: 70 }))).toBeInTheDocument();
   seekToMs(10);
   expect(screen.getByText('PAY 30')).toBeInTheDocument();
-  expect(screen.queryByText(fillTemplate(lessonTexts.eventLabels.records, { balance: 70 }))).toBeNull();
+  expect(screen.queryByText(fillTemplate(protocolTexts.eventLabels.records, { balance: 70 }))).toBeNull();
 });
 
 it('leaves the space of the empty places of a Chord ring to the ring instead of the table', async () => {

@@ -179,7 +179,7 @@ export function checkSearchVerdict(text: string, spec: ClusterSpec, step: number
   return checkFacts(text, new History(spec).advanceTo(step), SEARCH_FACTS);
 }
 
-/** Checks what the search feature says about a run that it has found, after its decisive event and before it. */
+/** Checks what the find-run feature says about a run that it has found, after its decisive event and before it. */
 export function checkFoundRun(
   { spec, step, broken, harm }: FoundRun,
   goal: SearchGoal = { kind: 'anyRule' },
