@@ -159,7 +159,7 @@ function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
   return (
     <div className="log-answer-below">
       {isHidden && !isScene && (
-        <Button className="way" onClick={reveal}>
+        <Button className="live-button" onClick={reveal}>
           {texts.scriptEditor.logs.reveal}
         </Button>
       )}

@@ -228,10 +228,10 @@ function PossibleLines({ text, currentLine }: { readonly text: string; readonly 
   return (
     <fieldset className="script-next">
       <legend>{insertion.isInstead ? labels.instead : labels.next}</legend>
-      <div className="ways">
+      <div className="live-buttons">
         {lines.map((line, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the focus stays on a button when its line changes
-          <Button key={index} className="way" onClick={() => choose(line)}>
+          <Button key={index} className="live-button" onClick={() => choose(line)}>
             {line}
           </Button>
         ))}

@@ -97,7 +97,7 @@ function AddScriptButton() {
     void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.saveScriptToPlaylist(mode));
   // The text may be a correction of the saved scene or the author's next example, so the author says which.
   return (
-    <div className="ways">
+    <div className="live-buttons">
       <Button className="quiet" onClick={() => save('add')}>
         {isEdited ? labels.addAsNew : labels.addScript}
       </Button>

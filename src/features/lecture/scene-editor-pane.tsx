@@ -42,11 +42,11 @@ export default function SceneEditorPane() {
         value={localize(title)}
         onChange={(event) => changeScene({ title: event.target.value })}
       />
-      <div className="ways">
-        <Button className="way" onClick={() => addStopAtCursor(true)}>
+      <div className="live-buttons">
+        <Button className="live-button" onClick={() => addStopAtCursor(true)}>
           {author.askHere}
         </Button>
-        <Button className="way" onClick={() => addStopAtCursor(false)}>
+        <Button className="live-button" onClick={() => addStopAtCursor(false)}>
           {author.addHere}
         </Button>
       </div>
@@ -126,8 +126,8 @@ function Footer() {
     <footer>
       <ValidationErrorList problems={problems} />
       <p role="status">{approved === scenario && author.fine}</p>
-      <div className="ways">
-        <Button className="way primary" onClick={saveToPlaylist}>
+      <div className="live-buttons">
+        <Button className="live-button primary" onClick={saveToPlaylist}>
           {isReplacing ? author.saveInPlaylist : author.addToPlaylist}
         </Button>
         <Button className="quiet" onClick={checkAndPlay}>

@@ -33,7 +33,7 @@ export function QuestionAnswers() {
   // An open-ended question has no options to choose from.
   return (
     stage === 'asked' && (
-      <Button className="way primary" onClick={() => revealAnswerWithoutGuess(stopIndex)}>
+      <Button className="live-button primary" onClick={() => revealAnswerWithoutGuess(stopIndex)}>
         {quiz.show}
       </Button>
     )
@@ -205,11 +205,11 @@ function TargetPicker({ stopIndex, isIndex }: { readonly stopIndex: number; read
   return (
     <>
       <p>{isIndex ? quiz.tapIndex : quiz.tapServers}</p>
-      <div className="ways answers-taps">
+      <div className="live-buttons answers-taps">
         {all.map((target) => (
           <Button
             key={target}
-            className="way"
+            className="live-button"
             aria-label={isIndex ? quiz.index(target) : undefined}
             aria-pressed={chosen.includes(target)}
             onClick={() => choose(target)}
@@ -218,7 +218,7 @@ function TargetPicker({ stopIndex, isIndex }: { readonly stopIndex: number; read
           </Button>
         ))}
         <Button
-          className="way primary"
+          className="live-button primary"
           disabled={guessed === undefined}
           onClick={() => guessed !== undefined && submitGuess(stopIndex, guessed)}
         >

@@ -32,7 +32,7 @@ export function FirstSteps() {
   const outcome = leader === null ? 'placed' : result;
   const hasTakenOver = leader !== null && findFirstElection(timeline, step) !== null;
   return (
-    <fieldset className="ways first-steps" aria-label={firstSteps.region} {...useFocusKeeper()}>
+    <fieldset className="live-buttons first-steps" aria-label={firstSteps.region} {...useFocusKeeper()}>
       {isAsking && leader !== null && <Bet leader={leader} servers={listReachableServers(world, leader)} />}
       {favourite !== null && <p>{fillTemplate(firstSteps.bet[outcome], { who: name(favourite) })}</p>}
       {!isAsking && <NextSteps next={chooseInvitation(timeline, step)} hasTakenOver={hasTakenOver} />}
@@ -69,13 +69,13 @@ function Bet({ leader, servers }: { readonly leader: Address; readonly servers: 
         <span className="first-purpose">{purpose} </span>
         {fillTemplate(bet.question, { leader: name(leader) })}
       </p>
-      <div className="ways">
+      <div className="live-buttons">
         {servers
           .filter((server) => server !== leader)
           .map((server) => (
             <Button
               key={server}
-              className="way"
+              className="live-button"
               aria-label={fillTemplate(bet.on, { who: name(server) })}
               onClick={() => placeBet(server, leader)}
             >
@@ -97,7 +97,7 @@ interface NextStepsProps {
 function NextSteps({ next, hasTakenOver }: NextStepsProps) {
   const { firstSteps } = useTexts();
   const name = useHostNamer();
-  if (next === 'wait') return <div className="ways" />;
+  if (next === 'wait') return <div className="live-buttons" />;
 
   const betAgain = (restart: Invitation): void => {
     // Restart the crashed server first, so that repeated bets never exhaust the cluster.
@@ -106,19 +106,19 @@ function NextSteps({ next, hasTakenOver }: NextStepsProps) {
   };
 
   return (
-    <div className="ways">
+    <div className="live-buttons">
       {next !== 'done' && (
-        <Button className="way" onClick={() => acceptInvitation(next)}>
+        <Button className="live-button" onClick={() => acceptInvitation(next)}>
           {fillTemplate(firstSteps.next[next.name], { who: name(next.who) })}
         </Button>
       )}
       {next === 'done' && (
-        <Button className="way primary" onClick={() => openRoute('learn')}>
+        <Button className="live-button primary" onClick={() => openRoute('learn')}>
           {firstSteps.toCourse}
         </Button>
       )}
       {hasTakenOver && next !== 'done' && next.name === 'restart' && (
-        <Button className="way" onClick={() => betAgain(next)}>
+        <Button className="live-button" onClick={() => betAgain(next)}>
           {firstSteps.bet.again}
         </Button>
       )}

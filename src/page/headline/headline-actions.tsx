@@ -48,7 +48,7 @@ export function HeadlineActions() {
   };
 
   return (
-    <div className="ways headline-ways">
+    <div className="live-buttons headline-buttons">
       {isScene && <NextButton />}
       <FeatureSlot at="nextQuestion" />
       <FeatureSlot at="event" timeline={timeline} step={step} />
@@ -93,7 +93,7 @@ export function WhatIfActions() {
 
   if (base !== 'scene' && base !== 'recording')
     return (
-      <div className="ways original-run">
+      <div className="live-buttons original-run">
         <Button className="quiet" aria-keyshortcuts="R" onClick={returnToOriginal}>
           {base === 'script' ? scenePlayback.toScript : scenePlayback.toOriginal}
         </Button>
@@ -109,14 +109,14 @@ export function WhatIfActions() {
   return (
     <>
       {stallKey !== null && <FeaturePane key={stallKey} id="repairs" />}
-      <div className="ways what-if">
-        <Button className="way primary" aria-keyshortcuts="R" onClick={returnToOriginal}>
+      <div className="live-buttons what-if">
+        <Button className="live-button primary" aria-keyshortcuts="R" onClick={returnToOriginal}>
           {base === 'scene' ? scenePlayback.toScene : scenePlayback.toRecord}{' '}
           <span aria-hidden="true">
             <kbd>R</kbd>
           </span>
         </Button>
-        <Button className="way" onClick={playing ? pause : play}>
+        <Button className="live-button" onClick={playing ? pause : play}>
           {playing ? scenePlayback.stopWatching : quiz.watch}
         </Button>
         {returnsByArrow && <ReturnHint />}

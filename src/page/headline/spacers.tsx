@@ -117,7 +117,9 @@ function renderForms(stop: RunStop, { entries, fullestWorld }: SceneSurvey, text
       ? Array.from({ length: entries + 1 }, (_, index) => String(index))
       : listRaftStates(fullestWorld).map(({ id }) => textContext.name(id));
     const buttons = (
-      <div className="ways">{join([...targets, quiz.commit].map((label) => renderWords(label, 'spacer-tap')))}</div>
+      <div className="live-buttons">
+        {join([...targets, quiz.commit].map((label) => renderWords(label, 'spacer-tap')))}
+      </div>
     );
     const picker = renderForm(
       [],

@@ -35,7 +35,7 @@ export default function PresentationView() {
       <SidePanes />
       <PresentationPicture />
       <PlaybackBar />
-      <div className="ways presentation-foot">
+      <div className="live-buttons presentation-foot">
         {document.fullscreenEnabled && <p>{fullScreen}</p>}
         <Button className="quiet presentation-touch" onClick={() => navigateByArrowKey(1)}>
           {next}

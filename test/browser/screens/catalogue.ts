@@ -112,7 +112,7 @@ async function openStillFirstVisit(page: Page): Promise<void> {
 
 async function betAndSeeWinner(page: Page): Promise<void> {
   await openStillFirstVisit(page);
-  await page.locator('.first-steps .way').nth(1).click();
+  await page.locator('.first-steps .live-button').nth(1).click();
   await pressUntil(page, 'ArrowRight', () => page.getByText(en.firstSteps.bet.again).isVisible());
 }
 
@@ -389,7 +389,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
       await click(page, searchLabels.breakScript);
       await page.locator('.script-search pre').waitFor();
     }),
-    shows: '.script-search .way',
+    shows: '.script-search .live-button',
     sizes: ['smallPhone', 'laptop'],
     isUnsteady: true,
   },

@@ -32,9 +32,9 @@ export default function AnswerCardDialog() {
       <div className="class-card class-held" data-letter={shown} role="status">
         {shown === '' ? <small>{messages.holdUp}</small> : shown}
       </div>
-      <div className="ways class-letters-row">
+      <div className="live-buttons class-letters-row">
         {LETTERS.map((letter) => (
-          <Button key={letter} className="way" aria-pressed={letter === shown} onClick={() => setShown(letter)}>
+          <Button key={letter} className="live-button" aria-pressed={letter === shown} onClick={() => setShown(letter)}>
             {letter}
           </Button>
         ))}

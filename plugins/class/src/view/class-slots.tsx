@@ -125,7 +125,7 @@ function GroupDecisionList({
             [true, false].map((answer) => (
               <Button
                 key={String(answer)}
-                className="way"
+                className="live-button"
                 aria-pressed={deciding?.hands[to] === answer}
                 onClick={() => enter(to, answer)}
               >
@@ -222,14 +222,17 @@ function PollNotes({
         {evaluation !== null && messages.advice[evaluation.advice]}
       </p>
       {poll.isOpen && (
-        <div className="ways">
+        <div className="live-buttons">
           {poll.round === 1 && (
-            <Button className={asksAgain ? 'way primary' : 'way'} onClick={() => setPollProgress(now, poll, 2, false)}>
+            <Button
+              className={asksAgain ? 'live-button primary' : 'live-button'}
+              onClick={() => setPollProgress(now, poll, 2, false)}
+            >
               {messages.askAgain} {asksAgain && <kbd>→</kbd>}
             </Button>
           )}
           <Button
-            className={evaluation?.advice === 'goOn' ? 'way primary' : 'way'}
+            className={evaluation?.advice === 'goOn' ? 'live-button primary' : 'live-button'}
             onClick={() => setPollProgress(now, poll, poll.round, true)}
           >
             {messages.showBars} {evaluation?.advice === 'goOn' && <kbd>→</kbd>}

@@ -220,7 +220,7 @@ export function PlayOn() {
   };
   return (
     !useAppState(hasRaftTakenOver) && (
-      <Button className="way" onClick={begin}>
+      <Button className="live-button" onClick={begin}>
         {playOn}
       </Button>
     )

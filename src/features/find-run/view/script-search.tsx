@@ -72,9 +72,9 @@ function Panel({ message, action, children, onClose }: PanelProps) {
     <section className="script-sheet script-search" aria-label={findRun.alone}>
       <p role="status">{message}</p>
       {children}
-      <div className="ways">
+      <div className="live-buttons">
         {action !== undefined && (
-          <Button className="way" onClick={action[1]}>
+          <Button className="live-button" onClick={action[1]}>
             {action[0]}
           </Button>
         )}

@@ -76,16 +76,16 @@ function GuessForm() {
         onChange={(value) => setGuess(LAB_BROKEN_RULES.find((name) => name === value) ?? guess)}
       />
       <p role="status">{wrong !== null && lab.wrong(brokenRules[wrong])}</p>
-      <div className="ways">
-        <Button className="way primary" onClick={commit}>
+      <div className="live-buttons">
+        <Button className="live-button primary" onClick={commit}>
           {lab.commit}
         </Button>
         {isBroken && !isDebuggerOpen && (
-          <Button className="way" onClick={toggleDebugger}>
+          <Button className="live-button" onClick={toggleDebugger}>
             {lab.debug}
           </Button>
         )}
-        <Button className="way" onClick={() => giveUp()}>
+        <Button className="live-button" onClick={() => giveUp()}>
           {lab.giveUp}
         </Button>
       </div>
@@ -110,18 +110,18 @@ function RevealedRule({ end }: { readonly end: LabOutcome }) {
           {instead[name] !== undefined && <p className="window-note">{lab.raft(instead[name])}</p>}
         </div>
       ))}
-      <div className="ways">
+      <div className="live-buttons">
         {first !== undefined && (
-          <Button className="way" onClick={() => showRuleInSummary(getBrokenRule(first).breaks)}>
+          <Button className="live-button" onClick={() => showRuleInSummary(getBrokenRule(first).breaks)}>
             {lab.rule}
           </Button>
         )}
         {rule !== undefined && end !== 'found' && (
-          <Button className="way" onClick={() => playFailingRun(rule, end)}>
+          <Button className="live-button" onClick={() => playFailingRun(rule, end)}>
             {lab.watch}
           </Button>
         )}
-        <Button className="way primary" onClick={() => openNextLabExercise(rule)}>
+        <Button className="live-button primary" onClick={() => openNextLabExercise(rule)}>
           {lab.next}
         </Button>
       </div>

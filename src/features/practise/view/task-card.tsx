@@ -101,9 +101,9 @@ function AttemptControls({ task, acts, state, given }: TaskAttempt) {
       <p role="status" ref={hint}>
         {isHinted && given === 0 && localize(task.hint)}
       </p>
-      <div className="ways">
+      <div className="live-buttons">
         <Button
-          className={isOpen ? 'way primary task-main' : 'way task-main'}
+          className={isOpen ? 'live-button primary task-main' : 'live-button task-main'}
           disabled={!isOpen}
           onClick={playing ? pause : play}
         >
@@ -111,14 +111,14 @@ function AttemptControls({ task, acts, state, given }: TaskAttempt) {
         </Button>
         {given === 0 && (
           <Button
-            className={isOpen ? 'way' : 'way primary'}
+            className={isOpen ? 'live-button' : 'live-button primary'}
             disabled={isOpen && acts.length === 0}
             onClick={undoMoveOrWait}
           >
             {menus.undo}
           </Button>
         )}
-        <Button className="way" onClick={() => openTask(task)}>
+        <Button className="live-button" onClick={() => openTask(task)}>
           {given > 0 ? tasks.tryYourself : tasks.again}
         </Button>
         {given === 0 && (
@@ -146,15 +146,15 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
       <p>
         {isLonger ? tasks.canBeShorter(fewest) : acts.length === fewest ? tasks.isShortest : tasks.isRecord(fewest)}
       </p>
-      <div className="ways">
+      <div className="live-buttons">
         {isInCourse ? (
-          <FollowUpButton className="way primary" />
+          <FollowUpButton className="live-button primary" />
         ) : (
-          <Button className="way primary" onClick={() => (next ? openTask(next) : openRoute('practise'))}>
+          <Button className="live-button primary" onClick={() => (next ? openTask(next) : openRoute('practise'))}>
             {next ? tasks.next(localize(next.title)) : tasks.all}
           </Button>
         )}
-        <Button className="way" onClick={() => openTask(task)}>
+        <Button className="live-button" onClick={() => openTask(task)}>
           {given > 0 ? tasks.tryYourself : tasks.again}
         </Button>
       </div>

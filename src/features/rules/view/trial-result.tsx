@@ -65,7 +65,7 @@ export function TrialResult({ editor, trial, wrong }: Props) {
             {shown !== null && trial.prediction === null && (
               <FeatureSlot
                 at="counterexample"
-                className="way"
+                className="live-button"
                 getScenario={() => withTitle(shown.counterexample.scenario)}
               />
             )}
@@ -146,7 +146,7 @@ function Prediction({ trial }: Pick<Props, 'trial'>) {
         </div>
       </FeatureSlot>
       <div className="rule-buttons">
-        <Button className="way primary" disabled={!isSettled} onClick={revealVerdict}>
+        <Button className="live-button primary" disabled={!isSettled} onClick={revealVerdict}>
           {isSettled ? rules.reveal : rules.searching}
         </Button>
         {!isSettled && trial.progress === 'running' && <StopButton />}
@@ -192,7 +192,7 @@ function NextSteps({ editor, verdict }: Pick<Props, 'editor'> & { readonly verdi
   }
 
   return steps.map(([label, onClick]) => (
-    <Button key={label} className="way" onClick={onClick}>
+    <Button key={label} className="live-button" onClick={onClick}>
       {label}
     </Button>
   ));

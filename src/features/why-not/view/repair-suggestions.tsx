@@ -36,10 +36,10 @@ export default function RepairSuggestions() {
 
   if (offers.size === 0) return null;
   return (
-    <fieldset className="ways what-helps">
+    <fieldset className="live-buttons what-helps">
       <legend>{texts.narration.standstill.help}</legend>
       {[...offers].slice(0, MAX_SUGGESTED_REPAIRS).map(([label, actions]) => (
-        <Button key={label} className="way" onClick={() => repair(actions)}>
+        <Button key={label} className="live-button" onClick={() => repair(actions)}>
           {label}
         </Button>
       ))}
