@@ -21,7 +21,7 @@ const cacheFinder = createWeakCache<Timeline, StopFinder>();
 function getFinder(timeline: Timeline, stops: readonly StopJson[]): StopFinder {
   return cacheFinder(timeline, [stops], () => {
     const positions = [...stops, ...stops.map((stop) => stop.reveal ?? stop)];
-    const isStop = (nth: number): boolean => stops[nth - stops.length]?.reveal === undefined;
+    const isStop = (triggerIndex: number): boolean => stops[triggerIndex - stops.length]?.reveal === undefined;
     return new StopFinder(timeline, positions.map(triggerFromJson), isStop);
   });
 }
@@ -31,7 +31,7 @@ export function findRecentSteps(timeline: Timeline, stops: readonly StopJson[], 
   const { spec } = timeline;
   const positions = stops.length === 0 ? [] : getFinder(timeline, stops).all();
   const here = positions.filter((position) => position.step === step).map(({ stopIndex }) => stopIndex);
-  const stopIndex = Math.max(-1, ...here.map((nth) => nth % stops.length));
+  const stopIndex = Math.max(-1, ...here.map((triggerIndex) => triggerIndex % stops.length));
   const stop = stops[stopIndex];
   const isAnswer = stop?.question !== undefined && here.includes(stops.length + stopIndex);
 

@@ -169,12 +169,12 @@ it.each(pureLayers)('src/%s is a pure layer', (layer) => {
   expect(errorsByFile.get(`src/${layer}/chance.ts`)).toMatch(/no clock here/);
 });
 
-it.each(impure.map((code, index) => [code, index] as const))('a pure layer must not contain: %s', (_, nth) => {
-  expect([...errorsByFile.keys()]).toContain(`src/raft/impure${nth}.ts`);
+it.each(impure.map((code, index) => [code, index] as const))('a pure layer must not contain: %s', (_, index) => {
+  expect([...errorsByFile.keys()]).toContain(`src/raft/impure${index}.ts`);
 });
 
-it.each(pure.map((code, index) => [code, index] as const))('a pure layer may contain: %s', (_, nth) => {
-  expect(errorsByFile.get(`src/raft/pure${nth}.ts`)).toBeUndefined();
+it.each(pure.map((code, index) => [code, index] as const))('a pure layer may contain: %s', (_, index) => {
+  expect(errorsByFile.get(`src/raft/pure${index}.ts`)).toBeUndefined();
 });
 
 it('the model of a plugin is pure', () => {

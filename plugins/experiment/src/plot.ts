@@ -246,8 +246,14 @@ function clipToTop(points: readonly Point[], top: number): readonly (readonly Po
   return parts.filter(({ length }) => length > 0);
 }
 
-function curveMarks({ points, published }: Curve, nth: number, x: PlotAxis, y: PlotAxis, top: number): FigureMark[] {
-  const style = CURVE_STYLES[nth % CURVE_STYLES.length];
+function curveMarks(
+  { points, published }: Curve,
+  curveIndex: number,
+  x: PlotAxis,
+  y: PlotAxis,
+  top: number,
+): FigureMark[] {
+  const style = CURVE_STYLES[curveIndex % CURVE_STYLES.length];
   const placed = (point: Point): Point => ({ x: x.toPixel(point.x), y: y.toPixel(point.y) });
   const shown = points.filter((point) => Number.isFinite(point.x) && Number.isFinite(point.y)).map(placed);
   const circles = published.map(

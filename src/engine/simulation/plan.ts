@@ -56,7 +56,7 @@ export function listTakenActionsUnexpanded<Order>(
   done: PlanProgress,
 ): ScheduledAction<Order>[] {
   const times = firstOccurrenceIndexes(plan)
-    .filter((nth) => nth < done.byTime)
+    .filter((position) => position < done.byTime)
     .map((index) => plan.byTime[index] as TimedAction<Order>);
   const timed = times.map((time) => time.repeated ?? time);
   const untimed = listTakenActions(plan, { ...done, byTime: 0 });

@@ -65,6 +65,6 @@ export function toPanelPosition({ x, y }: Point, { width, height }: Size): { lef
 }
 
 /** Returns the id of a figure's control, which is also the name of its field. */
-export function getControlId(name: string, nth: number): string {
-  return `control-${name}-${nth}`;
+export function getControlId(name: string, index: number): string {
+  return `control-${name}-${index}`;
 }

@@ -106,7 +106,12 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
       {paper.kind === 'key' && paper.scenes.map((scene) => <SceneStory key={scene.title} {...scene} />)}
       {paper.kind === 'handout' &&
         parts.map((part, index) => (
-          <QuestionSheet key={part[0]?.number} questions={part} nth={index} hasOwnPage={paper.scenes.length > 1} />
+          <QuestionSheet
+            key={part[0]?.number}
+            questions={part}
+            sheetIndex={index}
+            hasOwnPage={paper.scenes.length > 1}
+          />
         ))}
     </PrintOnlyContent>
   );
@@ -169,16 +174,16 @@ function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
 
 interface QuestionSheetProps {
   readonly questions: readonly NumberedQuestion[];
-  readonly nth: number;
+  readonly sheetIndex: number;
   /** The parts of a single scene have one question each, which would leave their pages half empty. */
   readonly hasOwnPage: boolean;
 }
 
-function QuestionSheet({ questions, nth, hasOwnPage }: QuestionSheetProps) {
+function QuestionSheet({ questions, sheetIndex, hasOwnPage }: QuestionSheetProps) {
   const { figures } = useFeatureTexts(getPicturesTexts);
   return (
     <section className="printed-part" data-own-page={hasOwnPage}>
-      {nth > 0 && <h2>{figures.handout.part(nth + 1, nth)}</h2>}
+      {sheetIndex > 0 && <h2>{figures.handout.part(sheetIndex + 1, sheetIndex)}</h2>}
       <ol className="printed-stops">
         {questions.map(({ number, pictures, item }) => (
           <PrintedQuestion key={number} number={number} item={item}>

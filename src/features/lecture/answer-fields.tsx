@@ -123,11 +123,11 @@ function ChoiceListEditor(props: {
     setAddedIndex(choices.length);
     change([...choices, hasFormulas ? { says: BLANK_TEXT, holds: 'false' } : BLANK_TEXT], answer);
   };
-  const remove = (nth: number): void => {
+  const remove = (removed: number): void => {
     setAddedIndex(-1);
     change(
-      choices.toSpliced(nth, 1),
-      answer === undefined || answer === nth ? undefined : answer - Number(answer > nth),
+      choices.toSpliced(removed, 1),
+      answer === undefined || answer === removed ? undefined : answer - Number(answer > removed),
     );
   };
 

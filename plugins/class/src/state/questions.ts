@@ -141,10 +141,13 @@ export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }
   if (shown === null) return null;
   const { question } = shown;
   const { round, hasBars } = progress[question] ?? { round: 1, hasBars: false };
-  const getRoundId = (nth: number): string => hash64(`${salt} ${question} ${nth}`);
+  const getRoundId = (roundIndex: number): string => hash64(`${salt} ${question} ${roundIndex}`);
   const tallies = [1, 2]
     .slice(0, round)
-    .map((nth) => ({ typed: typed[getRoundId(nth)] ?? {}, heard: heard[getRoundId(nth)]?.[0] ?? {} }));
+    .map((roundIndex) => ({
+      typed: typed[getRoundId(roundIndex)] ?? {},
+      heard: heard[getRoundId(roundIndex)]?.[0] ?? {},
+    }));
   const isOpen = shown.stage === 'asked' && !hasBars;
   return { ...shown, round, hasBars: !isOpen, isOpen, name: getRoundId(round), tallies };
 }

@@ -23,7 +23,7 @@ export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProp
   const { view, tallies } = poll;
   const rounds = hasBars
     ? tallies.flatMap((tally, position) =>
-        hasAnswers(tally) ? { nth: position, bars: countVotesPerOption(view, tally) } : [],
+        hasAnswers(tally) ? { roundIndex: position, bars: countVotesPerOption(view, tally) } : [],
       )
     : [];
   const longest = Math.max(1, ...rounds.flatMap(({ bars }) => bars));
@@ -42,13 +42,17 @@ export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProp
             {(isRight || letter !== '') && <b>{isRight ? '✓' : letter}</b>}
             <div className="class-option">
               {option}
-              {rounds.map(({ nth, bars }) => (
-                <i key={nth} data-round={nth + 1} style={{ width: `${(100 * (bars[index] ?? 0)) / longest}%` }} />
+              {rounds.map(({ roundIndex, bars }) => (
+                <i
+                  key={roundIndex}
+                  data-round={roundIndex + 1}
+                  style={{ width: `${(100 * (bars[index] ?? 0)) / longest}%` }}
+                />
               ))}
             </div>
-            {rounds.map(({ nth, bars }) => (
-              <strong key={nth} data-round={nth + 1}>
-                <span className="visually-hidden">{roundNames[nth]} </span>
+            {rounds.map(({ roundIndex, bars }) => (
+              <strong key={roundIndex} data-round={roundIndex + 1}>
+                <span className="visually-hidden">{roundNames[roundIndex]} </span>
                 {bars[index]}
               </strong>
             ))}

@@ -61,10 +61,10 @@ export async function readEvidenceLines(
   // An archive contains several files, and the report numbers each of them.
   let opened = 0;
   const open = (): LineSplitter => {
-    const nth = opened++;
+    const fileIndex = opened++;
     let line = 0;
     return new LineSplitter((text) => {
-      const key = getLineLocationKey({ file: nth, line: ++line });
+      const key = getLineLocationKey({ file: fileIndex, line: ++line });
       if (wanted.has(key)) found.set(key, text.slice(0, MAX_QUOTED_LENGTH));
     });
   };

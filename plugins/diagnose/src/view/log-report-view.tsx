@@ -277,7 +277,7 @@ function OtherFindings(props: {
     <>
       <div className="diagnose-violation">
         <FindingList
-          items={[...violations.keys()].filter((nth) => nth !== chosen)}
+          items={[...violations.keys()].filter((index) => index !== chosen)}
           initialCount={5}
           describe={(index) => [violations[index]?.time ?? '', violations[index]?.text ?? '']}
           onChoose={onChoose}

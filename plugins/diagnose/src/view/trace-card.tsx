@@ -233,7 +233,7 @@ export function ClusterChoice() {
   if (trace === undefined || trace.clusters.length < 2) return null;
 
   const { clusters, cluster } = trace;
-  const choose = (nth: string): void => void openTraceAtLine(trace, clusters[Number(nth)] ?? cluster);
+  const choose = (index: string): void => void openTraceAtLine(trace, clusters[Number(index)] ?? cluster);
   return (
     <select
       className="trace-clusters"

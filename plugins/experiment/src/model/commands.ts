@@ -6,9 +6,9 @@ import { advanceUntilNewLeader, crashLeaderAtRandomTime, openExperimentRun } fro
 import type { ExperimentWorkload } from './settings.ts';
 
 /** Submits a command, using the clients in round-robin order. */
-function submitCommand(run: ClusterRun, spec: ClusterSpec, runIndex: number, atUs: number, knowsLeader: boolean): void {
-  const address = CLIENT_ADDRESS_BASE + 1 + (runIndex % spec.clients);
-  const operation = { kind: 'set', key: 'x', value: runIndex } as const;
+function submitCommand(run: ClusterRun, spec: ClusterSpec, count: number, atUs: number, knowsLeader: boolean): void {
+  const address = CLIENT_ADDRESS_BASE + 1 + (count % spec.clients);
+  const operation = { kind: 'set', key: 'x', value: count } as const;
   const server = knowsLeader ? (findCurrentLeader(run)?.raft.id ?? null) : null;
   runActionStep(run, { do: 'tell', address, order: { operation, server } }, atUs);
 }

@@ -92,8 +92,8 @@ class LiveFigure implements AwakeFigure {
     return new DOMPoint(x, y).matrixTransform(this.view.drawings[panel]?.getScreenCTM() ?? undefined);
   }
 
-  private getFieldName(nth: number): string {
-    return getControlId(this.view.element.dataset['figure'] ?? '', nth);
+  private getFieldName(index: number): string {
+    return getControlId(this.view.element.dataset['figure'] ?? '', index);
   }
 
   private listExamples(): HTMLButtonElement[] {

@@ -37,14 +37,16 @@ export function detectPermanentStall(spec: ClusterSpec, world: World, { tries, t
   const harm = classifyTrial(runTrial(spec, world, 0, timeouts));
   if (harm === null) return null;
   const all = Array.from({ length: tries }, (_, index) => index);
-  const endsAlike = (nth: number): boolean =>
-    JSON.stringify(classifyTrial(runTrial(spec, world, nth, timeouts))) === JSON.stringify(harm);
+  const endsAlike = (trialIndex: number): boolean =>
+    JSON.stringify(classifyTrial(runTrial(spec, world, trialIndex, timeouts))) === JSON.stringify(harm);
   if (!all.slice(1).every(endsAlike)) return null;
   const { rules: _, ...correctSpec } = { ...spec, broken: [] };
   const correctRun = openClusterRun(correctSpec);
   while (correctRun.step < world.step && correctRun.advance());
   const recovers = (start: World): boolean =>
-    all.every((nth) => runTrial(correctSpec, start, nth, 2 * RECOVERY_LIMIT_IN_TIMEOUTS).behind?.length === 0);
+    all.every(
+      (trialIndex) => runTrial(correctSpec, start, trialIndex, 2 * RECOVERY_LIMIT_IN_TIMEOUTS).behind?.length === 0,
+    );
   return recovers(world) && recovers(correctRun.world()) ? harm : null;
 }
 

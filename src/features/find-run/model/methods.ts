@@ -98,7 +98,7 @@ export class IterativeWideningSearch implements IncrementalSearch {
   private readonly wanted: SearchGoalPredicate;
   private search: ExhaustiveSearch;
   private readonly bounds: readonly ExhaustiveSearchBounds[];
-  private nth = 0;
+  private boundsIndex = 0;
   private eventsBefore = 0;
   private all: ExhaustiveSearchCoverage | null = null;
 
@@ -115,7 +115,7 @@ export class IterativeWideningSearch implements IncrementalSearch {
 
   get progress(): SearchProgress {
     const { progress } = this.search;
-    const isLast = this.nth === this.bounds.length - 1;
+    const isLast = this.boundsIndex === this.bounds.length - 1;
     const isComplete = progress.foundRun !== null || progress.states > MAX_STATES || (progress.isComplete && isLast);
     return { ...progress, events: this.eventsBefore + progress.events, isComplete, all: this.all };
   }
@@ -125,10 +125,10 @@ export class IterativeWideningSearch implements IncrementalSearch {
     this.search.advance(events);
     const { isComplete, foundRun, states, events: tried } = this.search.progress;
     if (!isComplete || foundRun !== null) return;
-    const { elections, commands, restarts, changesInARun: changes, lateMessages } = at(this.bounds, this.nth);
+    const { elections, commands, restarts, changesInARun: changes, lateMessages } = at(this.bounds, this.boundsIndex);
     this.all = { servers: this.start.spec.servers, elections, commands, restarts, changes, lateMessages, states };
-    if (this.nth === this.bounds.length - 1) return;
+    if (this.boundsIndex === this.bounds.length - 1) return;
     this.eventsBefore += tried;
-    this.search = new ExhaustiveSearch(this.start, this.wanted, at(this.bounds, ++this.nth));
+    this.search = new ExhaustiveSearch(this.start, this.wanted, at(this.bounds, ++this.boundsIndex));
   }
 }

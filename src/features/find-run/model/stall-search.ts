@@ -84,14 +84,14 @@ export class ClusterStallSearch implements IncrementalSearch {
 
   private simulateRandomRun(): void {
     const { broken, ordinary, seed } = this;
-    const nth = seed * RUNS_PER_SEED + this.runs++;
-    const dice = new RandomStream(nth, SETTINGS_RANDOM_STREAM);
+    const runSeed = seed * RUNS_PER_SEED + this.runs++;
+    const dice = new RandomStream(runSeed, SETTINGS_RANDOM_STREAM);
 
     let spec = ordinary;
     const suspects: Suspect[] = [];
     let nextStep = 0;
     const played = runSwarm(
-      nth,
+      runSeed,
       (drawn) => {
         spec =
           broken === null

@@ -620,8 +620,8 @@ export function logsCoverAllOutages(
   context: DiagnosisContext,
 ): boolean {
   const { events, endUs, spans, missing, voters, serverFaults, followersLogLeader, lost } = context;
-  const isNext = ({ isHearsay, term, fromUs }: LoggedLeaderPeriod, nth: number): boolean => {
-    const before = leaderPeriods[nth - 1];
+  const isNext = ({ isHearsay, term, fromUs }: LoggedLeaderPeriod, periodIndex: number): boolean => {
+    const before = leaderPeriods[periodIndex - 1];
     const last = (term ?? 0) - 1;
     if (isHearsay || before === undefined) return !isHearsay && (isEventType(events[0], 'started') || last < 2);
     return before.term === last || lost.during(before.fromUs, fromUs).some(({ terms }) => terms.includes(last));

@@ -27,8 +27,8 @@ export class LogGapDetector {
   constructor({ files }: ParsedClusterLogs, logs: LogEventsByServer) {
     // In a file that mixes two servers, the role, start and exit lines can still be attributed. With more servers they
     // cannot.
-    const countWriters = (nth: number): number =>
-      [...logs.values()].filter((log) => log.some(({ file }) => file === nth)).length;
+    const countWriters = (fileIndex: number): number =>
+      [...logs.values()].filter((log) => log.some(({ file }) => file === fileIndex)).length;
     this.hasGapsEverywhere = files.some((file, index) => file.isMixed && countWriters(index) > 2);
     // Only for these formats is it known which lines are always logged.
     const gaps = ['etcd', 'hashicorp'].flatMap((format) =>

@@ -88,7 +88,7 @@ export function normalizeWhitespace(line: string): string {
 /** Builds a segment with its outer spaces trimmed, because an adjacent `{any}` may match the empty string. */
 function createSegment(
   all: readonly PatternPiece[],
-  nth: number,
+  partIndex: number,
   { length }: { readonly length: number },
 ): PatternSegment {
   const first = all[0];
@@ -99,8 +99,8 @@ function createSegment(
     const text = piece === last ? begun.trimEnd() : begun;
     return text === '' ? [] : [{ text }];
   });
-  const beginsInside = nth > 0 && first !== undefined && 'text' in first && !first.text.startsWith(' ');
-  const endsInside = nth < length - 1 && last !== undefined && 'text' in last && !last.text.endsWith(' ');
+  const beginsInside = partIndex > 0 && first !== undefined && 'text' in first && !first.text.startsWith(' ');
+  const endsInside = partIndex < length - 1 && last !== undefined && 'text' in last && !last.text.endsWith(' ');
   return { pieces, beginsInside, endsInside };
 }
 

@@ -226,7 +226,7 @@ export function attributeInterleavedLines(
   // Walking backwards, the time of each server's last line before its next start. A server that has failed logs nothing
   // further, so one with later lines cannot be the author of a failure.
   const lastUs = new Map<string | null, number | null>();
-  for (const [nth, { fact, atUs, signature, process }] of [...drafts.entries()].reverse()) {
+  for (const [draftIndex, { fact, atUs, signature, process }] of [...drafts.entries()].reverse()) {
     const other = 'peer' in fact && fact.peer && !MAY_BE_ITSELF.includes(fact.type) && names.resolveKey(fact.peer);
     const endUs = fact.type === 'stopped' && !fact.ordered ? Number(atUs) + US_PER_SECOND : Infinity;
     const possible = writers.filter(
@@ -237,7 +237,7 @@ export function attributeInterleavedLines(
     const near =
       isNamed && process.name
         ? [names.guessServerFromOrigin(process.name)]
-        : findSameStepIndexes(drafts, nth).map((at) => signers[at]);
+        : findSameStepIndexes(drafts, draftIndex).map((at) => signers[at]);
     const [writer = null, second] =
       possible.length === 1 ? possible : possible.filter((candidate) => near.includes(candidate));
     if (second === undefined) signature.server ??= writer;

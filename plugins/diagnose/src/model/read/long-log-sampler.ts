@@ -20,7 +20,7 @@ export const DEFAULT_LOG_FACT_LIMITS: LogFactLimits = { maxUnsampled: 400_000, m
 const BUCKET_US = 300 * US_PER_SECOND;
 
 interface Bucket {
-  readonly nth: number;
+  readonly bucketIndex: number;
   drafts: PendingObservation[];
   readonly sizes: Map<LogStream, number>;
   /**
@@ -93,9 +93,9 @@ export class LongLogSampler {
   }
 
   private getBucket(us: number): Bucket {
-    const nth = Math.floor(us / BUCKET_US);
-    return getOrCreate(this.buckets, nth, () => {
-      const bucket = { nth, drafts: [], sizes: new Map(), weightUs: 0, isGivenUp: false, counted: null };
+    const bucketIndex = Math.floor(us / BUCKET_US);
+    return getOrCreate(this.buckets, bucketIndex, () => {
+      const bucket = { bucketIndex, drafts: [], sizes: new Map(), weightUs: 0, isGivenUp: false, counted: null };
       this.retained.push(bucket);
       return bucket;
     });
@@ -141,7 +141,7 @@ export class LongLogSampler {
   }
 
   private evictBuckets(): void {
-    const sorted = this.retained.sort((a, b) => a.nth - b.nth);
+    const sorted = this.retained.sort((a, b) => a.bucketIndex - b.bucketIndex);
     const ends = [
       sorted[0],
       ...sorted.slice(-3),
@@ -151,7 +151,7 @@ export class LongLogSampler {
     // Rank each bucket by the highest weight among itself and its two neighbours, so that the lines before and after a
     // failure are kept too.
     const ranked = sorted.map((bucket) => {
-      const weights = [-1, 0, 1].map((by) => this.buckets.get(bucket.nth + by)?.weightUs ?? 0);
+      const weights = [-1, 0, 1].map((by) => this.buckets.get(bucket.bucketIndex + by)?.weightUs ?? 0);
       return {
         piece: bucket,
         weightUs: ends.includes(bucket) ? Infinity : Math.min(Number.MAX_VALUE, Math.max(...weights)),
@@ -159,7 +159,9 @@ export class LongLogSampler {
     });
 
     this.size = 0;
-    for (const { piece: bucket } of ranked.sort((a, b) => b.weightUs - a.weightUs || b.piece.nth - a.piece.nth)) {
+    for (const { piece: bucket } of ranked.sort(
+      (a, b) => b.weightUs - a.weightUs || b.piece.bucketIndex - a.piece.bucketIndex,
+    )) {
       bucket.isGivenUp = this.size >= this.maxRetained;
       if (bucket.isGivenUp) for (const draft of bucket.drafts.splice(0)) this.count(bucket, draft);
       this.size += bucket.drafts.length;
@@ -170,7 +172,7 @@ export class LongLogSampler {
   /** Returns the retained facts in file order, plus one summary fact for each run of counted buckets. */
   finish(): PendingObservation[] {
     const rows: BucketSummary[][] = [[]];
-    const buckets = [...this.buckets.values()].sort((a, b) => a.nth - b.nth);
+    const buckets = [...this.buckets.values()].sort((a, b) => a.bucketIndex - b.bucketIndex);
     for (const { drafts, counted } of buckets) {
       if (drafts.length > 0) rows.push([]);
       if (counted !== null) rows.at(-1)?.push(counted);

@@ -146,7 +146,7 @@ export function buildRandomQuestionScenario(
 
 function buildTapAnswer(
   question: Extract<RandomQuestion, { readonly beliefs: unknown }>,
-  reply: (nth: number) => TranslatedTextJson,
+  reply: (index: number) => TranslatedTextJson,
 ): NonNullable<StopJson['tap']> {
   if (question.kind === 'winners') {
     const replies = question.beliefs.map(({ answer }, position) => ({
