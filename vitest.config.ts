@@ -59,7 +59,7 @@ export default defineConfig(({ mode }) => {
     testTimeout: level === 'release' ? 1_200_000 : 300_000,
     hookTimeout: 300_000,
     experimental: { fsModuleCache: true }, // keeps the transformed modules between runs
-    isolate: false, // tests share no mutable state, so each worker loads the modules only once
+    isolate: false, // each worker loads the modules only once; test/setup.ts resets the state that the page's tests share
     execArgv: V8_FLAGS,
   };
 

@@ -55,6 +55,7 @@ function foldersTable(parent: keyof typeof LAYERS): string {
 
 /** The pages of the manual that contain generated tables. */
 export const PAGES_WITH_TABLES = [
+  'src/page/README.md',
   'docs/contributing/architecture.md',
   'docs/reference/legend.md',
   'docs/reference/raft.md',

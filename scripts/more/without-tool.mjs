@@ -1,9 +1,9 @@
-// npm run more -- without-tool [TOOL ...] [--tests]: removes each feature or plugin in turn from a copy of the project,
-// and checks that the rest still passes the type checker, the linter and the build; with --tests, also the quick tests.
-// The name `plugins` removes all plugins at once.
+// npm run more -- without-tool [FEATURE ...] [--tests]: removes each plugin, and each feature that no other imports, in
+// turn from a copy of the project. The rest must pass the type checker, the linter and the build; with --tests, also
+// the quick tests. The name `plugins` removes all plugins at once.
 //
-// A tool is its folder, its entries in the two lists, and the tests and scripts that import it, directly or through
-// helpers. A feature also takes along the tests of the manual, which describes it.
+// A feature is its folder, its entries in the two lists, and the tests and scripts that import it, directly or through
+// helpers. A built-in one also takes along the tests of the manual, which describes it.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
@@ -28,12 +28,26 @@ const listFolders = (parent) =>
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name);
 
+/** The existing files that git tracks or would add. */
+const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { maxBuffer: 1e8 })
+  .toString()
+  .split('\n')
+  .filter((file) => file !== '' && existsSync(file));
+
+/** Returns whether no other feature imports this one. */
+function isRemovable(feature) {
+  const folder = `src/features/${feature}/`;
+  const others = files.filter((file) => /^src\/features\/.+\/.+\.tsx?$/.test(file) && !file.startsWith(folder));
+  const imported = others.flatMap((file) => listImports(file, readFileSync(file, 'utf8')));
+  return !imported.some((file) => file.startsWith(folder));
+}
+
 const plugins = listFolders('plugins');
-const all = [...listFolders('src/features'), ...plugins, 'plugins'];
+const all = [...listFolders('src/features').filter(isRemovable), ...plugins, 'plugins'];
 const { values, positionals } = parseArgs({ options: { tests: { type: 'boolean' } }, allowPositionals: true });
 const unknown = positionals.find((name) => !all.includes(name));
 if (unknown !== undefined) {
-  console.error(`There is no tool "${unknown}". The tools are: ${all.join(', ')}.`);
+  console.error(`"${unknown}" is no feature that can be removed alone. Those are: ${all.join(', ')}.`);
   process.exit(2);
 }
 
@@ -45,15 +59,9 @@ const checks = [
   ...(values.tests ? [['vitest/vitest.mjs', 'run', '--reporter=dot', '--mode=quick']] : []),
 ];
 
-/** The existing files that git tracks or would add. */
-const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { maxBuffer: 1e8 })
-  .toString()
-  .split('\n')
-  .filter((file) => file !== '' && existsSync(file));
-
-/** Removes a tool's import and its entry from the source of a tool list. */
-function withoutTool(list, tool) {
-  const [line = '', name] = new RegExp(`import \\{ (\\w+) \\} from '.*/${tool}/.*\\n`).exec(list) ?? [];
+/** Removes a feature's import and its entry from the source of a feature list. */
+function withoutFeature(list, feature) {
+  const [line = '', name] = new RegExp(`import \\{ (\\w+) \\} from '.*/${feature}/.*\\n`).exec(list) ?? [];
   return line === '' ? list : list.replace(line, '').replace(new RegExp(`\\b${name}\\b,?`, 'g'), '');
 }
 
@@ -62,11 +70,11 @@ const importsOfTests = files
   .filter((file) => /^(test|scripts\/more|plugins\/\w+\/test)\/.*\.tsx?$/.test(file))
   .map((file) => ({ file, imports: listImports(file, readFileSync(file, 'utf8')) }));
 
-function listFilesOf(tool) {
-  const pluginFolder = tool === 'plugins' ? 'plugins/' : `plugins/${tool}/`;
-  const isPlugin = tool === 'plugins' || plugins.includes(tool);
+function listFilesOf(feature) {
+  const pluginFolder = feature === 'plugins' ? 'plugins/' : `plugins/${feature}/`;
+  const isPlugin = feature === 'plugins' || plugins.includes(feature);
   const isOwn = (file) =>
-    isPlugin ? file.startsWith(pluginFolder) : file.includes(`features/${tool}/`) || file.startsWith('test/docs/');
+    isPlugin ? file.startsWith(pluginFolder) : file.includes(`features/${feature}/`) || file.startsWith('test/docs/');
   const found = new Set(files.filter(isOwn));
 
   // The loop also visits the files that it adds.
@@ -76,20 +84,20 @@ function listFilesOf(tool) {
 }
 
 let failed = 0;
-for (const tool of positionals.length > 0 ? positionals : all) {
-  const copy = mkdtempSync(join(tmpdir(), `without-${tool}-`));
-  const removed = tool === 'plugins' ? plugins : [tool];
-  const ownFiles = listFilesOf(tool);
+for (const feature of positionals.length > 0 ? positionals : all) {
+  const copy = mkdtempSync(join(tmpdir(), `without-${feature}-`));
+  const removed = feature === 'plugins' ? plugins : [feature];
+  const ownFiles = listFilesOf(feature);
   for (const file of files) if (!ownFiles.has(file)) cpSync(file, join(copy, file));
   symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
-  for (const list of LISTS) writeFileSync(join(copy, list), removed.reduce(withoutTool, readFileSync(list, 'utf8')));
+  for (const list of LISTS) writeFileSync(join(copy, list), removed.reduce(withoutFeature, readFileSync(list, 'utf8')));
   for (const [program, ...args] of checks) {
     const { status, stdout, stderr } = spawnSync(process.execPath, [`node_modules/${program}`, ...args], { cwd: copy });
     if (status === 0) continue;
     failed++;
-    console.error(`without ${tool}, ${program} ${args[0]} fails:\n${stdout}${stderr}`);
+    console.error(`without ${feature}, ${program} ${args[0]} fails:\n${stdout}${stderr}`);
   }
-  console.log(`without ${tool}: ${checks.length} checks`);
+  console.log(`without ${feature}: ${checks.length} checks`);
   rmSync(copy, { recursive: true });
 }
 process.exitCode = failed === 0 ? 0 : 1;
