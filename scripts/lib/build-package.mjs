@@ -118,7 +118,8 @@ function inlineImportedTypes(text, source) {
       '[x: string]: string | number | boolean | null | undefined;',
     );
     return open.replace(/import\("([^"]+)"\)\.(\w+)/g, (_, file, name) => {
-      const module = program.getSourceFile(resolveForCompiler(resolveImport('src/package/index.ts', file)));
+      const path = resolveImport('src/package/index.ts', file.endsWith('.ts') ? file : `${file}.ts`);
+      const module = program.getSourceFile(resolveForCompiler(path));
       const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(module));
       return `(${expand(exported.find((candidate) => candidate.name === name))})`;
     });
