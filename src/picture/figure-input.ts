@@ -4,7 +4,7 @@ import { type FocusJson, getStops, type LogicalClockKind, type Scenario, type St
 import type { Topic } from '#story/moment/subject.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import type { Texts } from '#texts/texts.ts';
-import type { HostNamer } from '#texts/types.ts';
+import type { TextContext } from '#texts/types.ts';
 import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { FontSize } from './layout/font-size.ts';
@@ -12,7 +12,7 @@ import type { FigureMark, ShapeStyle, TextMark } from './marks/mark.ts';
 import { listNotRaftReasons } from './not-raft.ts';
 
 /** The input for drawing a figure: a run at a given moment, with names and texts in the reader's language. */
-export interface FigureInput {
+export interface FigureInput extends TextContext {
   readonly timeline: Timeline;
   /** The last executed step. */
   readonly step: number;
@@ -41,14 +41,12 @@ export interface FigureInput {
   readonly stops: readonly StopJson[];
   /** If set, a diagram is about its bars, and fades all messages but these. */
   readonly keptMessages?: readonly MessageRef[] | undefined;
-  readonly name: HostNamer;
   /** Which logical timestamps to show on a diagram's events. */
   readonly stamps: LogicalClockKind;
   /** The reasons why the run is not correct Raft. Empty if it is. */
   readonly notRaft: readonly string[];
   /** The same reasons, with what each rule does instead of Raft's. */
   readonly notRaftInFull: readonly string[];
-  readonly texts: Texts;
 }
 
 /** The last executed step and the virtual time. */

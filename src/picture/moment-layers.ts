@@ -6,10 +6,10 @@ import { isClaimChoice } from '#scenario/types.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
 import { getAnswerFocus, getSubjectIndex, isRefusedForLeader } from '#story/moment/subject.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
+import type { TextContext } from '#texts/types.ts';
 import type { RingLayer } from './cluster/cluster.ts';
 import { addSubjectMarks } from './cluster/ring-subject.ts';
 import { createRingTrail } from './cluster/ring-trail.ts';
-import type { FigureInput } from './figure-input.ts';
 import { createHistoryLayer } from './logs/history-layer.ts';
 import { compareLastEntries, findLogComparison, type LogComparison } from './logs/log-facts.ts';
 import type { TableLayers } from './logs/logs.ts';
@@ -81,7 +81,7 @@ function isSameBroadcast(a: ClusterEnvelope, b: ClusterEnvelope): boolean {
   return haveSameName && a.sentStep === b.sentStep;
 }
 
-interface TableLayerOptions extends Pick<FigureInput, 'name' | 'texts'> {
+interface TableLayerOptions extends TextContext {
   /** The number of columns that the table keeps for tallies. */
   readonly reservedColumns?: number;
   /** Whether they must make do with these. */

@@ -1,5 +1,6 @@
 import type { Address } from '#engine/simulation/types.ts';
 import type { RuleId } from '#raft/rules.ts';
+import type { Texts } from './texts.ts';
 
 /** Says where in its script a step of a run is. */
 export interface ScriptLocator {
@@ -15,6 +16,12 @@ export interface HostNamer {
   readonly isSmallProtocol?: boolean;
   /** Set if sentences are to speak a script's language: they name its lines, and give no times. */
   readonly script?: ScriptLocator;
+}
+
+/** What every sentence about a run is built from: the texts of a language, and the names of the hosts. */
+export interface TextContext {
+  readonly texts: Texts;
+  readonly name: HostNamer;
 }
 
 /** A localized explanation of how a rule decided. */

@@ -14,7 +14,7 @@ import { downloadFile, getCsvSeparator } from '#page/sharing/save-file.ts';
 import { buildPlaylistHash, titleToFileName } from '#page/sharing/share.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { appStore } from '#page/store/store.ts';
-import { createSceneTextLocalizer, type TextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
+import { createSceneTextLocalizer, type PageTextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
 import type { DialogRequest } from '#page/store/view/view-types.ts';
 import { formatSceneRef, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
@@ -208,7 +208,7 @@ function useSimulatedScenes(list: Playlist): readonly SimulatedScene[] | null {
   return scenes;
 }
 
-async function* simulateScenes(list: Playlist, words: TextContext): AsyncWork<readonly SimulatedScene[]> {
+async function* simulateScenes(list: Playlist, words: PageTextContext): AsyncWork<readonly SimulatedScene[]> {
   const all: SimulatedScene[] = [];
   for (const ref of list) {
     const scene = await loadPlaylistScene(ref);

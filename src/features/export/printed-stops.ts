@@ -8,7 +8,7 @@ import { findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
 import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { currentTimeline } from '#page/store/store.ts';
-import type { TextContext } from '#page/store/texts.ts';
+import type { PageTextContext } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { listKnownPeers } from '#picture/cluster/connections.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
@@ -41,7 +41,7 @@ const STRIP_PICTURE_WIDTH = 400;
  */
 export async function buildPrintedStops(
   state: AppState,
-  words: TextContext,
+  words: PageTextContext,
   view: FigureName | null,
   isStrip: boolean,
 ): Promise<readonly PrintedStop[]> {
@@ -85,7 +85,7 @@ export async function buildPrintedStops(
 }
 
 /** On paper, a `say:` adds to its line and does not replace it. */
-function describeStop({ text, parts, outcome = '' }: RunStop, { localize }: TextContext): string {
+function describeStop({ text, parts, outcome = '' }: RunStop, { localize }: PageTextContext): string {
   const line = parts?.question || parts?.action;
   const sentences = line ? [line, localize({ en: parts.said }), outcome] : [localize(text), outcome];
   return sentences.filter((sentence) => sentence !== '').join(' – ');
@@ -104,7 +104,7 @@ function chooseHandoutFigures(stop: RunStop, subject: FigureInput, chosen: Figur
 const STORY_WIDTH = 760;
 
 /** Returns the story of the current scene's original run up to its last stop, as one SVG for each part. */
-export function buildPrintedStory(state: AppState, { texts }: TextContext): readonly string[] {
+export function buildPrintedStory(state: AppState, { texts }: PageTextContext): readonly string[] {
   const scene = withUnmodifiedScene(state);
   const timeline = currentTimeline(scene);
   const end = findSceneEnd(simulateToLastStop(timeline, getRunStops(scene)));

@@ -7,6 +7,7 @@ import { toMessageRef } from '#engine/simulation/world.ts';
 import { findTimePastRow } from '#story/navigation.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
 import type { Texts } from '#texts/texts.ts';
+import type { TextContext } from '#texts/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { isRoutineDecision, listDecisionsAt, type StepDecision, toFlippingAction } from '#timeline/decisions.ts';
 import { canReplayAfter, insertActions } from '#timeline/editing/edit.ts';
@@ -26,12 +27,9 @@ import { listStopsKept } from '../store/branches/branching.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
 import { findMovableLine } from '../store/script/script.ts';
 import { appStore, currentTimeline, pointAtStep } from '../store/store.ts';
-import type { TextContext } from '../store/texts.ts';
 import { findActionRefusal } from './action-command.ts';
 import { applySettings } from './apply-settings.ts';
 import { listMessageCommands } from './message-commands.ts';
-
-type NamingContext = Pick<TextContext, 'texts' | 'name'>;
 
 /** Returns the commands that change a step of the current run. */
 export function listEditCommands(step: number, context: CommandContext): UiCommand[] {
@@ -106,7 +104,7 @@ function listArrivalCommands(step: number, context: CommandContext, delayId: 'de
 }
 
 /** Lets a decision of a step go the other way: by an `anyway` in a script that is being edited, or else in a what-if. */
-export function flipDecision(step: number, check: StepDecision, isLasting: boolean, textContext: NamingContext): void {
+export function flipDecision(step: number, check: StepDecision, isLasting: boolean, textContext: TextContext): void {
   if (isLasting || findMovableLine(appStore.getState(), step) === null) {
     openFlippedBranch(step, check, isLasting, textContext);
     return;
@@ -116,12 +114,7 @@ export function flipDecision(step: number, check: StepDecision, isLasting: boole
   });
 }
 
-function openFlippedBranch(
-  step: number,
-  check: StepDecision,
-  isLasting: boolean,
-  { texts, name }: NamingContext,
-): void {
+function openFlippedBranch(step: number, check: StepDecision, isLasting: boolean, { texts, name }: TextContext): void {
   const store = appStore.getState();
   const flipped = insertActions(currentTimeline(store), step - 1, [toFlippingAction(check, isLasting)]);
   const { rule, outcome } = check.decision;
@@ -181,7 +174,7 @@ function listDecisionCommands(step: number, context: CommandContext): UiCommand[
 }
 
 /** Names the what-if in which something has been moved. */
-export function describeMove(movable: Movable, atUs: number, { texts, name }: NamingContext): string {
+export function describeMove(movable: Movable, atUs: number, { texts, name }: TextContext): string {
   const action =
     movable.kind === 'actions'
       ? movable.actions[0].action

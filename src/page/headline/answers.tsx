@@ -54,8 +54,8 @@ function countShownChoices({ json }: DisplayedQuestion, right: QuestionGuess | n
 
 function AnswerForm(question: DisplayedQuestion) {
   const { stopIndex, json, stage } = question;
-  const textContext = useTextContext();
-  const { quiz } = textContext.texts;
+  const context = useTextContext();
+  const { quiz } = context.texts;
   const guessed = useAppState((state) => state.guesses[stopIndex] ?? REVEALED_WITHOUT_GUESS);
 
   const answer = stage === 'resolved' ? computeCorrectAnswer(appStore.getState(), stopIndex) : null;
@@ -70,21 +70,21 @@ function AnswerForm(question: DisplayedQuestion) {
       onClickCapture={keepFocus}
       className="answers"
       data-choices={countShownChoices(question, right, isWrong)}
-      aria-label={textContext.texts.presentation.answers}
+      aria-label={context.texts.presentation.answers}
     >
       <Choices {...question} guessed={guessed} right={right} />
       {tap !== undefined && stage === 'asked' && <TargetPicker stopIndex={stopIndex} isIndex={'index' in tap} />}
       {tap !== undefined && guessed !== REVEALED_WITHOUT_GUESS && verdict !== 'right' && (
-        <p className={isWrong ? 'answer wrong' : undefined}>{quiz.running(formatGuess(textContext, json, guessed))}</p>
+        <p className={isWrong ? 'answer wrong' : undefined}>{quiz.running(formatGuess(context, json, guessed))}</p>
       )}
       {tap !== undefined && right !== null && (
-        <p className="answer right">{quiz.rightIs(formatGuess(textContext, json, right))}</p>
+        <p className="answer right">{quiz.rightIs(formatGuess(context, json, right))}</p>
       )}
       {stage === 'asked' && <SkipButton />}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
       {stage === 'resolved' && (
         <p className="answers-reply">
-          {isWrong && listWrongGuessFeedback(textContext, json, guessed).join(' ')}{' '}
+          {isWrong && listWrongGuessFeedback(context, json, guessed).join(' ')}{' '}
           {verdict !== 'right' && (
             <Button className="quiet" onClick={() => resetQuestion(stopIndex)}>
               {quiz.again}

@@ -11,7 +11,7 @@ import { isClaimChoice, type StopJson } from '#scenario/types.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Texts } from '#texts/texts.ts';
-import type { HostNamer } from '#texts/types.ts';
+import type { HostNamer, TextContext } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
@@ -31,13 +31,13 @@ import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { getRunningLineStop, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene/scene-stops.ts';
 import { currentTimeline, isPresentationMode } from '../store/store.ts';
-import type { TextContext } from '../store/texts.ts';
+import type { PageTextContext } from '../store/texts.ts';
 import type { AppState, AppStore } from '../store/types.ts';
 import { describeSituation, type Offer } from './situation.ts';
 
 /** Returns the scene's feedback on a wrong guess, and names the broken rule under which the guess would be correct. */
 export function listWrongGuessFeedback(
-  { texts, localize }: TextContext,
+  { texts, localize }: PageTextContext,
   { choices = [], tap }: StopJson,
   guessed: QuestionGuess,
 ): string[] {
@@ -69,10 +69,10 @@ export interface HeadlineContent {
 }
 
 /** Builds the headline and lets features modify it. `paced` is a throttled step that changes slowly enough to read. */
-export function buildHeadline(state: AppStore, textContext: TextContext, paced: TimelineStep): HeadlineContent {
+export function buildHeadline(state: AppStore, context: PageTextContext, paced: TimelineStep): HeadlineContent {
   return getFeatures().reduce(
     (content, { headline }) => replaceTexts(content, headline?.(state, content)),
-    buildBaseHeadline(state, textContext, paced),
+    buildBaseHeadline(state, context, paced),
   );
 }
 
@@ -82,20 +82,20 @@ function replaceTexts(content: HeadlineContent, changes: Partial<HeadlineContent
   return changes === undefined || changes === null ? content : { ...rest, ...changes };
 }
 
-function buildBaseHeadline(state: AppStore, textContext: TextContext, paced: TimelineStep): HeadlineContent {
-  const stop = getRunRules(state).headline === 'stop' ? describeScene(state, textContext) : null;
-  const content = stop ?? describeRun(state, textContext, paced);
+function buildBaseHeadline(state: AppStore, context: PageTextContext, paced: TimelineStep): HeadlineContent {
+  const stop = getRunRules(state).headline === 'stop' ? describeScene(state, context) : null;
+  const content = stop ?? describeRun(state, context, paced);
   const broken = findLatestViolation(state);
-  return broken === null ? content : withViolation(content, broken, state, textContext);
+  return broken === null ? content : withViolation(content, broken, state, context);
 }
 
 function withViolation(
   content: HeadlineContent,
   broken: Violation,
   state: AppStore,
-  textContext: TextContext,
+  context: PageTextContext,
 ): HeadlineContent {
-  const { narration, invariants, betweenSentences } = textContext.texts;
+  const { narration, invariants, betweenSentences } = context.texts;
   const { title } = invariants[broken.invariant];
   // A script shows no event numbers.
   const isScripted = findScriptLine(currentTimeline(state).spec, broken.step) !== null;
@@ -109,7 +109,7 @@ function withViolation(
   // A later stop has something of its own to say, so the violation steps back, and does not return after it.
   if (content.kind === 'stop' && !isNow) return { ...content, above: content.above ?? rule };
   if (!isNow && hasSceneMovedOn(state, broken)) return content;
-  const main = narrator.peek()?.describeViolationDetails(broken, textContext.name, textContext.texts) ?? title;
+  const main = narrator.peek()?.describeViolationDetails(broken, context.name, context.texts) ?? title;
   if (isNow && content.kind !== 'stop') return { kind: 'broken', main, below: rule };
   // The stop's text or the current event goes below the violation, to keep the chronological order.
   return { kind: 'broken', main, below: rule + betweenSentences + content.main };
@@ -123,15 +123,15 @@ export function hasSceneMovedOn(state: AppState, { step }: Violation): boolean {
 }
 
 /** Returns the scene's narration for the current position, or null if it has none. */
-function describeScene(state: AppStore, textContext: TextContext): HeadlineContent | null {
-  const { localize } = textContext;
+function describeScene(state: AppStore, context: PageTextContext): HeadlineContent | null {
+  const { localize } = context;
   const { cursor, playing } = state;
   const question = getDisplayedQuestion(state);
   const stopJson = getStopAtCursor(state);
-  if (question !== null) return describeQuestion(state, textContext, question);
-  if (stopJson !== null) return describeStop(stopJson, textContext);
+  if (question !== null) return describeQuestion(state, context, question);
+  if (stopJson !== null) return describeStop(stopJson, context);
   if (!playing && cursor.step === 0 && cursor.atUs === 0)
-    return withBrokenRules(describeOpening(state, textContext), state, textContext);
+    return withBrokenRules(describeOpening(state, context), state, context);
 
   const runningLine = getRunningLineStop(state);
   return runningLine === null ? null : { kind: 'stop', main: localize(runningLine.text) };
@@ -139,7 +139,7 @@ function describeScene(state: AppStore, textContext: TextContext): HeadlineConte
 
 function describeStop(
   { text: main, outcome = '', isAttempt }: RunStop,
-  { localize, texts }: TextContext,
+  { localize, texts }: PageTextContext,
 ): HeadlineContent {
   const content: HeadlineContent = { kind: 'stop', main: localize(main) };
   if (isAttempt === true) return { ...content, tag: texts.scenePlayback.attempt, below: outcome };
@@ -147,14 +147,14 @@ function describeStop(
 }
 
 /** The scenes of the library introduce their broken rules themselves, sometimes only after a question. */
-function withBrokenRules(opening: HeadlineContent, state: AppStore, { texts }: TextContext): HeadlineContent {
+function withBrokenRules(opening: HeadlineContent, state: AppStore, { texts }: PageTextContext): HeadlineContent {
   if (state.source.kind === 'scene') return opening;
   const notRaft = listNotRaftReasons(state.scenario, currentTimeline(state), 0, texts, true);
   return notRaft.length === 0 ? opening : { ...opening, below: formatNotRaftWarning({ notRaft, texts }) };
 }
 
 /** A scene opens with the question that its summary begins with, if it has one. */
-function describeOpening(state: AppStore, { localize, texts, name }: TextContext): HeadlineContent {
+function describeOpening(state: AppStore, { localize, texts, name }: PageTextContext): HeadlineContent {
   const { title = texts.topbar.untitled, about = '' } = state.scenario;
   const [, question, summary = ''] = /^([^.。?？]+[?？])?\s*(.*)$/s.exec(localize(about)) ?? [];
 
@@ -184,7 +184,7 @@ function describeOpening(state: AppStore, { localize, texts, name }: TextContext
 
 function describeQuestion(
   state: AppState,
-  { localize, texts }: TextContext,
+  { localize, texts }: PageTextContext,
   { stopIndex, json, stage }: DisplayedQuestion,
 ): HeadlineContent {
   const question = localize(json.question ?? '');
@@ -205,14 +205,14 @@ function describeQuestion(
 }
 
 /** Builds a headline from the run itself, for positions without a scene's text. */
-function describeRun(state: AppStore, textContext: TextContext, paced: TimelineStep): HeadlineContent {
-  const { texts, name } = textContext;
+function describeRun(state: AppStore, context: PageTextContext, paced: TimelineStep): HeadlineContent {
+  const { texts, name } = context;
   const { playing, scenario } = state;
   const timeline = currentTimeline(state);
   const here = { timeline, step: state.cursor.step };
   if (timeline.isFull && here.step === timeline.steps) return { kind: 'stop', main: texts.narration.full };
 
-  const whatIf = describeUserChanges(state, textContext);
+  const whatIf = describeUserChanges(state, context);
   // The automatic pace leaves time to read. At a fixed speed, the text follows the picture at intervals.
   const moment = playing && (getFixedSpeed(state) !== null || scenario.lesson !== undefined) ? paced : here;
   const event = (): string => describeStep(moment, texts, name);
@@ -223,20 +223,20 @@ function describeRun(state: AppStore, textContext: TextContext, paced: TimelineS
   const isRecorded = headline === 'event';
   // A scene may be about to ask whether the leader can commit.
   if (isRecorded || (headline === 'stop' && !isAtSceneEnd(state))) {
-    const above = sceneHasQuestions(state) ? '' : describeStall(here, textContext);
+    const above = sceneHasQuestions(state) ? '' : describeStall(here, context);
     return isEventRequested(state) || (isRecorded && !playing)
       ? { kind: 'event', above, main: event() }
-      : { kind: 'state', above, main: describeRoles(getWorldAtCursor(state), textContext) };
+      : { kind: 'state', above, main: describeRoles(getWorldAtCursor(state), context) };
   }
-  return { ...describeFreePlay(state, textContext, moment), ...whatIf };
+  return { ...describeFreePlay(state, context, moment), ...whatIf };
 }
 
 /** Tells the story's current fact or the event that the user has stepped to, and the situation that it has led to. */
-function describeFreePlay(state: AppStore, textContext: TextContext, moment: TimelineStep): HeadlineContent {
-  const { texts, name } = textContext;
+function describeFreePlay(state: AppStore, context: PageTextContext, moment: TimelineStep): HeadlineContent {
+  const { texts, name } = context;
   const { timeline, step } = moment;
-  const { sentence, isRemarkable, offer } = describeSituation(moment, textContext);
-  const above = describeStall(moment, textContext);
+  const { sentence, isRemarkable, offer } = describeSituation(moment, context);
+  const above = describeStall(moment, context);
   // The actions of a script are not the user's, who wrote lines.
   const ahead =
     state.playing || getCurrentRun(state).base === 'script'
@@ -248,7 +248,7 @@ function describeFreePlay(state: AppStore, textContext: TextContext, moment: Tim
     const below = join(isRemarkable && step > 0 ? sentence : '', recorded);
     return { kind: 'event', above, main: describeStep(moment, texts, name), below };
   }
-  const fact = describeFact(state, textContext, moment);
+  const fact = describeFact(state, context, moment);
   // The first visit has its invitations, and a scene's what-if its suggested repairs.
   const hasOwnOffers = state.firstVisit || (offer !== 'send' && findOriginalSceneBranch(state) !== null);
   const common = { above, ...(offer !== undefined && !hasOwnOffers && { offer }) };
@@ -273,7 +273,7 @@ function chooseLineBelow(
 }
 
 /** Null if there is no current fact, or none is told. */
-function describeFact(state: AppState, { texts, name }: TextContext, moment: TimelineStep): FactText | null {
+function describeFact(state: AppState, { texts, name }: PageTextContext, moment: TimelineStep): FactText | null {
   if (!isNarrated(state)) return null;
   // The first screen shows before the story has loaded, and must not change when it has.
   const sinceUs = state.firstVisit && state.cursor.atUs >= FIRST_MOMENT_US ? FIRST_MOMENT_US - 1 : -1;
@@ -284,7 +284,7 @@ function describeFact(state: AppState, { texts, name }: TextContext, moment: Tim
 const MAX_NAMED_CHANGES = 3;
 
 /** Describes the actions that the user has added to a scene, up to the cursor. Null if the scene is unmodified. */
-function describeUserChanges(state: AppState, { texts, name }: TextContext): Omit<HeadlineContent, 'main'> | null {
+function describeUserChanges(state: AppState, { texts, name }: PageTextContext): Omit<HeadlineContent, 'main'> | null {
   const plan = findOriginalSceneBranch(state);
   if (plan === null || findReceivedOriginal(state) !== null) return null;
   const timeline = currentTimeline(state);
@@ -300,7 +300,7 @@ function describeUserChanges(state: AppState, { texts, name }: TextContext): Omi
   };
 }
 
-function describeRoles({ hosts }: World, { texts, name }: Omit<TextContext, 'localize'>): string {
+function describeRoles({ hosts }: World, { texts, name }: TextContext): string {
   const servers = hosts
     .filter(isServerHost)
     .filter(({ up }) => up)
@@ -315,7 +315,7 @@ function describeRoles({ hosts }: World, { texts, name }: Omit<TextContext, 'loc
 }
 
 /** Describes a long wait for a leader or for a client's response. Empty if there is none. */
-function describeStall({ timeline, step }: TimelineStep, { texts, name }: TextContext): string {
+function describeStall({ timeline, step }: TimelineStep, { texts, name }: PageTextContext): string {
   const found = detectStallAt(timeline, step);
   if (found === null) return '';
   const { answer, leader } = texts.narration.standstill;

@@ -16,7 +16,7 @@ import { useFeatures } from '../store/feature.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
 import { appStore } from '../store/store.ts';
-import type { TextContext } from '../store/texts.ts';
+import type { PageTextContext } from '../store/texts.ts';
 import { useTextContext } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import type { Selection } from '../store/view/view-types.ts';
@@ -30,11 +30,11 @@ const ReceivedChanges = lazyComponent(() => import('./received-changes.tsx'));
 
 /** The main caption, which describes what the picture shows. */
 export function Headline() {
-  const textContext = useTextContext();
+  const context = useTextContext();
   const paced = useDisplayedStep();
   // Re-render when the loaded features change, because they can modify the headline.
   useFeatures();
-  const content = useAppStateShallow((state) => buildHeadline(getNarratedState(state), textContext, paced));
+  const content = useAppStateShallow((state) => buildHeadline(getNarratedState(state), context, paced));
   const { kind, tag = '', above = '', main, offer } = content;
   const { large, small, isLong } = splitMainText(main);
 
@@ -61,7 +61,7 @@ export function Headline() {
         className="headline"
         data-kind={kind}
         data-verdict={content.verdict}
-        aria-label={textContext.texts.narration.region}
+        aria-label={context.texts.narration.region}
       >
         {isVisible && changes}
         {tag + above !== '' && (
@@ -122,10 +122,10 @@ function toSelection(light: NonNullable<FocusJson['light']>): Selection {
  * empty, because screen readers announce only changes.
  */
 function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly content: HeadlineContent }) {
-  const textContext = useTextContext();
+  const context = useTextContext();
   const slow = useDisplayedStep('speech');
   const playing = useAppState((state) => state.playing);
-  const answers = useAppState((state) => describeAnswers(state, textContext));
+  const answers = useAppState((state) => describeAnswers(state, context));
   const parts = kind === 'answer' ? [tag, answers, main] : [tag, above, main, below, answers];
   const current = parts.filter(Boolean).join(' ');
   const [announced, setAnnounced] = useState({ slow, text: current });
@@ -137,16 +137,16 @@ function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly c
   );
 }
 
-function describeAnswers(state: AppStore, textContext: TextContext): string {
-  const { quiz, presentation } = textContext.texts;
+function describeAnswers(state: AppStore, context: PageTextContext): string {
+  const { quiz, presentation } = context.texts;
   const question = getDisplayedQuestion(state);
   if (question === null || question.stage === 'running') return '';
   const { json, stopIndex } = question;
   if (question.stage === 'asked') {
     return (json.choices ?? [])
-      .map((choice, index) => `${presentation.letter(index)}: ${textContext.localize(getChoiceText(choice))}`)
+      .map((choice, index) => `${presentation.letter(index)}: ${context.localize(getChoiceText(choice))}`)
       .join('\n');
   }
   const right = toCorrectGuess(computeCorrectAnswer(state, stopIndex));
-  return right === null ? '' : `${quiz.rightIs(formatGuess(textContext, json, right))}\n`;
+  return right === null ? '' : `${quiz.rightIs(formatGuess(context, json, right))}\n`;
 }

@@ -7,8 +7,9 @@ import type { CommittedPrefix } from '#picture/logs/log-facts.ts';
 import type { Server } from '#raft/server.ts';
 import { describeLeadership } from '#texts/describe/leadership.ts';
 import type { Texts } from '#texts/texts.ts';
+import type { TextContext } from '#texts/types.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
-import type { TextContext } from '../store/texts.ts';
+import type { PageTextContext } from '../store/texts.ts';
 
 /** A move that resolves what the picture shows. */
 export type Offer = 'send' | 'restart' | 'heal';
@@ -22,7 +23,7 @@ export interface Situation {
 }
 
 /** Says who leads and what keeps the cluster from committing, or else what the leader is doing. */
-export function describeSituation({ timeline, step }: TimelineStep, { texts, name }: TextContext): Situation {
+export function describeSituation({ timeline, step }: TimelineStep, { texts, name }: PageTextContext): Situation {
   const { situation } = texts.narration;
   const world = timeline.worldAt(step);
   const status = getLeadershipStatus(timeline.spec, world);
@@ -61,7 +62,7 @@ function describeElection(
   status: LeadershipStatus,
   running: readonly Server[],
   committed: CommittedPrefix | null,
-  { texts, name }: Omit<TextContext, 'localize'>,
+  { texts, name }: TextContext,
 ): Situation {
   const { situation } = texts.narration;
   if (committed !== null && running.every(({ commitIndex }) => commitIndex < committed.index)) {
@@ -93,7 +94,7 @@ function explainOlderEntries(
   { id, log, commitIndex }: Server,
   followers: readonly Server[],
   committed: CommittedPrefix | null,
-  { texts, name }: Omit<TextContext, 'localize'>,
+  { texts, name }: TextContext,
 ): string | null {
   const { situation } = texts.narration;
   // Under a wrong rule, the leader may lack the committed entry.

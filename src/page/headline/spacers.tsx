@@ -11,7 +11,7 @@ import { type SceneSurvey, withoutWhatIf } from '../scene/survey.ts';
 import { useFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore, currentBranch } from '../store/store.ts';
-import { type TextContext, useTextContext } from '../store/texts.ts';
+import { type PageTextContext, useTextContext } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { buildHeadline, type HeadlineContent, listWrongGuessFeedback } from './headline-content.ts';
 import { splitMainText } from './main-text.ts';
@@ -33,7 +33,7 @@ function renderWords(words: string, className?: string): ReactNode {
   return <span className={className} data-words={keepEquationsWhole(words)} />;
 }
 
-function renderHeadline(content: HeadlineContent, world: World, { texts, name }: TextContext): ReactNode {
+function renderHeadline(content: HeadlineContent, world: World, { texts, name }: PageTextContext): ReactNode {
   const { kind, above = '', main, below = '' } = content;
   const { large, small, isLong } = splitMainText(main);
   const tag = kind === 'answer' ? texts.quiz.wrong : content.tag;
@@ -77,7 +77,7 @@ function listMoments({ stops, positions }: SceneSurvey): Moment[] {
 }
 
 export const HeadlineSpacer = memo(function HeadlineSpacer({ survey }: Props) {
-  const textContext = useTextContext();
+  const context = useTextContext();
   // Features and the narrator add to the headlines once they have loaded.
   useFeatures();
   useAppState(narrator.peek);
@@ -87,8 +87,8 @@ export const HeadlineSpacer = memo(function HeadlineSpacer({ survey }: Props) {
   const paused = { ...scene, branches: [{ ...currentBranch(scene), timeline }], playing: false, dismissedStop: null };
   const headlines = listMoments(survey).map((moment) => {
     const { step } = moment.cursor;
-    const content = buildHeadline({ ...paused, ...moment }, textContext, { timeline, step });
-    return renderHeadline(content, timeline.worldAt(step), textContext);
+    const content = buildHeadline({ ...paused, ...moment }, context, { timeline, step });
+    return renderHeadline(content, timeline.worldAt(step), context);
   });
 
   return <div className="spacer head-spacer">{join(headlines)}</div>;
@@ -104,18 +104,18 @@ function renderForm(choices: readonly string[], lastRow: ReactNode): ReactNode {
 }
 
 /** Returns the form of an open question, and what is left of it after each wrong answer. */
-function renderForms(stop: RunStop, { entries, fullestWorld }: SceneSurvey, textContext: TextContext): ReactNode[] {
-  const { quiz } = textContext.texts;
+function renderForms(stop: RunStop, { entries, fullestWorld }: SceneSurvey, context: PageTextContext): ReactNode[] {
+  const { quiz } = context.texts;
   const skip = <div className="spacer-skip" />;
   const renderReply = (sentences: readonly string[]): ReactNode =>
     renderWords([...sentences, quiz.again].join(' '), 'spacer-reply');
 
   if (stop.tap !== undefined) {
-    const replies = (stop.tap.replies ?? []).map(({ says }) => textContext.localize(says));
+    const replies = (stop.tap.replies ?? []).map(({ says }) => context.localize(says));
     const isIndex = 'index' in stop.tap;
     const targets = isIndex
       ? Array.from({ length: entries + 1 }, (_, index) => String(index))
-      : listRaftStates(fullestWorld).map(({ id }) => textContext.name(id));
+      : listRaftStates(fullestWorld).map(({ id }) => context.name(id));
     const buttons = (
       <div className="live-buttons">
         {join([...targets, quiz.commit].map((label) => renderWords(label, 'spacer-tap')))}
@@ -128,22 +128,20 @@ function renderForms(stop: RunStop, { entries, fullestWorld }: SceneSurvey, text
     return [picker, ...['', ...replies].map((reply) => renderForm(['', ''], renderReply([reply])))];
   }
 
-  const choices = stop.choices?.map((choice) => textContext.localize(getChoiceText(choice)));
+  const choices = stop.choices?.map((choice) => context.localize(getChoiceText(choice)));
   if (choices === undefined) return [renderForm([quiz.show], null)];
 
   const longest = choices.toSorted((a, b) => b.length - a.length).slice(0, 2);
   const answered = choices.map((_, guess) =>
-    renderForm(longest, renderReply(listWrongGuessFeedback(textContext, stop, guess))),
+    renderForm(longest, renderReply(listWrongGuessFeedback(context, stop, guess))),
   );
   return [renderForm(choices, skip), ...answered];
 }
 
 export const AnswersSpacer = memo(function AnswersSpacer({ survey }: Props) {
-  const textContext = useTextContext();
+  const context = useTextContext();
   const questions = survey.stops.filter(({ question }) => question !== undefined);
   return (
-    <div className="spacer asks-spacer">
-      {join(questions.flatMap((stop) => renderForms(stop, survey, textContext)))}
-    </div>
+    <div className="spacer asks-spacer">{join(questions.flatMap((stop) => renderForms(stop, survey, context)))}</div>
   );
 });

@@ -8,11 +8,11 @@ import { entriesOf, type Log } from '#raft/log.ts';
 import type { TableColumn } from '#scenario/types.ts';
 import { formatMembers } from '#texts/describe/premises.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
-import type { TextContext } from '../store/texts.ts';
+import type { PageTextContext } from '../store/texts.ts';
 
 /** The servers and their logs as a table of plain text, for an exported question. */
 
-interface TableInput extends TextContext {
+interface TableInput extends PageTextContext {
   readonly view: ClusterView;
   readonly hidden: HiddenValues;
   /** The columns that the scene asks for. */
@@ -101,7 +101,7 @@ function listStateColumns(servers: readonly LogRowData[], input: TableInput): Co
   return columns;
 }
 
-function describeCondition({ member, isUp, isPaused }: LogRowData, { texts }: TextContext): string {
+function describeCondition({ member, isUp, isPaused }: LogRowData, { texts }: PageTextContext): string {
   const role = describeRole(member.raft, isUp, texts);
   return isPaused ? role + texts.common.signs.part + texts.common.paused : role;
 }
@@ -122,6 +122,6 @@ function describeEntry(log: Log, index: number, input: TableInput): string {
   return label === '' ? String(term) : String(term) + texts.common.signs.colon + label;
 }
 
-function describeConfiguration(configuration: Configuration, context: TextContext): string {
+function describeConfiguration(configuration: Configuration, context: PageTextContext): string {
   return configuration.voters.length === 0 ? EMPTY_CELL : formatMembers(configuration, context);
 }

@@ -19,7 +19,7 @@ import { describeWireMessage } from '#texts/describe/events/message.ts';
 import { describeCuts } from '#texts/describe/premises.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import type { TextContext } from '../store/texts.ts';
+import type { PageTextContext } from '../store/texts.ts';
 import { buildPremiseTable } from './premise-table.ts';
 
 /** Says what the reader of an exported question would have seen on the page. */
@@ -35,7 +35,7 @@ interface AskedQuestion {
 
 export function buildPremises(
   question: AskedQuestion,
-  textContext: TextContext,
+  textContext: PageTextContext,
 ): Pick<QuizItem, 'premises' | 'caveat'> {
   const { scenario, timeline, stop, askedStep } = question;
   const labels = textContext.texts.premises;
@@ -74,7 +74,7 @@ function toParagraph(text: string): Premise[] {
 function buildStartingTable(
   heading: string,
   { timeline, stop }: AskedQuestion,
-  textContext: TextContext,
+  textContext: PageTextContext,
 ): Premise | null {
   const view = new ClusterView(timeline.spec, timeline.worldAt(0));
   const isEmpty = view.serverIds.every((id) => view.server(id)?.currentTerm === 0);
@@ -86,7 +86,7 @@ function buildStartingTable(
 function describeRules(
   { scenario, timeline, askedStep }: AskedQuestion,
   view: ClusterView,
-  textContext: TextContext,
+  textContext: PageTextContext,
 ): Premise {
   const { premises, topbar, common } = textContext.texts;
   const broken = listNotRaftReasons(scenario, timeline, askedStep, textContext.texts, true);
@@ -101,7 +101,7 @@ function describeRules(
 }
 
 /** An action can change the switches of single servers during a run. */
-function describeSwitches(view: ClusterView, { texts, name }: TextContext): string[] {
+function describeSwitches(view: ClusterView, { texts, name }: PageTextContext): string[] {
   const { switches, options } = texts.dialogs.settings;
   const settings: string[] = [];
 
@@ -120,7 +120,7 @@ function describeSwitches(view: ClusterView, { texts, name }: TextContext): stri
   return settings;
 }
 
-function describeSteps({ earlierStops, stop }: AskedQuestion, textContext: TextContext): Premise[] {
+function describeSteps({ earlierStops, stop }: AskedQuestion, textContext: PageTextContext): Premise[] {
   const { steps, scriptSteps } = textContext.texts.premises;
   const told = earlierStops.map((earlier) => describeStep(earlier, textContext));
   // One line can act and then ask.
@@ -131,7 +131,7 @@ function describeSteps({ earlierStops, stop }: AskedQuestion, textContext: TextC
 }
 
 /** Leaves out a script's checks and verdicts, which state what a question may ask. */
-function describeStep(stop: RunStop, { texts, localize }: TextContext): string {
+function describeStep(stop: RunStop, { texts, localize }: PageTextContext): string {
   if (stop.parts === undefined) return localize(stop.text);
 
   const { action, said, question } = stop.parts;
@@ -147,7 +147,7 @@ function describeStep(stop: RunStop, { texts, localize }: TextContext): string {
 }
 
 /** A script's steps do not say which messages are left over. A timed scene's own texts name those that matter. */
-function describeMessages(view: ClusterView, { parts }: RunStop, { texts, name }: TextContext): Premise[] {
+function describeMessages(view: ClusterView, { parts }: RunStop, { texts, name }: PageTextContext): Premise[] {
   if (parts === undefined) return [];
 
   // A reply to a client would tell what is committed.
@@ -167,7 +167,7 @@ function describeAssumptions(
   view: ClusterView,
   { parts }: RunStop,
   hidden: HiddenValues,
-  { texts }: TextContext,
+  { texts }: PageTextContext,
 ): string {
   if (parts === undefined) return '';
 

@@ -12,7 +12,7 @@ import { computeCorrectAnswer, findAllSceneStops, withUnmodifiedScene } from '..
 import { loadScriptStops } from '../script/open.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
-import type { TextContext } from '../store/texts.ts';
+import type { PageTextContext } from '../store/texts.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
 import { buildPremises } from './premises.ts';
@@ -22,7 +22,7 @@ interface SceneQuestion extends QuizItem {
 }
 
 /** Returns all questions of the current scene with their answers, simulating the unmodified scene up to each reveal. */
-export async function buildQuizItems(state: AppState, textContext: TextContext): Promise<readonly SceneQuestion[]> {
+export async function buildQuizItems(state: AppState, context: PageTextContext): Promise<readonly SceneQuestion[]> {
   await loadScriptStops(state.scenario);
   const scene = withUnmodifiedScene(state);
   // Links and premises need the run, although a script's keys do not.
@@ -30,7 +30,7 @@ export async function buildQuizItems(state: AppState, textContext: TextContext):
   const questions = getRunStops(scene).flatMap((json, stopIndex) =>
     json.question === undefined
       ? []
-      : [{ json, stopIndex, question: json.parts?.question ?? textContext.localize(json.question) }],
+      : [{ json, stopIndex, question: json.parts?.question ?? context.localize(json.question) }],
   );
 
   return Promise.all(
@@ -39,12 +39,12 @@ export async function buildQuizItems(state: AppState, textContext: TextContext):
       const right = toCorrectGuess(answer);
       return {
         stopIndex,
-        ...describeSituation(scene, json, stopIndex, textContext),
+        ...describeSituation(scene, json, stopIndex, context),
         question,
-        choices: (json.choices ?? []).map((choice) => textContext.localize(getChoiceText(choice))),
-        key: buildAnswerKey(answer, scene, stopIndex, textContext),
-        right: right === null ? null : formatGuess(textContext, json, right),
-        because: json.because === undefined ? '' : textContext.localize(json.because),
+        choices: (json.choices ?? []).map((choice) => context.localize(getChoiceText(choice))),
+        key: buildAnswerKey(answer, scene, stopIndex, context),
+        right: right === null ? null : formatGuess(context, json, right),
+        because: json.because === undefined ? '' : context.localize(json.because),
         link: await buildQuestionLink(scene, state.source, stopIndex),
       };
     }),
@@ -55,12 +55,12 @@ function describeSituation(
   scene: AppState,
   stop: RunStop,
   stopIndex: number,
-  textContext: TextContext,
+  context: PageTextContext,
 ): Pick<QuizItem, 'premises' | 'caveat'> {
   const reached = getStopFinder(scene).all();
   const asked = findStopByIndex(getStopFinder(scene), stopIndex);
   // The author may have changed the run so that it never gets to the question.
-  if (asked === null) return { premises: [{ kind: 'paragraph', text: textContext.localize(stop.text) }], caveat: null };
+  if (asked === null) return { premises: [{ kind: 'paragraph', text: context.localize(stop.text) }], caveat: null };
 
   const before = reached.slice(
     0,
@@ -74,14 +74,14 @@ function describeSituation(
     askedStep: asked.step,
     revealStep: findRevealByIndex(scene, stopIndex)?.step ?? asked.step,
   };
-  return buildPremises(question, textContext);
+  return buildPremises(question, context);
 }
 
 function buildAnswerKey(
   answer: CorrectAnswer | null,
   scene: AppState,
   stopIndex: number,
-  { name, texts }: TextContext,
+  { name, texts }: PageTextContext,
 ): QuizAnswerKey | null {
   if (answer === null) return null;
   if (answer.kind === 'choice') return answer.right === null ? null : { kind: 'choice', right: answer.right };

@@ -1,7 +1,7 @@
 import type { ClusterHost, World } from '#engine/cluster/types.ts';
 import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
-import type { HostNamer } from '#texts/types.ts';
+import type { TextContext } from '#texts/types.ts';
 import { getCurrentRun } from './current-run.ts';
 import { getCurrentNamer } from './texts.ts';
 import type { AppStore } from './types.ts';
@@ -54,11 +54,9 @@ type Menus = Texts['menus'];
 export type MenuLabelKey = { [K in keyof Menus]: Menus[K] extends string ? K : never }[keyof Menus];
 
 /** The state and helpers needed to build commands. */
-export interface CommandContext {
+export interface CommandContext extends TextContext {
   readonly world: World;
   readonly store: AppStore;
-  readonly texts: Texts;
-  readonly name: HostNamer;
   /** Localized reasons why a command is disabled. */
   readonly why: Menus['why'];
   /** Creates a command whose label is the menu text with the same id. */

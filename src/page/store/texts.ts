@@ -5,7 +5,7 @@ import type { TranslatedTextJson } from '#scenario/types.ts';
 import { getHostNamer, getNamerAt } from '#texts/host-namer.ts';
 import { getTexts, type Language } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
-import type { HostNamer } from '#texts/types.ts';
+import type { HostNamer, TextContext } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { useAppState } from './hooks.ts';
 import { currentTimeline, showsEveryEvent } from './store.ts';
@@ -75,13 +75,11 @@ export function formatStepPosition({ index }: Timeline, step: number, name: Host
   return line === null ? `${formatMs(index.atUs(step))} ms` : texts.transport.line(line);
 }
 
-/** Everything needed to build UI text: the message table, a localizer for scene texts, and host names. */
-export interface TextContext {
-  readonly texts: Texts;
+/** Adds `localize`, which picks the current language from a scene's translated text. */
+export interface PageTextContext extends TextContext {
   readonly localize: ReturnType<typeof useSceneTextLocalizer>;
-  readonly name: HostNamer;
 }
 
-export function useTextContext(): TextContext {
+export function useTextContext(): PageTextContext {
   return { texts: useTexts(), localize: useSceneTextLocalizer(), name: useHostNamer() };
 }

@@ -12,7 +12,7 @@ import {
 import { isVoter } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import type { Texts } from '#texts/texts.ts';
-import type { HostNamer } from '#texts/types.ts';
+import type { TextContext } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -44,11 +44,9 @@ const RING_DASH_COUNT = 16;
 const LEARNER_HALF_SIZE = 36;
 
 /** The inputs for drawing a cluster that stay the same from one event to the next. */
-export interface ClusterDrawContext {
+export interface ClusterDrawContext extends TextContext {
   readonly scene: ClusterLayout;
   readonly spec: Timeline['spec'];
-  readonly name: HostNamer;
-  readonly texts: Texts;
   readonly hidden: HiddenValues;
   readonly omits?: FigureInput['omits'];
 }

@@ -1,4 +1,5 @@
 import type { Trail } from '#story/trail.ts';
+import type { TextContext } from '#texts/types.ts';
 import { findSessionHistory, readSessionOwners } from '#timeline/history/session-history.ts';
 import { captionAt, type FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -22,11 +23,7 @@ type Moment = Pick<FigureInput, 'timeline' | 'step' | 'hidden'>;
 const CAPTION_INSET = 5;
 
 /** With `isHurried`, the sessions are drawn from the state alone, since reading the trace would slow fast playback. */
-export function createHistoryLayer(
-  subject: Moment & Pick<FigureInput, 'name' | 'texts'>,
-  trail: Trail,
-  isHurried = false,
-): HistoryLayer {
+export function createHistoryLayer(subject: Moment & TextContext, trail: Trail, isHurried = false): HistoryLayer {
   const { timeline, step } = subject;
   const { spec } = timeline;
   const hasSessions = spec.raft.sessions === 'sessions';

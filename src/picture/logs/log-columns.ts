@@ -2,7 +2,7 @@ import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
 import type { Leader } from '#raft/server.ts';
 import { followersOf } from '#raft/server.ts';
 import type { Texts } from '#texts/texts.ts';
-import type { HostNamer } from '#texts/types.ts';
+import type { TextContext } from '#texts/types.ts';
 import { describeRole, getServerMeaning } from '../cluster/hosts.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -26,9 +26,7 @@ import {
 } from './log-grid.ts';
 
 /** What the columns beside the logs need to know, besides the rows. */
-export interface ColumnContext {
-  readonly name: HostNamer;
-  readonly texts: Texts;
+export interface ColumnContext extends TextContext {
   readonly width: number;
   readonly hidden: HiddenValues;
   /** Whether the disk column shows the vote instead of the log's length. */

@@ -1,6 +1,6 @@
 import { clamp } from '#base/clamp.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import type { FigureInput } from '../figure-input.ts';
+import type { TextContext } from '#texts/types.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { type Box, boxAround, type Point } from '../layout/point.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
@@ -59,7 +59,7 @@ export function placeRelation(
   grid: LogGrid,
   rows: readonly Row[],
   focused: readonly { readonly index: number }[],
-  { name, texts }: Pick<FigureInput, 'name' | 'texts'>,
+  { name, texts }: TextContext,
 ): PlacedRelation | null {
   const [longest] = relations;
   if (longest === undefined || (isRoutine && !focused.some(({ index }) => index === own.index))) return null;

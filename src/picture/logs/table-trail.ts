@@ -1,6 +1,6 @@
 import { at } from '#base/assert.ts';
 import type { MatchSearch, SnapshotCatchUp } from '#story/trail.ts';
-import type { FigureInput } from '../figure-input.ts';
+import type { TextContext } from '#texts/types.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box, Point } from '../layout/point.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
@@ -14,8 +14,6 @@ import { describeMarks, isIndexShown, outlineCells, type TableNote } from './tab
 
 /** Draws the trail in the server table: a leader's search for the match, and why a follower got a snapshot. */
 
-type Words = Pick<FigureInput, 'name' | 'texts'>;
-
 /** The distance between a sign's middle and the arrows to its neighbours. */
 const ARROW_CLEARANCE = 9;
 const TAG_PADDING = 6;
@@ -27,7 +25,7 @@ export function drawSearch(
   search: MatchSearch,
   grid: LogGrid,
   rows: readonly LogRowData[],
-  { name, texts }: Words,
+  { name, texts }: TextContext,
 ): TableNote {
   const { rejected, matched } = search;
   const row = rows.findIndex(({ address }) => address === search.follower);
@@ -76,7 +74,7 @@ export function drawCatchUp(
   catchUp: SnapshotCatchUp,
   grid: LogGrid,
   rows: readonly LogRowData[],
-  { name, texts }: Words,
+  { name, texts }: TextContext,
 ): TableNote {
   const { envelope, oldLog } = catchUp;
   const needed = oldLog.lastIndex + 1;

@@ -8,7 +8,7 @@ import { entriesOf } from '#raft/log.ts';
 import type { AppendEntriesRequest } from '#raft/messages.ts';
 import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import type { Texts } from '#texts/texts.ts';
-import type { HostNamer } from '#texts/types.ts';
+import type { TextContext } from '#texts/types.ts';
 import { truncateWithEllipsis } from '../layout/text-metrics.ts';
 import { isTermOnlyEntry } from '../logs/entry-label.ts';
 import type { Meaning } from '../marks/meaning.ts';
@@ -58,10 +58,8 @@ export function toPlainMark(appearance: MessageAppearance): MessageAppearance {
   return { ...appearance, label: '', isSmall: appearance.answer !== 'unknown' };
 }
 
-interface PayloadContext {
+interface PayloadContext extends TextContext {
   readonly spec: ClusterSpec;
-  readonly texts: Texts;
-  readonly name: HostNamer;
   readonly hidden: HiddenValues;
 }
 

@@ -1,13 +1,10 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { usToMs } from '#base/time.ts';
 import { type ActionChanges, getRepeatIntervalUs, type TimedAction } from '#timeline/editing/action-changes.ts';
-import type { Texts } from '../texts.ts';
-import type { HostNamer } from '../types.ts';
+import type { TextContext } from '../types.ts';
 import { describeUserAction } from './actions.ts';
 
-interface Context {
-  readonly texts: Texts;
-  readonly name: HostNamer;
+interface Context extends TextContext {
   /** What the what-if has left. */
   readonly base: 'free' | 'scene' | 'script';
   /** The last line of the script that the what-if has begun, if any. */

@@ -1,20 +1,18 @@
 import { formatCommand } from '#engine/cluster/command-text.ts';
 import type { EditProblem, ServerEdit } from '#engine/cluster/edit.ts';
 import { fillTemplate } from '../template.ts';
+import type { TextContext } from '../types.ts';
 import { chooseEventText, type EventDescriberMap, type EventTextContext } from './events/event-context.ts';
 
 /** Describes a manual edit, such as `nextIndex[S2] = 3`. */
-export function describeManualEdit(edit: ServerEdit, context: Pick<EventTextContext, 'name' | 'texts'>): string {
+export function describeManualEdit(edit: ServerEdit, context: TextContext): string {
   const { editTexts } = context.texts;
   if (edit.field === 'log' && edit.value === null) return fillTemplate(editTexts.logCut, edit);
   if (edit.field === 'contents' && edit.value === null) return fillTemplate(editTexts.keyRemoved, edit);
   return `${formatEditTarget(edit, context)} = ${formatEditValue(edit, context)}`;
 }
 
-function formatEditValue(
-  edit: ServerEdit,
-  { name, texts: { editTexts, betweenNames } }: Pick<EventTextContext, 'name' | 'texts'>,
-): string {
+function formatEditValue(edit: ServerEdit, { name, texts: { editTexts, betweenNames } }: TextContext): string {
   switch (edit.field) {
     case 'votedFor':
     case 'leaderId':
@@ -29,7 +27,7 @@ function formatEditValue(
   }
 }
 
-function formatEditTarget(edit: ServerEdit, { name, texts }: Pick<EventTextContext, 'name' | 'texts'>): string {
+function formatEditTarget(edit: ServerEdit, { name, texts }: TextContext): string {
   switch (edit.field) {
     case 'nextIndex':
     case 'matchIndex':

@@ -1,12 +1,9 @@
 import type { CorrectAnswer, QuestionGuess } from '#analysis/questions/answer.ts';
 import { getChoiceText, type StopJson, type TranslatedTextJson } from '#scenario/types.ts';
-import type { Texts } from '../texts.ts';
-import type { HostNamer } from '../types.ts';
+import type { TextContext } from '../types.ts';
 
-interface GuessContext {
-  readonly texts: Texts;
+interface GuessContext extends TextContext {
   readonly localize: (text: TranslatedTextJson) => string;
-  readonly name: HostNamer;
 }
 
 export function formatGuess(

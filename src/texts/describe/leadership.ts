@@ -8,14 +8,13 @@ import { groupBy } from '#base/arrays.ts';
 import { assertNever } from '#base/assert.ts';
 import { majorityOf, type ServerId } from '#raft/configuration.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
-import { type EventTextContext, formatHostList } from './events/event-context.ts';
-
-type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
+import type { TextContext } from '../types.ts';
+import { formatHostList } from './events/event-context.ts';
 
 const STOPPED: readonly VoterUnavailableReason[] = ['crashed', 'frozen', 'neverStarted', 'hanging', 'emptied'];
 
 /** Describes which servers lead and whether they can make progress. */
-export function describeLeadership({ leaders, candidates, cause }: LeadershipStatus, context: FormatContext): string {
+export function describeLeadership({ leaders, candidates, cause }: LeadershipStatus, context: TextContext): string {
   const { leadership, narration, betweenSentences } = context.texts;
   const sentences = describeLeaders(leaders, context);
   if (leaders.length === 0) sentences.push(leadership.none);
@@ -27,7 +26,7 @@ export function describeLeadership({ leaders, candidates, cause }: LeadershipSta
 }
 
 /** Gives each leader a sentence. Leaders of the same term share one, since none of them works as a leader should. */
-export function describeLeaders(leaders: LeadershipStatus['leaders'], context: FormatContext): string[] {
+export function describeLeaders(leaders: LeadershipStatus['leaders'], context: TextContext): string[] {
   const { leadership } = context.texts;
   return groupBy(leaders, ({ term }) => term).map((rivals) => {
     const [{ server, term, answers, state }] = rivals;
@@ -42,7 +41,7 @@ export function describeLeaders(leaders: LeadershipStatus['leaders'], context: F
   });
 }
 
-export function describeStallCause(cause: StallCause, context: FormatContext): string {
+export function describeStallCause(cause: StallCause, context: TextContext): string {
   const { leadership, betweenSentences } = context.texts;
   const text = describeCause(cause, context);
   if (!('joint' in cause)) return text;
@@ -50,7 +49,7 @@ export function describeStallCause(cause: StallCause, context: FormatContext): s
   return fillTemplate(leadership.causes.joint, halves) + betweenSentences + text;
 }
 
-function describeCause(cause: StallCause, context: FormatContext): string {
+function describeCause(cause: StallCause, context: TextContext): string {
   const { causes } = context.texts.leadership;
   const names = (ids: readonly ServerId[]): string => formatHostList(ids, context);
   switch (cause.key) {
@@ -96,7 +95,7 @@ function describeCause(cause: StallCause, context: FormatContext): string {
   }
 }
 
-export function describeUnavailable(voters: UnavailableVoters, context: FormatContext): string[] {
+export function describeUnavailable(voters: UnavailableVoters, context: TextContext): string[] {
   return STOPPED.filter((state) => voters[state].length > 0).map((state) =>
     fillTemplate(context.texts.leadership.causes[state], {
       names: formatHostList(voters[state], context),

@@ -4,10 +4,9 @@ import { at } from '#base/assert.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { Texts } from '../texts.ts';
-import { type EventTextContext, formatHostList } from './events/event-context.ts';
+import type { TextContext } from '../types.ts';
+import { formatHostList } from './events/event-context.ts';
 import { formatTally } from './tally.ts';
-
-type Context = Pick<EventTextContext, 'name' | 'texts'>;
 
 /** An entry with a longer command is named by its index. */
 const MAX_COMMAND_LENGTH = 6;
@@ -29,7 +28,7 @@ export interface TallyHeading {
   readonly name: string;
 }
 
-export function describeTallyHeading(tally: ShownTally, context: Context): TallyHeading {
+export function describeTallyHeading(tally: ShownTally, context: TextContext): TallyHeading {
   const { subjects, kinds, headings } = context.texts.tallies;
   const { of, term, status } = tally;
   const server = context.name(tally.server);
@@ -81,14 +80,14 @@ function choosePairTemplate(pair: Pair, election: ShownTally, { tallies: { pairs
 }
 
 /** Says which crashed servers the tallies take to be back, or returns null if they count none. */
-export function describeAssumedRestarts(tallies: readonly ShownTally[], context: Context): string | null {
+export function describeAssumedRestarts(tallies: readonly ShownTally[], context: TextContext): string | null {
   const servers = [...new Set(tallies.flatMap(({ crashed = [] }) => crashed))];
   if (servers.length === 0) return null;
   return fillTemplate(context.texts.tallies.afterRestart, { names: formatHostList(servers, context) });
 }
 
 /** Says in one line what two tallies show together. */
-export function describePair(pair: Pair, tallies: readonly ShownTally[], context: Context): string {
+export function describePair(pair: Pair, tallies: readonly ShownTally[], context: TextContext): string {
   const { name, texts } = context;
   const first = at(tallies, 0);
   const election = at(tallies, 1);

@@ -8,6 +8,7 @@ import type { Command, Order } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
 import { fillTemplate } from '../template.ts';
 import type { Texts } from '../texts.ts';
+import type { TextContext } from '../types.ts';
 import { type EventTextContext, formatHostList } from './events/event-context.ts';
 
 /** Returns a noun for a message, without an article: `heartbeat`, `RequestVote` or `vote`. */
@@ -52,10 +53,7 @@ export function describeConfiguration({ voters, learners, old }: Configuration, 
 }
 
 /** Describes what an order tells a server to do, such as `hand its leadership to S3`. */
-export function describeServerOrder(
-  order: Order | ProcessOrder | DecideOrder,
-  context: Pick<EventTextContext, 'name' | 'texts'>,
-): string {
+export function describeServerOrder(order: Order | ProcessOrder | DecideOrder, context: TextContext): string {
   const { orders } = context.texts;
   switch (order.type) {
     case 'TakeSnapshot':

@@ -1,17 +1,11 @@
 import type { Configuration, ServerId } from '#raft/configuration.ts';
 import type { Premises } from '#story/moment/premises.ts';
 import { fillTemplateUnchecked } from '../template.ts';
-import type { Texts } from '../texts.ts';
-import type { HostNamer } from '../types.ts';
+import type { TextContext } from '../types.ts';
 import { formatHostList, formatPartitionGroups } from './events/event-context.ts';
 
-interface Context {
-  readonly name: HostNamer;
-  readonly texts: Texts;
-}
-
 /** Says in words what the ring would show. Empty if there is nothing to say. */
-export function describePremises(premises: Premises, context: Context): string {
+export function describePremises(premises: Premises, context: TextContext): string {
   const { texts, name } = context;
   const list = (servers: readonly ServerId[]): string => formatHostList(servers, { name, texts });
   const describeStopped = (template: string, servers: readonly ServerId[]): string =>
@@ -29,7 +23,7 @@ export function describePremises(premises: Premises, context: Context): string {
   return sentences.filter((sentence) => sentence !== '').join(texts.betweenSentences);
 }
 
-export function describeCuts({ partition, cuts }: Premises, { texts, name }: Context): string {
+export function describeCuts({ partition, cuts }: Premises, { texts, name }: TextContext): string {
   const context = { name, texts };
   if (partition.length > 0) return texts.premises.partition(formatPartitionGroups(partition, context));
   return cuts
@@ -37,7 +31,7 @@ export function describeCuts({ partition, cuts }: Premises, { texts, name }: Con
     .join(texts.betweenSentences);
 }
 
-export function formatMembers({ voters, old, learners }: Configuration, { texts, name }: Context): string {
+export function formatMembers({ voters, old, learners }: Configuration, { texts, name }: TextContext): string {
   const { premises, common } = texts;
   const list = (servers: readonly ServerId[]): string => servers.map(name).join(common.signs.name);
 

@@ -5,17 +5,14 @@ import type { FactType, TraceEvent } from '#engine/cluster/types.ts';
 import type { EntryMilestone, HistoryField } from '#timeline/history/value-history.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { pickPrincipalEvent } from '../principal.ts';
-import type { Texts } from '../texts.ts';
-import type { HostNamer } from '../types.ts';
+import type { TextContext } from '../types.ts';
 import { formatHostList } from './events/event-context.ts';
 import { describeEvent } from './events/events.ts';
 
 /** Puts the steps of a history into words, with the titles of their events. */
 
-interface Context {
+interface Context extends TextContext {
   readonly timeline: Timeline;
-  readonly name: HostNamer;
-  readonly texts: Texts;
 }
 
 /** The events that tell of each change, best first. A step without any of them, such as a crash, has its principal event. */

@@ -2,8 +2,8 @@ import { BROKEN_RULES, type BrokenRuleName } from '#engine/broken-rules/broken-r
 import type { Violation } from '#engine/safety/invariants.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../template.ts';
 import type { Texts } from '../texts.ts';
-import type { HostNamer } from '../types.ts';
-import { type EventTextContext, formatListWithAnd } from './events/event-context.ts';
+import type { HostNamer, TextContext } from '../types.ts';
+import { formatListWithAnd } from './events/event-context.ts';
 import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from './template-values.ts';
 
 /** Describes an invariant violation, with the order of its events where their times are equal. */
@@ -106,10 +106,7 @@ export function describeBrokenRuleCost(
 }
 
 /** Says which safety rule was violated, when and how. */
-export function describeFirstViolation(
-  violation: Violation,
-  { name, texts }: Pick<EventTextContext, 'name' | 'texts'>,
-): string {
+export function describeFirstViolation(violation: Violation, { name, texts }: TextContext): string {
   return fillTemplate(texts.whyAnswers.violated, {
     rule: texts.invariants[violation.invariant].title,
     ...getVariantValues(name),

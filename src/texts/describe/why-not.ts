@@ -2,15 +2,15 @@ import type { ConditionClaim, WhyNotCondition } from '#analysis/preconditions/co
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { Texts } from '../texts.ts';
-import { type EventTextContext, formatHostList } from './events/event-context.ts';
+import type { TextContext } from '../types.ts';
+import { formatHostList } from './events/event-context.ts';
 import { getTallyValues } from './tally.ts';
 import { toTemplateValues } from './template-values.ts';
 
-type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 type Sentence = keyof Texts['whyNotTexts']['conditions'];
 
 /** States that the subject of a question has, or has not, happened. */
-export function describeWhyNotSubject(question: WhyNotQuestion, hasHappened: boolean, context: FormatContext): string {
+export function describeWhyNotSubject(question: WhyNotQuestion, hasHappened: boolean, context: TextContext): string {
   const { happened, notHappened } = context.texts.whyNotTexts;
   return fillTemplateUnchecked(
     (hasHappened ? happened : notHappened)[question.kind],
@@ -19,13 +19,13 @@ export function describeWhyNotSubject(question: WhyNotQuestion, hasHappened: boo
 }
 
 /** Describes a condition, phrased according to whether it holds and to the moment that it is about. */
-export function describeCondition({ claim, holds, onceLeader }: WhyNotCondition, context: FormatContext): string {
+export function describeCondition({ claim, holds, onceLeader }: WhyNotCondition, context: TextContext): string {
   const sentence = describeClaim(claim, holds, context);
   if (onceLeader === undefined) return sentence;
   return fillTemplate(context.texts.whyNotTexts.onceLeader, { server: context.name(onceLeader), sentence });
 }
 
-function describeClaim(claim: ConditionClaim, holds: boolean, context: FormatContext): string {
+function describeClaim(claim: ConditionClaim, holds: boolean, context: TextContext): string {
   const { conditions, votes, vote, overruledBy } = context.texts.whyNotTexts;
   const values = { ...toTemplateValues(claim, context.name), ...('tally' in claim && getTallyValues(claim.tally)) };
   const voteTerms = 'of' in claim ? { votes: votes[claim.of], vote: vote[claim.of] } : {};

@@ -9,12 +9,12 @@ import {
 import { formatDurationMs } from '../describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { Texts } from '../texts.ts';
+import type { TextContext } from '../types.ts';
 
 type Value = Remembered[string];
-type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 
 /** The formatter for each field of a small protocol. Fields not listed here are printed as they are. */
-const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: FormatContext) => string } = {
+const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: TextContext) => string } = {
   ...Object.fromEntries(
     [
       ...['coordinator', 'holder', 'from', 'by', 'who', 'skipped', 'winner', 'to'],
@@ -59,20 +59,20 @@ const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: Form
     ),
 };
 
-function formatAddress(value: Value, { name }: FormatContext): string {
+function formatAddress(value: Value, { name }: TextContext): string {
   return typeof value === 'number' ? name(value) : '';
 }
 
-function formatAddresses(value: Value, context: FormatContext): string {
+function formatAddresses(value: Value, context: TextContext): string {
   return formatList(context, value as readonly Value[], (address) => formatAddress(address, context));
 }
 
-function formatProposal(value: Value, { texts }: FormatContext): string {
+function formatProposal(value: Value, { texts }: TextContext): string {
   const [number = 0, what = ''] = value as readonly (number | string)[];
   return fillTemplate(texts.protocolTexts.proposal, { value: what, number });
 }
 
-function formatState(value: Value, { texts }: FormatContext): string {
+function formatState(value: Value, { texts }: TextContext): string {
   const states: Readonly<Record<string, string>> = texts.protocolTexts.states;
   return states[String(value)] ?? String(value);
 }
@@ -83,11 +83,11 @@ function formatOffset(value: Value): string {
   return us === 0 ? '' : `${us > 0 ? '+' : '−'}${formatDurationMs(Math.abs(us))}`;
 }
 
-function formatList<T>({ texts }: FormatContext, items: readonly T[], format: (item: T) => string): string {
+function formatList<T>({ texts }: TextContext, items: readonly T[], format: (item: T) => string): string {
   return items.map(format).join(texts.betweenNames);
 }
 
-function formatValue(field: string, value: Value, context: FormatContext): string {
+function formatValue(field: string, value: Value, context: TextContext): string {
   if (value === null || (Array.isArray(value) && value.length === 0)) return '';
   const formatter = FIELD_FORMATTERS[field];
   if (formatter !== undefined) return formatter(value, context);
@@ -125,7 +125,7 @@ function describePaxosState({ promised, accepted, chosen }: Remembered, { protoc
 }
 
 /** Returns what a message shows in a picture: its name, with an amount, or only the list or part that it carries. */
-export function describePayload({ name, values }: ProcessMessage, context: FormatContext): string {
+export function describePayload({ name, values }: ProcessMessage, context: TextContext): string {
   const { amount, list, part } = values;
   if (Array.isArray(list)) return formatAddresses(list, context).replace(/[,、] ?/g, ' ');
   if (name === 'FILE') return context.texts.protocolTexts.file;
@@ -141,7 +141,7 @@ export function labelProtocolEvent({ deed, event, values }: ProcessNote, { proto
 }
 
 /** Summarizes a process's state in a word or two. */
-export function summarizeProcessState(values: Remembered, leads: boolean, context: FormatContext): string {
+export function summarizeProcessState(values: Remembered, leads: boolean, context: TextContext): string {
   const { protocolTexts } = context.texts;
   const { coordinator, election, standing, balance, x, events } = values;
   if ('promised' in values) return describePaxosState(values, context.texts);
@@ -164,7 +164,7 @@ export function summarizeProcessState(values: Remembered, leads: boolean, contex
 /** Returns the label and formatted value of each labelled field. The value is empty if the field holds nothing. */
 export function formatProcessFields(
   values: Remembered,
-  context: FormatContext,
+  context: TextContext,
 ): readonly (readonly [label: string, value: string])[] {
   return Object.entries(context.texts.protocolTexts.fields).flatMap(([field, label]) => {
     const value = values[field];

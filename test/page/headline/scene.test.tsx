@@ -11,7 +11,7 @@ import { advanceScene, isAtSceneEnd } from '#page/scene/presenting.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore } from '#page/store/store.ts';
-import type { TextContext } from '#page/store/texts.ts';
+import type { PageTextContext } from '#page/store/texts.ts';
 import { en } from '#texts/en/index.ts';
 import { getTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -211,7 +211,7 @@ it('persists answers across a reload', async () => {
 
 it.each(sampleCases(SCENES, 8, 'release'))('shows every text of $id to a reader who only advances', async ({ id }) => {
   const { beats: stops = [] } = await openSceneAt(id);
-  const words: TextContext = {
+  const words: PageTextContext = {
     texts: getTexts('en'),
     name: formatAddress,
     localize: (text) => (typeof text === 'string' ? text : text.en),

@@ -10,7 +10,7 @@ import { buildHeadline, describeStep } from '#page/headline/headline-content.ts'
 import { describeSituation } from '#page/headline/situation.ts';
 import { findAllSceneStops } from '#page/scene/quiz.ts';
 import { seekToCursor } from '#page/store/store.ts';
-import type { TextContext } from '#page/store/texts.ts';
+import type { PageTextContext } from '#page/store/texts.ts';
 import { en } from '#texts/en/index.ts';
 import { getTexts } from '#texts/index.ts';
 import { firstSeed, sampleCases } from '../../level.ts';
@@ -150,7 +150,7 @@ function findFalseSentences(text: string): string[] {
 
 /** Returns the false sentences in the current headline. Scene narration is not allowed to appear in it. */
 function findFalseSentencesAtCursor(): string[] {
-  const words: TextContext = {
+  const words: PageTextContext = {
     texts: getTexts('en'),
     name: formatAddress,
     localize: () => expect.unreachable('a planned text is said'),

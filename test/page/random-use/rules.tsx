@@ -44,8 +44,8 @@ function readNotes(): readonly LineNote[] {
 
 /** Leaves out the story's headline, which also depends on whether the user has stepped or played to the moment. */
 function readHeadline(): string {
-  const textContext = { ...createCommandContext(world(), app()), localize: JSON.stringify };
-  const { kind, verdict, main } = buildHeadline(app(), textContext, { timeline: timeline(), step: app().cursor.step });
+  const context = { ...createCommandContext(world(), app()), localize: JSON.stringify };
+  const { kind, verdict, main } = buildHeadline(app(), context, { timeline: timeline(), step: app().cursor.step });
   return ['question', 'answer', 'stop', 'broken'].includes(kind) || verdict !== undefined ? `${verdict} ${main}` : '';
 }
 

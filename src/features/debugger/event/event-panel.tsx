@@ -10,11 +10,12 @@ import { useLayout } from '#page/layout/use-layout.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { type TextContext, useTextContext } from '#page/store/texts.ts';
+import { useTextContext } from '#page/store/texts.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
 import { getMessageName } from '#picture/messages/message-appearance.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
+import type { TextContext } from '#texts/types.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { ConsistencyViolationNote } from '../inspector/client-panel.tsx';
 import { HandlerView } from './handler-view.tsx';
@@ -25,7 +26,7 @@ function findShownEvent(events: readonly TraceEvent[], step: number, i: number |
   return step === 0 ? null : (pickPrincipalEvent(events) ?? null);
 }
 
-function getEventTitle(step: number, { texts, name }: Omit<TextContext, 'localize'>): string {
+function getEventTitle(step: number, { texts, name }: TextContext): string {
   const line = name.script?.findLine(step) ?? null;
   return line === null ? texts.workbench.event(step) : texts.workbench.lineEvent(line, step);
 }

@@ -53,7 +53,7 @@ function locatePointer({ scroller, canvas, top, clientY, toTime }: Drag): { y: n
 
 /** Moves an action or an arrival with the pointer, and retells the story on the way. */
 export function useStoryDrag(sheet: StorySheet): StoryDragging {
-  const textContext = useTextContext();
+  const context = useTextContext();
   const press = useRef<{ readonly step: number; readonly clientY: number } | null>(null);
   const drag = useRef<Drag | null>(null);
   const [pointer, setPointer] = useState<StoryDragging['pointer']>(null);
@@ -81,7 +81,7 @@ export function useStoryDrag(sheet: StorySheet): StoryDragging {
     current.shownUs = wantedUs;
     if (wantedUs === null) return edit.cancel();
     const { replacements, added } = planMove(edit.original, movable, wantedUs);
-    edit.apply(replacements, describeMove(movable, wantedUs, textContext), added);
+    edit.apply(replacements, describeMove(movable, wantedUs, context), added);
   };
   // The pointer is measured, and the story retold, once a frame: both then share one render and one layout.
   const follow = (current: Drag): void => {

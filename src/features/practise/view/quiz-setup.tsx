@@ -7,7 +7,7 @@ import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { withLoadError } from '#page/store/resource-loading.ts';
 import { appStore } from '#page/store/store.ts';
-import { type TextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
+import { type PageTextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { DIFFICULTY_LEVELS, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
@@ -79,7 +79,7 @@ export function QuizSetupForm() {
 async function generateSheetItems(
   state: AppState,
   first: RandomQuestionSource,
-  words: TextContext,
+  words: PageTextContext,
 ): Promise<readonly SheetItem[]> {
   const items: SheetItem[] = [];
   let source = first;

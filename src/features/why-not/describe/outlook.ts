@@ -1,15 +1,14 @@
-import { type EventTextContext, formatHostList, formatListWithAnd } from '#texts/describe/events/event-context.ts';
+import { formatHostList, formatListWithAnd } from '#texts/describe/events/event-context.ts';
 import { describeLeaders, describeUnavailable } from '#texts/describe/leadership.ts';
 import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from '#texts/describe/template-values.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
+import type { TextContext } from '#texts/types.ts';
 import type { ClusterFacts } from '../model/facts.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import type { PredictedOutcome, WhyNotForecast } from '../model/forecast.ts';
 import type { EndedLeadership } from '../model/history.ts';
 import { describeCause, quoteActions } from './causes.ts';
-
-type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 
 /**
  * Gives the evidence in paragraphs: each violated safety rule, what is true now, the cause, and what will
@@ -18,7 +17,7 @@ type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 export function describeWhyNotDetails(
   finding: WhyNotFinding,
   answer: readonly string[],
-  context: FormatContext,
+  context: TextContext,
 ): string[] {
   const { question, happened, outlook } = finding;
   const { outages, betweenSentences } = context.texts;
@@ -44,7 +43,7 @@ export function describeWhyNotDetails(
 }
 
 /** Says who leads, who is down, who is behind, and what clients have got. */
-function describeFacts({ facts, question, outlook }: WhyNotFinding, context: FormatContext): string[] {
+function describeFacts({ facts, question, outlook }: WhyNotFinding, context: TextContext): string[] {
   if (question.kind === 'vote' || question.kind === 'stand') return [];
   const { name, texts } = context;
   const labels = texts.outages.facts;
@@ -72,7 +71,7 @@ function describeFacts({ facts, question, outlook }: WhyNotFinding, context: For
   ];
 }
 
-export function describeStuckFollowers({ stuckFollowers }: WhyNotFinding, { name, texts }: FormatContext): string[] {
+export function describeStuckFollowers({ stuckFollowers }: WhyNotFinding, { name, texts }: TextContext): string[] {
   return stuckFollowers.map(({ server, leader, matchIndex }) =>
     fillTemplate(texts.outages.facts.stuck, { server: name(server), leader: name(leader), index: matchIndex }),
   );
@@ -82,7 +81,7 @@ function sortTroubledFirst(leaders: ClusterFacts['leaders']): ClusterFacts['lead
   return leaders.toSorted((a, b) => Number(a.state === 'followed') - Number(b.state === 'followed'));
 }
 
-function describeEndedLeadership(ended: EndedLeadership, context: FormatContext): string {
+function describeEndedLeadership(ended: EndedLeadership, context: TextContext): string {
   return fillTemplateUnchecked(context.texts.outages.facts.ledUntil[ended.by], {
     ...toTemplateValues(ended, context.name),
     line: formatLineOf(ended.step, context.name),
@@ -92,7 +91,7 @@ function describeEndedLeadership(ended: EndedLeadership, context: FormatContext)
 
 export function describeClientResults(
   { sinceUs, ended, failures }: NonNullable<ClusterFacts['clients']>,
-  { name, texts }: FormatContext,
+  { name, texts }: TextContext,
 ): string {
   const { clients, reasons } = texts.outages.facts;
   return fillTemplate(clients, {
@@ -108,12 +107,12 @@ export function describeClientResults(
 }
 
 /** Says in one sentence what waiting brings. Null if there is nothing to wait for. */
-export function describeWaiting(finding: WhyNotFinding, context: FormatContext): string | null {
+export function describeWaiting(finding: WhyNotFinding, context: TextContext): string | null {
   if (finding.outlook === null) return null;
   return describeFuture(finding, finding.outlook, context).find((sentence) => sentence !== '') ?? null;
 }
 
-function describeFuture(finding: WhyNotFinding, outlook: WhyNotForecast, context: FormatContext): string[] {
+function describeFuture(finding: WhyNotFinding, outlook: WhyNotForecast, context: TextContext): string[] {
   const { futures } = context.texts.outages;
   const { waiting, horizonUs, isPrevented, outage, experiment } = outlook;
   const never = horizonUs === null ? [] : [isPrevented ? futures.prevented : futures.never];
@@ -130,7 +129,7 @@ function describeFuture(finding: WhyNotFinding, outlook: WhyNotForecast, context
 }
 
 /** Describes what will happen without intervention, and when. */
-function describeOutcome(waiting: PredictedOutcome, finding: WhyNotFinding, context: FormatContext): string[] {
+function describeOutcome(waiting: PredictedOutcome, finding: WhyNotFinding, context: TextContext): string[] {
   const { question, conditions } = finding;
   const { futures } = context.texts.outages;
   const timedGiven = waiting.isPlanned ? futures.planned : futures.unplanned;
@@ -157,7 +156,7 @@ function describeOutcome(waiting: PredictedOutcome, finding: WhyNotFinding, cont
 
 function describeEnd(
   { server, untilUs, leftAtIndex, successor }: PredictedOutcome,
-  { name, texts }: FormatContext,
+  { name, texts }: TextContext,
 ): string[] {
   if (untilUs === undefined) return [];
   const { futures } = texts.outages;

@@ -9,8 +9,7 @@ import type { MomentView } from '#story/moment/moment-view.ts';
 import { isRefusedForLeader } from '#story/moment/subject.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import type { Texts } from '../../texts.ts';
-import type { HostNamer } from '../../types.ts';
+import type { TextContext } from '../../types.ts';
 
 /** The values on which an event turned, as labels for the cluster. */
 export interface DecisionLabels {
@@ -20,12 +19,7 @@ export interface DecisionLabels {
   readonly outcome?: string;
 }
 
-interface Words {
-  readonly name: HostNamer;
-  readonly texts: Texts;
-}
-
-interface Context extends Words {
+interface Context extends TextContext {
   readonly timeline: Timeline;
   readonly step: number;
   /** The step that the picture shows, at or after the event's. */
@@ -40,7 +34,10 @@ interface Context extends Words {
 type FactOf<T extends Fact['type']> = Extract<Fact, { readonly type: T }>;
 
 /** Describes the fact that a scene has named as deciding. Most types of fact need no more than their message's name. */
-export function describeDecision({ timeline, subject, step: shownStep }: MomentView, words: Words): DecisionLabels {
+export function describeDecision(
+  { timeline, subject, step: shownStep }: MomentView,
+  words: TextContext,
+): DecisionLabels {
   if (subject?.namedFact === undefined || subject.host === null) return {};
   const { step, host, namedFact } = subject;
   if (namedFact.type === 'OperationFinished') return describeReply(namedFact, words);
@@ -238,7 +235,7 @@ function describeRounds(last: FactOf<'CatchUpRoundEnded'>, { timeline, step, aft
     .join(texts.common.signs.part);
 }
 
-function describeReply({ operation: finished }: FactOf<'OperationFinished'>, { texts }: Words): DecisionLabels {
+function describeReply({ operation: finished }: FactOf<'OperationFinished'>, { texts }: TextContext): DecisionLabels {
   const { operation, result, reason } = finished;
   if (reason === 'leadershipLost')
     return { message: texts.decisionLabels.leadershipLost(formatCommandLabel({ kind: 'client', operation })) };

@@ -2,15 +2,13 @@ import type { Fact, FactType } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { fillTemplate, type PlaceholderNames, type TemplateValues } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
-import type { HostNamer } from '../../types.ts';
+import type { TextContext } from '../../types.ts';
 import type { toTemplateValues } from '../template-values.ts';
 
 /** The context for describing an event: its host, the names of all hosts, and the language's texts. */
-export interface EventTextContext {
+export interface EventTextContext extends TextContext {
   readonly who: string;
   readonly self: Address | null;
-  readonly name: HostNamer;
-  readonly texts: Texts;
 }
 
 type Title = keyof Texts['eventTitles'];
@@ -56,10 +54,7 @@ export type SelfDescribingFactType = {
 }[FactType & Title];
 
 /** Formats host names as `S1`, `S1 and S2` or `S1, S2 and S3`. */
-export function formatHostList(
-  ids: readonly Address[],
-  { name, texts }: Pick<EventTextContext, 'name' | 'texts'>,
-): string {
+export function formatHostList(ids: readonly Address[], { name, texts }: TextContext): string {
   return formatListWithAnd(ids.map(name), texts);
 }
 
@@ -72,9 +67,6 @@ export function formatListWithAnd(names: readonly string[], texts: Pick<Texts, '
 }
 
 /** Formats the sides of a partition, such as `S1, S2 | S3, S4, S5`. */
-export function formatPartitionGroups(
-  groups: readonly (readonly Address[])[],
-  { name, texts }: Pick<EventTextContext, 'name' | 'texts'>,
-): string {
+export function formatPartitionGroups(groups: readonly (readonly Address[])[], { name, texts }: TextContext): string {
   return groups.map((group) => group.map(name).join(texts.betweenNames)).join(' | ');
 }

@@ -8,23 +8,22 @@ import {
 import type { EntryCopies } from '#analysis/logs/entry-copies.ts';
 import { formatLine } from '#script/writing/format-instructions.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
-import { type EventTextContext, formatHostList } from '../events/event-context.ts';
+import type { TextContext } from '../../types.ts';
+import { formatHostList } from '../events/event-context.ts';
 
-type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
-
-export function formatListWithOr(names: readonly string[], { texts }: FormatContext): string {
+export function formatListWithOr(names: readonly string[], { texts }: TextContext): string {
   const last = names.at(-1) ?? '';
   if (names.length < 2) return last;
   return fillTemplate(texts.whyAnswers.or, { others: names.slice(0, -1).join(texts.betweenNames), last });
 }
 
-function nameEntry({ label, index, term }: EntryCopies, { texts }: FormatContext, isInside = false): string {
+function nameEntry({ label, index, term }: EntryCopies, { texts }: TextContext, isInside = false): string {
   const { fate } = texts.whyAnswers;
   if (label !== null) return fillTemplate(fate.named, { label, index });
   return fillTemplate(isInside ? fate.unnamedInside : fate.unnamed, { index, term });
 }
 
-function describeHolders({ holders, serverCount }: EntryCopies, context: FormatContext): string {
+function describeHolders({ holders, serverCount }: EntryCopies, context: TextContext): string {
   const { fate } = context.texts.whyAnswers;
   const names = formatHostList(holders, context);
   if (holders.length === 0) return fate.onNone;
@@ -33,21 +32,17 @@ function describeHolders({ holders, serverCount }: EntryCopies, context: FormatC
 }
 
 /** Says that an entry is not committed, and who has it. */
-export function describeCopies(entry: EntryCopies, context: FormatContext): string {
+export function describeCopies(entry: EntryCopies, context: TextContext): string {
   const values = { entry: nameEntry(entry, context), holders: describeHolders(entry, context) };
   return fillTemplate(context.texts.whyAnswers.fate.uncommitted, values);
 }
 
-export function describeCommitment(
-  entry: EntryCopies,
-  answer: 'yes' | 'no' | 'unknown',
-  context: FormatContext,
-): string {
+export function describeCommitment(entry: EntryCopies, answer: 'yes' | 'no' | 'unknown', context: TextContext): string {
   return fillTemplate(context.texts.whyAnswers.fate.commitment[answer], { entry: nameEntry(entry, context) });
 }
 
 /** Gives the verdict on an entry, and its evidence. */
-export function describeEntryFate(found: EntryFate, context: FormatContext): string[] {
+export function describeEntryFate(found: EntryFate, context: TextContext): string[] {
   const { fate } = context.texts.whyAnswers;
   const entry = nameEntry(found.entry, context, found.verdict === 'unknown');
   const holders = found.entry.holders.length === 0 ? fate.inFlight : describeHolders(found.entry, context);
@@ -66,7 +61,7 @@ export function describeEntryFate(found: EntryFate, context: FormatContext): str
 }
 
 /** Null unless the entry is safe or doomed. */
-function describeReason(found: EntryFate, context: FormatContext): string | null {
+function describeReason(found: EntryFate, context: TextContext): string | null {
   const { reasons } = context.texts.whyAnswers.fate;
   if (found.verdict === 'safe') return reasons.everyWinnerHasIt;
   if (found.verdict !== 'doomed') return null;
@@ -76,7 +71,7 @@ function describeReason(found: EntryFate, context: FormatContext): string | null
   return fillTemplate(found.isRivalCommitted ? reasons.committedRival : reasons.safeRival, { rival });
 }
 
-function describeEvidence(found: EntryFate, context: FormatContext): string[] {
+function describeEvidence(found: EntryFate, context: TextContext): string[] {
   const { fate } = context.texts.whyAnswers;
   switch (found.verdict) {
     case 'lost':
@@ -96,7 +91,7 @@ function describeEvidence(found: EntryFate, context: FormatContext): string[] {
   }
 }
 
-function describeRefusals({ refusing, refused }: Refusals, context: FormatContext): string[] {
+function describeRefusals({ refusing, refused }: Refusals, context: TextContext): string[] {
   if (refusing.length === 0 || refused.length === 0) return [];
   const names = {
     refusing: formatHostList(refusing, context),
@@ -106,7 +101,7 @@ function describeRefusals({ refusing, refused }: Refusals, context: FormatContex
 }
 
 /** Says briefly what can become of an entry that is not committed. Null if nothing is known. */
-export function describeProspect(found: EntryFate, context: FormatContext): string | null {
+export function describeProspect(found: EntryFate, context: TextContext): string | null {
   const { fate } = context.texts.whyAnswers;
   if (found.verdict === 'lost') return null;
   if ('endings' in found) return describeEndings(found.endings, context);
@@ -116,7 +111,7 @@ export function describeProspect(found: EntryFate, context: FormatContext): stri
   return sentences.join(context.texts.betweenSentences);
 }
 
-function describeEndings({ kept, lost, reached }: EntryEndings, { name, texts }: FormatContext): string | null {
+function describeEndings({ kept, lost, reached }: EntryEndings, { name, texts }: TextContext): string | null {
   const { fate } = texts.whyAnswers;
   const values = { kept: formatEnding(kept ?? [], name).join('; '), lost: formatEnding(lost ?? [], name).join('; ') };
   if (kept !== null && lost !== null) return fillTemplate(fate.eitherWay, values);
@@ -129,6 +124,6 @@ function describeEndings({ kept, lost, reached }: EntryEndings, { name, texts }:
 }
 
 /** Returns the lines of an ending, which are English in every language. */
-export function formatEnding(ending: Ending, name: FormatContext['name']): string[] {
+export function formatEnding(ending: Ending, name: TextContext['name']): string[] {
   return ending.map((steps) => formatLine(steps, name));
 }

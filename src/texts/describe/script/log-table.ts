@@ -2,10 +2,9 @@ import type { LogTable, LogTableRow } from '#analysis/driver/fate-types.ts';
 import type { EntryVerdict } from '#analysis/logs/entry-verdict.ts';
 import { listVoters } from '#analysis/tallies/tally.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
-import { type EventTextContext, formatHostList, formatListWithAnd } from '../events/event-context.ts';
+import type { TextContext } from '../../types.ts';
+import { formatHostList, formatListWithAnd } from '../events/event-context.ts';
 import { formatTally } from '../tally.ts';
-
-type Context = Pick<EventTextContext, 'name' | 'texts'>;
 
 /** Consecutive entries. The term is null where no other entry has their indexes. */
 interface EntryRun {
@@ -17,7 +16,7 @@ interface EntryRun {
 /** More ranges than this are easier to read in the table. */
 const MAX_LISTED_RUNS = 3;
 
-function describeRuns(template: string, runs: readonly EntryRun[], { texts }: Context): string {
+function describeRuns(template: string, runs: readonly EntryRun[], { texts }: TextContext): string {
   return fillTemplateUnchecked(template, { entries: nameRuns(runs, texts), count: countIndexes(runs) });
 }
 
@@ -25,7 +24,7 @@ function countIndexes(runs: readonly EntryRun[]): number {
   return runs.reduce((sum, { first, last }) => sum + last - first + 1, 0);
 }
 
-function nameRuns(runs: readonly EntryRun[], texts: Context['texts']): string {
+function nameRuns(runs: readonly EntryRun[], texts: TextContext['texts']): string {
   const { logs } = texts.scriptTexts;
   if (runs.length > MAX_LISTED_RUNS) {
     const first = Math.min(...runs.map((run) => run.first));
@@ -47,7 +46,7 @@ function nameRuns(runs: readonly EntryRun[], texts: Context['texts']): string {
 }
 
 /** Returns "1, 2 and 5 to 7". */
-function formatRanges(runs: readonly EntryRun[], texts: Context['texts']): string {
+function formatRanges(runs: readonly EntryRun[], texts: TextContext['texts']): string {
   const parts: string[] = [];
   for (const { first, last } of runs) {
     if (last === first) parts.push(String(first));
@@ -76,7 +75,7 @@ function listRuns({ rows }: LogTable, verdict: EntryVerdict): EntryRun[] {
   return runs;
 }
 
-export function describeTableWinners({ rows, assumesRepairs, countsFaults }: LogTable, context: Context): string {
+export function describeTableWinners({ rows, assumesRepairs, countsFaults }: LogTable, context: TextContext): string {
   const { logs, remarks } = context.texts.scriptTexts;
   const winners = rows.filter(({ canWin }) => canWin).map(({ server }) => server);
   if (winners.length === 0) return countsFaults === true ? remarks.nobodyCanWin : logs.noWinner;
@@ -89,7 +88,7 @@ export function describeTableWinners({ rows, assumesRepairs, countsFaults }: Log
 /** Returns the heading of the column that says who can win. */
 export function getOutlookHeading(
   { assumesRepairs, countsFaults }: LogTable,
-  { texts }: Pick<Context, 'texts'>,
+  { texts }: Pick<TextContext, 'texts'>,
 ): string {
   const { logs } = texts.scriptTexts;
   if (countsFaults === true) return logs.canWinNow;
@@ -97,7 +96,7 @@ export function getOutlookHeading(
 }
 
 /** Returns a sentence for each verdict that the table has. The first is about the safe entries, unless that is unknown. */
-export function describeTableVerdicts(table: LogTable, context: Context): string[] {
+export function describeTableVerdicts(table: LogTable, context: TextContext): string[] {
   const { logs } = context.texts.scriptTexts;
   const sentences: string[] = [];
 
@@ -113,7 +112,11 @@ export function describeTableVerdicts(table: LogTable, context: Context): string
   return sentences;
 }
 
-export function describeCommittedEntries(committedIndex: number, possibleIndex: number, context: Context): string[] {
+export function describeCommittedEntries(
+  committedIndex: number,
+  possibleIndex: number,
+  context: TextContext,
+): string[] {
   const { logs } = context.texts.scriptTexts;
   if (possibleIndex === 0) return [logs.noneCommitted];
 
@@ -128,7 +131,7 @@ export function describeCommittedEntries(committedIndex: number, possibleIndex: 
 }
 
 /** Returns "Yes, 5 of 7". */
-export function describeOutlook({ canWin, tally }: LogTableRow, { texts }: Pick<Context, 'texts'>): string {
+export function describeOutlook({ canWin, tally }: LogTableRow, { texts }: Pick<TextContext, 'texts'>): string {
   const { logs } = texts.scriptTexts;
   if (listVoters(tally).length === 0) return logs.notMember;
   // A candidate can win with votes that were cast before a fault, which the tally of a new term lacks.

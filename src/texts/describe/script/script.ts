@@ -13,8 +13,9 @@ import { formatLine } from '#script/writing/format-instructions.ts';
 import { getNamerAt } from '../../host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
+import type { TextContext } from '../../types.ts';
 import { isDecisionOverruled } from '../events/deviations.ts';
-import { type EventTextContext, formatHostList } from '../events/event-context.ts';
+import { formatHostList } from '../events/event-context.ts';
 import { describeEvent } from '../events/events.ts';
 import { describeQueryError } from '../problems.ts';
 import { getTallyValues } from '../tally.ts';
@@ -22,8 +23,6 @@ import { describeCondition } from '../why-not.ts';
 import { describeCommitment, describeEntryFate } from './entry-fate.ts';
 import { describeCommittedEntries, describeTableVerdicts } from './log-table.ts';
 import { searchRuleLines } from './rule-search.ts';
-
-type Context = Pick<EventTextContext, 'name' | 'texts'>;
 
 export interface DescribedLine extends PlayedLine {
   /** The reason or the answer. Empty if the line has simply happened. */
@@ -50,7 +49,7 @@ export function readScript(text: string, texts: Texts): Result<DescribedScript, 
 
 export function describeScript(compiled: CompiledScript, texts: Texts): DescribedScript {
   const { scenario, warnings, notes } = compiled;
-  const context: Context = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
+  const context: TextContext = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
   const lines = compiled.lines.map((line) => {
     const sentences = line.remarks.map((remark) => describeRemark(remark, context));
     return { ...line, verdict: sentences.join(texts.betweenSentences) };
@@ -93,7 +92,7 @@ function describeProblem(problem: ScriptProblem, texts: Texts): string {
   return sentences.join(texts.betweenSentences);
 }
 
-export function describeRemark(remark: Remark, context: Context): string {
+export function describeRemark(remark: Remark, context: TextContext): string {
   const { name, texts } = context;
   if (remark.key === 'condition') return describeCondition(remark.condition, context);
   if (remark.key === 'jointVotes') return describeJointVotes(remark.tally, context);
@@ -121,19 +120,19 @@ export function describeRemark(remark: Remark, context: Context): string {
   });
 }
 
-function describeJointVotes(tally: Tally, { name, texts }: Context): string {
+function describeJointVotes(tally: Tally, { name, texts }: TextContext): string {
   const votes = texts.whyNotTexts.votes[tally.of === 'preVotes' ? 'preVotes' : 'votes'];
   const values = { ...getTallyValues(tally), server: name(tally.server), votes };
   return fillTemplateUnchecked(texts.scriptTexts.remarks.jointVotes, values);
 }
 
-function describeDecision(event: TraceEvent, { name, texts }: Context): string {
+function describeDecision(event: TraceEvent, { name, texts }: TextContext): string {
   const { title, sentence, ruling } = describeEvent(event, name, texts, null);
   return ruling === null ? sentence : title + texts.fullStop + texts.betweenSentences + ruling.why;
 }
 
 /** Returns a short sentence for the usual reasons to refuse a request, and null for any other event. */
-function describeRefusal({ server, fact }: TraceEvent, { name, texts }: Context): string | null {
+function describeRefusal({ server, fact }: TraceEvent, { name, texts }: TextContext): string | null {
   const isVote = fact.type === 'VoteDecided' || fact.type === 'PreVoteDecided';
   if (!isVote && fact.type !== 'StaleRequestRefused') return null;
   if ((isVote && fact.granted) || isDecisionOverruled(fact.decision)) return null;

@@ -7,15 +7,12 @@ import type { Objection } from '#story/reasons.ts';
 import type { EntrySpan } from '#story/story-step.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
-import type { Texts } from '../../texts.ts';
-import type { HostNamer } from '../../types.ts';
+import type { TextContext } from '../../types.ts';
 import { formatHostList, formatListWithAnd } from '../events/event-context.ts';
 import { toTemplateValues } from '../template-values.ts';
 
-export interface StoryTextContext {
+export interface StoryTextContext extends TextContext {
   readonly timeline: Timeline;
-  readonly name: HostNamer;
-  readonly texts: Texts;
   /** Names entries by their index, for a picture whose cells are too narrow for commands. */
   readonly namesByIndex?: boolean;
   /** The sources of the run's custom rules. With them, a note quotes the values that such a rule compared. */
