@@ -80,7 +80,10 @@ function createProtocolSpec(protocol: Protocol, acts: readonly string[]): Cluste
     actions,
   });
   const names = ['S1', 'S2', 'S3', 'S4'];
-  return { ...spec, lesson: protocol(resolveProtocolSetting({}, names, (address, nth) => (address * 7 + nth) % 99)) };
+  return {
+    ...spec,
+    smallProtocol: protocol(resolveProtocolSetting({}, names, (address, nth) => (address * 7 + nth) % 99)),
+  };
 }
 
 /** Returns the report to compare between JavaScript engines, with one line per scenario. */

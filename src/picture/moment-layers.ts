@@ -24,7 +24,8 @@ export function createRingLayer(view: MomentView): RingLayer | undefined {
 
   const { subject, topic, messages } = view;
   // A small protocol spells out every message, which would drown the one that an answer is about.
-  const isProtocolAnswer = view.timeline.spec.lesson !== undefined && topic.kind === 'answer' && subject !== null;
+  const isProtocolAnswer =
+    view.timeline.spec.smallProtocol !== undefined && topic.kind === 'answer' && subject !== null;
   const isAnswer = topic.kind === 'answer' && !view.hidden.outcomes;
   // Such an answer has listed all that it is about. Of the messages in flight, only the reply to its event belongs to it.
   const hasAnswerFocus = isAnswer && getAnswerFocus(topic) !== undefined;
@@ -47,15 +48,17 @@ export function createRingLayer(view: MomentView): RingLayer | undefined {
     accented: messages,
     isSubject,
     isAside,
-    omitsAside: hasAnswerFocus && view.timeline.spec.lesson === undefined,
+    omitsAside: hasAnswerFocus && view.timeline.spec.smallProtocol === undefined,
     asideClients: hasAnswerFocus ? listAsideClients(view) : [],
     subjectStep: subject?.step,
     isAnswer,
     namesOnlySubject:
-      (hasAnswerFocus || messages.length > 0) && topic.kind !== 'event' && view.timeline.spec.lesson === undefined,
-    addMarks: (notes, moment, context) => [
-      ...addSubjectMarks(notes, view, context),
-      ...addTrail(notes, moment, context),
+      (hasAnswerFocus || messages.length > 0) &&
+      topic.kind !== 'event' &&
+      view.timeline.spec.smallProtocol === undefined,
+    addMarks: (annotations, moment, context) => [
+      ...addSubjectMarks(annotations, view, context),
+      ...addTrail(annotations, moment, context),
     ],
   };
 }

@@ -26,13 +26,13 @@ export async function loadProtocol({ lesson }: Pick<Scenario, 'lesson'>): Promis
 }
 
 /** Creates the protocol that the scenario's servers run instead of Raft. Returns an empty object if there is none. */
-export function createSmallProtocol(scenario: Scenario): { readonly lesson?: SmallProtocol } {
+export function createSmallProtocol(scenario: Scenario): { readonly smallProtocol?: SmallProtocol } {
   const { lesson, seed = SCENARIO_DEFAULTS.seed } = scenario;
   if (lesson === undefined) return {};
   const factory = loaded.get(lesson.protocol);
-  assert(factory !== undefined, 'a lesson must be loaded before its scenario is run');
+  assert(factory !== undefined, 'a small protocol must be loaded before its scenario is run');
   const names = Array.from({ length: serverCount(scenario) }, (_, index) => formatAddress(index + 1));
   const draw = (address: number, nth: number): number =>
     bitsToRange(randomBits(seed, RandomPurpose.lesson, address, 0, nth), 1, 99);
-  return { lesson: factory(lesson, names, draw) };
+  return { smallProtocol: factory(lesson, names, draw) };
 }

@@ -44,7 +44,7 @@ export function findRecentSteps(timeline: Timeline, stops: readonly StopJson[], 
   if (stop !== undefined || passed.length < stops.length)
     return { sinceStep: passed.at(-1)?.step ?? 0, stop, isAnswer };
 
-  const isTold = spec.lesson === undefined && spec.recorded === undefined;
+  const isTold = spec.smallProtocol === undefined && spec.recorded === undefined;
   const headline = isTold ? findHeadline(timeline, step) : null;
   return { sinceStep: headline === null ? step : headline.fact.steps[0].step - 1 };
 }

@@ -76,7 +76,7 @@ const MAX_TRAIL_STEPS = 1000;
 
 /** Returns the trail of the steps after `sinceStep` up to `step`, which is always one of them. */
 export function findTrail(timeline: Timeline, sinceStep: number, step: number): Trail {
-  if (step === 0 || timeline.spec.lesson !== undefined) return NO_TRAIL;
+  if (step === 0 || timeline.spec.smallProtocol !== undefined) return NO_TRAIL;
   const steps = listSteps(timeline, Math.min(sinceStep + 1, step), step);
   const world = timeline.worldAt(step);
 

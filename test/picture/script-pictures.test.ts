@@ -22,7 +22,7 @@ function play(text: string) {
   const input = createFigureInputAt(scenario, world.nowUs / 1000);
   const worlds = Array.from({ length: world.step + 1 }, (_, step) => input.timeline.worldAt(step));
   const addresses = world.hosts.map(({ address }) => address);
-  const context = { ...input, spec: input.timeline.spec, scene: layOutCluster(addresses, world.links, SIZE) };
+  const context = { ...input, spec: input.timeline.spec, layout: layOutCluster(addresses, world.links, SIZE) };
   return { context, world, worlds };
 }
 

@@ -6,7 +6,6 @@ import { CLIENT, ledByS1, manualCluster, TestCluster } from './test-cluster.ts';
 
 const MS = 1000;
 
-/** Section 7: failures. */
 describe('crash, restart, pause', () => {
   test('crashAndRestart: a crash loses the memory and the writes under way; messages on the road survive', () => {
     const stage = ledByS1({ write: [30, 30] });

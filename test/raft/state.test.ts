@@ -21,7 +21,6 @@ import {
 } from './support.ts';
 import { buildSpec, CLIENT, type ClusterOptions, manualCluster, type TestCluster } from './test-cluster.ts';
 
-/** Section 1: what is kept where. */
 describe('state and persistence', () => {
   test('persistentState: currentTerm, votedFor and log survive a crash, and nothing else', () => {
     const stage = manualCluster().elect(1, 2).settle(1, 2).command(1).settle(1, 2);

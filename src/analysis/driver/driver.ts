@@ -35,7 +35,7 @@ import { RunDriver } from './run-driver.ts';
 import { TrialBudget } from './trial-budget.ts';
 
 /** How a voter has answered a candidate's latest request. */
-export interface Ballot {
+export interface VoteReply {
   readonly term: number;
   readonly isPreVote: boolean;
   readonly isGranted: boolean;
@@ -105,7 +105,7 @@ export class ScriptDriver extends RunDriver {
   private unknownCommit: CommitPoint | null = null;
   private commits: Commit[] = [];
   private readonly ledTerms = new Set<number>();
-  private readonly ballots = new Map<string, Ballot>();
+  private readonly voteReplies = new Map<string, VoteReply>();
   private readonly frozen = new Set<ServerId>();
 
   constructor(
@@ -147,7 +147,7 @@ export class ScriptDriver extends RunDriver {
     for (const server of this.skippedCandidates) copy.skippedCandidates.add(server);
     for (const term of this.ledTerms) copy.ledTerms.add(term);
     for (const [server, campaign] of this.campaigns) copy.campaigns.set(server, campaign);
-    for (const [pair, ballot] of this.ballots) copy.ballots.set(pair, ballot);
+    for (const [pair, voteReply] of this.voteReplies) copy.voteReplies.set(pair, voteReply);
     for (const server of this.frozen) copy.frozen.add(server);
     return copy;
   }
@@ -252,7 +252,7 @@ export class ScriptDriver extends RunDriver {
   private recordBallot({ from, to, message }: ClusterEnvelope, event: TraceEvent): void {
     if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return;
     const isGranted = 'granted' in event.fact && event.fact.granted;
-    this.ballots.set(`${to} ${from}`, {
+    this.voteReplies.set(`${to} ${from}`, {
       term: message.term,
       isPreVote: message.type === 'PreVoteRequest',
       isGranted,
@@ -261,8 +261,8 @@ export class ScriptDriver extends RunDriver {
     });
   }
 
-  findBallot(voter: ServerId, candidate: ServerId): Ballot | null {
-    return this.ballots.get(`${voter} ${candidate}`) ?? null;
+  findVoteReply(voter: ServerId, candidate: ServerId): VoteReply | null {
+    return this.voteReplies.get(`${voter} ${candidate}`) ?? null;
   }
 
   get servers(): ServerId[] {

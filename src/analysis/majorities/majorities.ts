@@ -53,7 +53,7 @@ export function findMajorities(timeline: Timeline, step: number, options: Majori
 function chooseTallies(timeline: Timeline, step: number, options: MajorityOptions): Majorities {
   const { spec } = timeline;
   // The logs of a real cluster do not say whom each server has counted.
-  if (spec.lesson !== undefined || spec.recorded !== undefined) return NO_MAJORITIES;
+  if (spec.smallProtocol !== undefined || spec.recorded !== undefined) return NO_MAJORITIES;
 
   const { sinceStep, requested, hidden, candidate, omitsCopies = false, omitsPossible = false } = options;
   const moment = { timeline, step, sinceStep, view: new ClusterView(spec, timeline.worldAt(step)) };

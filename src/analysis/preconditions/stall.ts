@@ -46,7 +46,8 @@ function findRelevantCause(spec: ClusterSpec, world: World, hasLeader: boolean):
  */
 export function detectStallAt(timeline: Timeline, step: number): ClusterStall | null {
   const { spec } = timeline;
-  if (spec.lesson !== undefined || spec.freezeTimers || spec.holdMessages || isWithinScript(spec, step)) return null;
+  if (spec.smallProtocol !== undefined || spec.freezeTimers || spec.holdMessages || isWithinScript(spec, step))
+    return null;
   const world = timeline.worldAt(step);
   const lateUs = world.nowUs - STALL_TIMEOUTS * spec.electionTimeout.highUs;
   const hasLeader = findCurrentLeader(world) !== null;

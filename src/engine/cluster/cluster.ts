@@ -82,7 +82,7 @@ function shortenRequest(message: WireMessage, keep: number): WireMessage | null 
 }
 
 function selectProtocol(spec: ClusterSpec): ClusterProtocol {
-  return spec.lesson ?? raftProtocol(spec);
+  return spec.smallProtocol ?? raftProtocol(spec);
 }
 
 function raftProtocol(spec: ClusterSpec): ClusterProtocol {

@@ -43,7 +43,8 @@ export function createBlankDisk(spec: ClusterSpec, id: number): Durable {
 export function createInitialWorld(spec: ClusterSpec): World {
   const hosts: ClusterHost[] = [];
   for (let id = 1; id <= spec.servers; id++) {
-    const host = spec.lesson === undefined ? createServerHost(spec, id) : createProcessHost(spec, spec.lesson, id);
+    const host =
+      spec.smallProtocol === undefined ? createServerHost(spec, id) : createProcessHost(spec, spec.smallProtocol, id);
     hosts.push({ ...host, clock: clockAtRate(spec.clockRates?.[id - 1] ?? NOMINAL_CLOCK_RATE_PPM) });
   }
   for (let client = 1; client <= spec.clients; client++) {
@@ -84,9 +85,9 @@ function frozenFlags(frozen: boolean): readonly boolean[] {
   return TIMER_NAMES.map(() => frozen);
 }
 
-function createProcessHost(spec: ClusterSpec, lesson: SmallProtocol, id: number): ClusterHost {
+function createProcessHost(spec: ClusterSpec, smallProtocol: SmallProtocol, id: number): ClusterHost {
   const up = spec.initial[id - 1]?.up ?? true;
-  return createHost(id, lesson.restart(id, null), null, up, frozenFlags(spec.freezeTimers));
+  return createHost(id, smallProtocol.restart(id, null), null, up, frozenFlags(spec.freezeTimers));
 }
 
 function createServerHost(spec: ClusterSpec, id: number): ClusterHost {

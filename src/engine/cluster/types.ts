@@ -393,7 +393,7 @@ export interface ClusterSpec extends BehaviourSpec {
   readonly messages: readonly InitialMessage[];
   readonly actions: readonly ClusterPlacedAction[];
   /** The small protocol that the servers run instead of Raft. */
-  readonly lesson?: SmallProtocol;
+  readonly smallProtocol?: SmallProtocol;
   readonly recorded?: RecordedRun;
   readonly script?: AttachedScript;
 }

@@ -200,15 +200,15 @@ function CopyField(props: {
 
 /** Returns each scene's stops, questions and story, or null until all scenes have been simulated. */
 function useSimulatedScenes(list: Playlist): readonly SimulatedScene[] | null {
-  const [words] = useState(useTextContext());
+  const [context] = useState(useTextContext());
   const [scenes, setScenes] = useState<readonly SimulatedScene[] | null>(null);
   useEffect(() => {
-    void loadWithRetry('scene', () => runWork(simulateScenes(list, words))).then(setScenes);
-  }, [list, words]);
+    void loadWithRetry('scene', () => runWork(simulateScenes(list, context))).then(setScenes);
+  }, [list, context]);
   return scenes;
 }
 
-async function* simulateScenes(list: Playlist, words: PageTextContext): AsyncWork<readonly SimulatedScene[]> {
+async function* simulateScenes(list: Playlist, context: PageTextContext): AsyncWork<readonly SimulatedScene[]> {
   const all: SimulatedScene[] = [];
   for (const ref of list) {
     const scene = await loadPlaylistScene(ref);
@@ -217,7 +217,7 @@ async function* simulateScenes(list: Playlist, words: PageTextContext): AsyncWor
     if (scene.value.lesson !== undefined) await loadProtocolTexts(state.language);
     const alone = { ...withReplacedScenario(state, scene.value), source: toSceneOrigin(ref), timestamps: null };
     const localize = createSceneTextLocalizer(state.language, scene.value.about);
-    const named = { ...words, localize, name: getHostNamer(scene.value) };
+    const named = { ...context, localize, name: getHostNamer(scene.value) };
     all.push({ stops: await buildPrintedStops(alone, named, null, false), story: buildPrintedStory(alone, named) });
     yield;
   }

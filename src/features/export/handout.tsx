@@ -36,12 +36,12 @@ export type PrintJob =
 
 /** The dialog section for printing the current scene's stops. */
 export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob) => void }) {
-  const words = useTextContext();
+  const context = useTextContext();
   const title = useScenarioTitle();
   const { handout } = useFeatureTexts(getPicturesTexts).figures;
   const [view, setView] = useState<FigureName | null>(null);
   const kinds = useAppState(sceneHasQuestions) ? (['handout', 'key', 'strip'] as const) : (['strip'] as const);
-  const names = getFigureDisplayNames(words.texts, words.name.isSmallProtocol === true);
+  const names = getFigureDisplayNames(context.texts, context.name.isSmallProtocol === true);
 
   const print = async (kind: (typeof kinds)[number]): Promise<void> => {
     const state = appStore.getState();
@@ -55,8 +55,8 @@ export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob
       scenes: [
         {
           title,
-          stops: await buildPrintedStops(state, words, view, kind === 'strip'),
-          story: kind === 'key' ? buildPrintedStory(state, words) : [],
+          stops: await buildPrintedStops(state, context, view, kind === 'strip'),
+          story: kind === 'key' ? buildPrintedStory(state, context) : [],
         },
       ],
     });

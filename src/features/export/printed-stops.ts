@@ -41,11 +41,11 @@ const STRIP_PICTURE_WIDTH = 400;
  */
 export async function buildPrintedStops(
   state: AppState,
-  words: PageTextContext,
+  context: PageTextContext,
   view: FigureName | null,
   isStrip: boolean,
 ): Promise<readonly PrintedStop[]> {
-  const items = await buildQuizItems(state, words);
+  const items = await buildQuizItems(state, context);
   const scene = withUnmodifiedScene(state);
   const stops = findAllSceneStops(scene);
   const timeline = currentTimeline(scene);
@@ -64,12 +64,12 @@ export async function buildPrintedStops(
     // short run of one of the small teaching protocols is shown from its start.
     const before = stops[index - 1]?.atUs ?? 0;
     const hasNews = before < atUs && step - (stops[index - 1]?.step ?? 0) > 2;
-    const isShortProtocolRun = words.name.isSmallProtocol === true && step <= MAX_DIAGRAM_STEPS;
+    const isShortProtocolRun = context.name.isSmallProtocol === true && step <= MAX_DIAGRAM_STEPS;
     const recentUs = hasNews ? before : getSpanStartUs(atUs);
     const fromUs = isShortProtocolRun ? 0 : recentUs;
 
     const subject = {
-      ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.texts),
+      ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, context.texts),
       stamps: getTimestampMode(state),
       topic: { kind: 'stop', stop: json } as const,
       hidden: isStrip ? NOTHING_HIDDEN : findHiddenValues(json, timeline.worldAt(step)),
@@ -78,7 +78,7 @@ export async function buildPrintedStops(
     const views = viewsAt(json, subject);
     const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
     const item = items.find((candidate) => candidate.stopIndex === stopIndex) ?? null;
-    const text = describeStop(json, words);
+    const text = describeStop(json, context);
     printed.push({ stopIndex, time: formatFixedMs(atUs), text, pictures, item });
   }
   return printed;

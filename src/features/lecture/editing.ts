@@ -17,7 +17,7 @@ import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { withUnmodifiedScene } from '#page/scene/quiz.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
-import { getCurrentRun, isOwnRun } from '#page/store/current-run.ts';
+import { getCurrentRun, isStandaloneRun } from '#page/store/current-run.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
@@ -121,7 +121,7 @@ function editTimedScene(unsaved: string | null, onRestored: () => void): void {
 export function startOwnRun(): void {
   const state = appStore.getState();
   const { kind, base } = getCurrentRun(state);
-  const keepsRun = base !== 'recording' && (kind === 'whatIf' || isOwnRun(state));
+  const keepsRun = base !== 'recording' && (kind === 'whatIf' || isStandaloneRun(state));
   if (keepsRun) changeOrigin({ kind: 'custom' });
   else state.openScenario(omit(defaultScenario, 'title', 'about'), { kind: 'custom' });
 

@@ -349,7 +349,7 @@ function useAfterLastStopText(): string {
 function ExpectedAnswer({ stopIndex, json }: { readonly stopIndex: number; readonly json: StopJson }) {
   const { quiz } = useFeatureTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
-  const words = useTextContext();
+  const context = useTextContext();
   const branch = useAppState((state) => state.branchId);
   const scenario = useAppState((state) => state.scenario);
 
@@ -362,7 +362,7 @@ function ExpectedAnswer({ stopIndex, json }: { readonly stopIndex: number; reado
   return (
     <>
       <p>
-        <b>{right === null ? quiz.undecided : formatGuess(words, json, right)}</b>
+        <b>{right === null ? quiz.undecided : formatGuess(context, json, right)}</b>
       </p>
       {json.because !== undefined && <p className="speaker-because">{localize(json.because)}</p>}
     </>

@@ -47,7 +47,7 @@ export class ClusterAnimator {
   readonly names = new NameLayer();
   private readonly nodes = new Map<string, MessageNode>();
   private readonly gauges = new Map<SVGElement, TimeGauge>();
-  private setting: ClusterDrawContext | null = null;
+  private context: ClusterDrawContext | null = null;
   private taken: OccupiedAreas | null = null;
   private emphasis: MessageEmphasis = {};
   private moment: AnimationFrameState | null = null;
@@ -70,14 +70,14 @@ export class ClusterAnimator {
   }
 
   /** Sets the layout, the occupied areas that hide a name, and the messages to stress. */
-  setLayout(setting: ClusterDrawContext, taken?: OccupiedAreas, emphasis: MessageEmphasis = {}): void {
-    const isSameSetting = setting === this.setting;
-    if (taken === undefined && isSameSetting) return;
-    this.setting = setting;
+  setLayout(context: ClusterDrawContext, taken?: OccupiedAreas, emphasis: MessageEmphasis = {}): void {
+    const isSameContext = context === this.context;
+    if (taken === undefined && isSameContext) return;
+    this.context = context;
     this.emphasis = emphasis;
-    this.taken = taken ?? getAreasOccupiedByHosts(setting.scene);
+    this.taken = taken ?? getAreasOccupiedByHosts(context.layout);
     // In motion, the next frame is early enough for the names.
-    if (!isSameSetting || this.moment?.motion === null) this.showMessages();
+    if (!isSameContext || this.moment?.motion === null) this.showMessages();
   }
 
   /** Puts the messages that a stop is about on top, and dims the others. */
@@ -96,7 +96,7 @@ export class ClusterAnimator {
     this.wasMoving = before.motion !== null;
 
     for (const [element, gauge] of this.gauges) this.updateGauge(element, gauge);
-    const standsStill = isBetweenEvents && this.setting !== null && isFlood(listDrawnMessages(world, this.setting));
+    const standsStill = isBetweenEvents && this.context !== null && isFlood(listDrawnMessages(world, this.context));
     if (!standsStill) this.showMessages();
   }
 
@@ -123,7 +123,7 @@ export class ClusterAnimator {
   }
 
   private showMessages(): void {
-    const { moment: frame, setting: context, taken, focus } = this;
+    const { moment: frame, context, taken, focus } = this;
     const layer = this.messages.current;
     if (frame === null || context === null || taken === null || layer === null || this.isRenderDeferred) return;
 

@@ -22,7 +22,7 @@ import { GaugeNode, HostNode } from './host-node.tsx';
 
 interface Props {
   readonly drawn: RenderedStep;
-  readonly setting: ClusterDrawContext;
+  readonly context: ClusterDrawContext;
   readonly parts: ClusterAnimator;
   /** The layer above the servers and the message trails. */
   readonly above: SVGGElement;
@@ -32,14 +32,14 @@ interface Props {
 }
 
 /** The lazily loaded layers of the cluster: links, cuts, annotations and small protocol processes. */
-export default function ClusterAnnotations({ drawn, setting, parts, above, isDragging, focus, addMarks }: Props) {
+export default function ClusterAnnotations({ drawn, context, parts, above, isDragging, focus, addMarks }: Props) {
   const { world, timeline, step } = drawn;
-  const network = useMemo(() => buildNetworkFigure(world.links, setting), [world.links, setting]);
+  const network = useMemo(() => buildNetworkFigure(world.links, context), [world.links, context]);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   const layer = useAppState((state) => narrator.peek()?.getRingLayer(state, getTopic(state)));
   const localize = useSceneTextLocalizer();
 
-  const { lines, notes } = buildClusterAnnotations(world, network, setting, {
+  const { lines, annotations } = buildClusterAnnotations(world, network, context, {
     timeline,
     step,
     addMarks,
@@ -49,7 +49,7 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
     omitsConfigurations: useAppState(showsVotersAsSeats),
     majorities: focus?.majorities.map(({ servers, label }) => ({ servers, label: localize(label) })) ?? [],
   });
-  useLayoutEffect(() => parts.setLayout(setting, notes.taken, layer));
+  useLayoutEffect(() => parts.setLayout(context, annotations.taken, layer));
 
   const processes = world.hosts.filter(({ state }) => state.kind === 'process');
   return (
@@ -57,7 +57,7 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
       {!isDragging && <NetworkNode network={network} isDimmed={(focus?.entries.length ?? 0) > 0} />}
       <g pointerEvents="none">
         <SvgMarks marks={lines} />
-        {notes.gauges.map((gauge) => (
+        {annotations.gauges.map((gauge) => (
           <GaugeNode key={gauge.mark.d} gauge={gauge} parts={parts} />
         ))}
       </g>
@@ -67,14 +67,14 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
             <HostNode
               key={host.address}
               host={host}
-              setting={setting}
+              context={context}
               draw={buildProcessFigure}
               parts={parts}
               focus={focus}
             />
           ))}
           <g data-at-seats>
-            <SvgMarks marks={notes.marks} />
+            <SvgMarks marks={annotations.marks} />
           </g>
         </>,
         above,

@@ -54,7 +54,7 @@ export function ClusterView() {
   const svg = useRef<SVGSVGElement>(null);
   const drawing = useRef<SVGGElement>(null);
   const [drag, setDrag] = useState<ServerDrag | null>(null);
-  const scene = useMemo(
+  const layout = useMemo(
     () =>
       drag === null ? baseScene : { ...baseScene, places: new Map(baseScene.places).set(drag.server, drag.point) },
     [baseScene, drag],
@@ -71,21 +71,28 @@ export function ClusterView() {
         ref={svg}
         className="cluster-drawing"
         data-picture="current"
-        data-drag={drag !== null ? 'active' : scene.servers.length > 1 ? 'possible' : undefined}
+        data-drag={drag !== null ? 'active' : layout.servers.length > 1 ? 'possible' : undefined}
         {...size}
-        viewBox={`0 0 ${scene.ring.width} ${scene.ring.height}`}
+        viewBox={`0 0 ${layout.ring.width} ${layout.ring.height}`}
         {...ariaRoleProps('group', texts.cluster.ring)}
         aria-description={texts.cluster.keys}
         onMouseDown={preventFocusOnClick}
         onClick={(event) => handleClick(event, parts)}
         onContextMenu={(event) => openMenuAtPointer(event, findMenuTarget(event.target, parts) ?? { kind: 'cluster' })}
         onPointerMove={(event) => previewOnHover(event, parts)}
-        onKeyDown={(event) => onKeyDown(event, scene, parts)}
+        onKeyDown={(event) => onKeyDown(event, layout, parts)}
       >
         {size.width > 0 && (
           <g ref={drawing}>
-            <ServerDragLayer svg={svg} drawing={drawing} scene={baseScene} moved={scene} drag={drag} onDrag={setDrag} />
-            <ClusterRing drawn={drawn} scene={scene} parts={parts} isDragging={drag !== null} focus={focus} />
+            <ServerDragLayer
+              svg={svg}
+              drawing={drawing}
+              layout={baseScene}
+              moved={layout}
+              drag={drag}
+              onDrag={setDrag}
+            />
+            <ClusterRing drawn={drawn} layout={layout} parts={parts} isDragging={drag !== null} focus={focus} />
           </g>
         )}
       </SvgCanvas>
@@ -171,14 +178,14 @@ function preventFocusOnClick(event: MouseEvent<SVGSVGElement>): void {
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }
 
-function onKeyDown(event: KeyboardEvent<SVGSVGElement>, scene: ClusterLayout, parts: ClusterAnimator): void {
+function onKeyDown(event: KeyboardEvent<SVGSVGElement>, layout: ClusterLayout, parts: ClusterAnimator): void {
   const target = event.target as SVGElement;
   const item = findSelectionForElement(target);
   if (item === null) return;
   if (item.kind === 'server') parts.focusedServer = item.id;
   const { key } = event;
   const [message] = item.kind === 'message' ? parts.getStack(item.ref) : [];
-  const next = getNextFocusTarget(event, item, scene, parts);
+  const next = getNextFocusTarget(event, item, layout, parts);
   if (isContextMenuKey(event)) openMenu(findMenuTarget(target, parts) ?? item, getElementCentre(target));
   else if (key === 'Enter' || key === ' ') selectAndOpenMenu(findMenuTarget(target, parts), target);
   else if (message && (key === 'Delete' || key === 'Backspace')) actOnMessage('drop', message);
@@ -207,7 +214,7 @@ const ARROW_DIRECTIONS: { readonly [key: string]: number } = {
 function getNextFocusTarget(
   { key, shiftKey, target }: KeyboardEvent,
   item: Selection,
-  scene: ClusterLayout,
+  layout: ClusterLayout,
   parts: ClusterAnimator,
 ) {
   const messages = parts.getMessageElements(parts.focusedServer);
@@ -220,6 +227,6 @@ function getNextFocusTarget(
   const around =
     item.kind === 'message'
       ? messages
-      : [...scene.order, ...scene.clients].map((address) => parts.hostElement(address));
+      : [...layout.order, ...layout.clients].map((address) => parts.hostElement(address));
   return around.at((around.indexOf(target as SVGElement) + direction) % around.length);
 }

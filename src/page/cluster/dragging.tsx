@@ -15,12 +15,12 @@ import { useHostNamer, useTexts } from '../store/texts.ts';
 type Groups = readonly (readonly Address[])[];
 
 /** Returns the partition groups that would result from dropping the dragged server here. */
-function getGroupsAfterDrop(scene: ClusterLayout, drag: ServerDrag): Groups {
-  const others = scene.groups
+function getGroupsAfterDrop(layout: ClusterLayout, drag: ServerDrag): Groups {
+  const others = layout.groups
     .map((group) => group.filter((server) => server !== drag.server))
     .filter((group) => group.length > 0);
-  const positions = others.map((group) => group.map((server) => getHostPosition(scene, server)));
-  const joined = findGroupAtPoint(drag.point, positions, scene.ring.scale);
+  const positions = others.map((group) => group.map((server) => getHostPosition(layout, server)));
+  const joined = findGroupAtPoint(drag.point, positions, layout.ring.scale);
   const groups = others.map((group, index) =>
     index === joined ? [...group, drag.server].sort((a, b) => a - b) : group,
   );
@@ -42,28 +42,28 @@ function sameGroups(a: Groups, b: Groups): boolean {
 export default function ServerDragLayer(props: {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly drawing: RefObject<SVGGElement | null>;
-  readonly scene: ClusterLayout;
+  readonly layout: ClusterLayout;
   /** The layout with the dragged server at the pointer. */
   readonly moved: ClusterLayout;
   readonly drag: ServerDrag | null;
   readonly onDrag: (drag: ServerDrag | null) => void;
 }) {
-  const { svg, drawing, scene, moved, drag, onDrag } = props;
+  const { svg, drawing, layout, moved, drag, onDrag } = props;
 
   useEffect(() => {
-    if (svg.current === null || scene.servers.length < 2) return;
-    const reach = OUTER_RADIUS * scene.ring.scale;
+    if (svg.current === null || layout.servers.length < 2) return;
+    const reach = OUTER_RADIUS * layout.ring.scale;
     const toPosition = (clientX: number, clientY: number): Point =>
-      clampInsideBounds(toDrawing(drawing.current, clientX, clientY), { width: reach, height: reach }, scene.ring);
+      clampInsideBounds(toDrawing(drawing.current, clientX, clientY), { width: reach, height: reach }, layout.ring);
     return watchServerDrag(svg.current, toPosition, onDrag, (dropped) => {
-      const groups = getGroupsAfterDrop(scene, dropped);
-      if (sameGroups(groups, scene.groups)) return;
+      const groups = getGroupsAfterDrop(layout, dropped);
+      if (sameGroups(groups, layout.groups)) return;
       // A single group is not a partition, so heal the network instead.
       performActions(groups.length === 1 ? { do: 'healAll' } : { do: 'partition', groups });
     });
-  }, [svg, drawing, scene, onDrag]);
+  }, [svg, drawing, layout, onDrag]);
 
-  return drag && <DragPreview drag={drag} scene={moved} />;
+  return drag && <DragPreview drag={drag} layout={moved} />;
 }
 
 function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number): Point {
@@ -74,20 +74,20 @@ function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number
 }
 
 /** Previews the partition that the drop would create, with a label that describes it. */
-function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scene: ClusterLayout }) {
+function DragPreview({ drag, layout }: { readonly drag: ServerDrag; readonly layout: ClusterLayout }) {
   const { cluster: text, common } = useTexts();
   const name = useHostNamer();
 
-  const groups = getGroupsAfterDrop(scene, drag);
+  const groups = getGroupsAfterDrop(layout, drag);
   const own = groups.find((group) => group.includes(drag.server)) ?? [];
   const others = own.filter((server) => server !== drag.server).map(name);
-  const changes = !sameGroups(groups, scene.groups);
+  const changes = !sameGroups(groups, layout.groups);
   const label =
     others.length === 0
       ? text.dropToCutOff(name(drag.server))
       : text.dropToJoin(name(drag.server), others.join(common.signs.name));
 
-  const { ring } = scene;
+  const { ring } = layout;
   const { x, y } = drag.point;
   // Put the label below the dragged server, or above it near the bottom edge.
   const offset = (y + 80 * ring.scale < ring.height ? 68 : -68) * ring.scale;
@@ -97,7 +97,7 @@ function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scen
     ring,
   );
 
-  const marks = groups.map((group) => drawPartitionRegion(scene, group, group === own && changes ? 'lit' : 'region'));
+  const marks = groups.map((group) => drawPartitionRegion(layout, group, group === own && changes ? 'lit' : 'region'));
   if (changes) marks.push(labelAt(position, label, 13, { ink: 'accent-text', hasHalo: true }));
   return <SvgMarks marks={marks} />;
 }

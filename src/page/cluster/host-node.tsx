@@ -17,17 +17,17 @@ import { useRoleChangeMotion } from './role-motion.ts';
 
 interface Props {
   readonly host: ClusterHost;
-  readonly setting: ClusterDrawContext;
-  readonly draw: (host: ClusterHost, setting: ClusterDrawContext) => HostFigure;
+  readonly context: ClusterDrawContext;
+  readonly draw: (host: ClusterHost, context: ClusterDrawContext) => HostFigure;
   readonly parts: ClusterAnimator;
   readonly focus: StopFocus | null;
 }
 
 /** Renders a server, process or client as a button, with selection, hover and focus highlights. */
-export const HostNode = memo(function HostNode({ host, setting, draw, parts, focus }: Props) {
+export const HostNode = memo(function HostNode({ host, context, draw, parts, focus }: Props) {
   const { address } = host;
-  const { ring, order } = setting.scene;
-  const { label, disc, marks, timer } = draw(host, setting);
+  const { ring, order } = context.layout;
+  const { label, disc, marks, timer } = draw(host, context);
   const kind = disc === null ? 'client' : 'server';
   const node = useRoleChangeMotion(disc);
   const isDimmed = kind === 'server' && focus !== null && focus.servers.length > 0 && !focus.servers.includes(address);
@@ -42,7 +42,7 @@ export const HostNode = memo(function HostNode({ host, setting, draw, parts, foc
   const classes = [`${kind}-node`, useCausalConeClassName(address), isFavourite && 'marked', isDimmed && 'dimmed'];
   const selectableProps = useSelectableProps({ item: { kind, id: address }, label, classes, isTabStop });
   const haloMeaning = getHaloMeaning(selectableProps['aria-pressed'] === true, isDimmed);
-  const { x, y } = getHostPosition(setting.scene, address);
+  const { x, y } = getHostPosition(context.layout, address);
 
   return (
     <g data-host={address}>

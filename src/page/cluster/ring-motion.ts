@@ -8,24 +8,25 @@ import { appStore } from '../store/store.ts';
  * Returns a ref for the ring, whose hosts glide to their seats after a regrouping, a change of members or a drag. Layers
  * with `data-at-seats` are drawn for the new seats, and fade in as the hosts arrive.
  */
-export function useRegroupingMotion(scene: ClusterLayout, isDragging: boolean): RefObject<SVGGElement | null> {
+export function useRegroupingMotion(layout: ClusterLayout, isDragging: boolean): RefObject<SVGGElement | null> {
   const ref = useRef<SVGGElement>(null);
-  const rendered = useRef({ scene, source: appStore.getState().source });
+  const rendered = useRef({ layout, source: appStore.getState().source });
   const easer = useEaser();
 
   useLayoutEffect(() => {
     const root = ref.current;
     const before = rendered.current;
     const { source } = appStore.getState();
-    rendered.current = { scene, source };
+    rendered.current = { layout, source };
 
-    const isResized = scene.ring.width !== before.scene.ring.width || scene.ring.height !== before.scene.ring.height;
+    const isResized =
+      layout.ring.width !== before.layout.ring.width || layout.ring.height !== before.layout.ring.height;
     if (root === null || isDragging || isResized || source !== before.source || !shouldEase()) return easer.finish();
 
     let hasMoved = false;
-    for (const [address, seat] of scene.places) {
+    for (const [address, seat] of layout.places) {
       const selector = `[data-host="${address}"]`;
-      const old = before.scene.places.get(address);
+      const old = before.layout.places.get(address);
       if (old === undefined) {
         easer.fadeIn([...root.querySelectorAll(selector)], 'move');
       } else if (distance(old, seat) > 0) {
@@ -34,6 +35,6 @@ export function useRegroupingMotion(scene: ClusterLayout, isDragging: boolean): 
       }
     }
     if (hasMoved) easer.fadeIn([...root.querySelectorAll('[data-at-seats]')], 'move');
-  }, [scene, isDragging, easer]);
+  }, [layout, isDragging, easer]);
   return ref;
 }

@@ -27,7 +27,7 @@ export function useClusterLayout({ world, timeline }: RenderedStep, { width, hei
   const addresses = world.hosts.map((host) => host.address).join();
   const { links } = world;
   // The table of a small protocol does not have what its messages carry.
-  const hasTable = timeline.spec.lesson === undefined;
+  const hasTable = timeline.spec.smallProtocol === undefined;
   // A client that has no part in a scene appears once the user makes it act.
   const idleClients = useAppStateShallow((state) =>
     getSceneSurvey(state)?.idleClients.filter((client) => listIdleClients(world).includes(client)),
@@ -41,7 +41,7 @@ export function useClusterLayout({ world, timeline }: RenderedStep, { width, hei
 
 interface Props {
   readonly drawn: RenderedStep;
-  readonly scene: ClusterLayout;
+  readonly layout: ClusterLayout;
   readonly parts: ClusterAnimator;
   /** While a server is dragged, the partition preview replaces the current partition. */
   readonly isDragging?: boolean;
@@ -50,30 +50,30 @@ interface Props {
 }
 
 /** Renders the cluster's layers, bottom to top. */
-export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = null }: Props) {
+export function ClusterRing({ drawn, layout, parts, isDragging = false, focus = null }: Props) {
   const texts = useTexts();
   const name = useHostNamer();
   const { spec } = drawn.timeline;
   const hidden = useAppState(getHiddenValues);
-  const setting = useMemo(
-    (): ClusterDrawContext => ({ scene, spec, name, texts, hidden }),
-    [scene, spec, name, texts, hidden],
+  const context = useMemo(
+    (): ClusterDrawContext => ({ layout, spec, name, texts, hidden }),
+    [layout, spec, name, texts, hidden],
   );
 
-  const ring = useRegroupingMotion(scene, isDragging);
+  const ring = useRegroupingMotion(layout, isDragging);
   const [above, setAbove] = useState<SVGGElement | null>(null);
-  useLayoutEffect(() => parts.setLayout(setting), [parts, setting]);
+  useLayoutEffect(() => parts.setLayout(context), [parts, context]);
   useLayoutEffect(() => parts.setFocus(focus), [parts, focus]);
 
-  const hosts = [...scene.order, ...scene.clients].flatMap(
-    (address) => findHostByAddress(drawn.world, scene, address) ?? [],
+  const hosts = [...layout.order, ...layout.clients].flatMap(
+    (address) => findHostByAddress(drawn.world, layout, address) ?? [],
   );
   const { setHover } = appStore.getState();
-  const Annotations = setting.spec.lesson === undefined ? ClusterAnnotations : ProtocolAnnotations;
+  const Annotations = context.spec.smallProtocol === undefined ? ClusterAnnotations : ProtocolAnnotations;
 
   return (
     <g ref={ring}>
-      <g data-at-seats>{above && <Annotations {...{ drawn, setting, parts, above, isDragging, focus }} />}</g>
+      <g data-at-seats>{above && <Annotations {...{ drawn, context, parts, above, isDragging, focus }} />}</g>
       <g ref={parts.roads} data-at-seats />
       {hosts
         .filter(({ state }) => state.kind !== 'process')
@@ -81,7 +81,7 @@ export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = n
           <HostNode
             key={host.address}
             host={host}
-            setting={setting}
+            context={context}
             draw={buildHostFigure}
             parts={parts}
             focus={focus}

@@ -104,13 +104,13 @@ function listArrivalCommands(step: number, context: CommandContext, delayId: 'de
 }
 
 /** Lets a decision of a step go the other way: by an `anyway` in a script that is being edited, or else in a what-if. */
-export function flipDecision(step: number, check: StepDecision, isLasting: boolean, textContext: TextContext): void {
+export function flipDecision(step: number, check: StepDecision, isLasting: boolean, context: TextContext): void {
   if (isLasting || findMovableLine(appStore.getState(), step) === null) {
-    openFlippedBranch(step, check, isLasting, textContext);
+    openFlippedBranch(step, check, isLasting, context);
     return;
   }
   withScriptRuntime(({ writeOverrideAsLine }) => {
-    if (!writeOverrideAsLine(step, check)) openFlippedBranch(step, check, false, textContext);
+    if (!writeOverrideAsLine(step, check)) openFlippedBranch(step, check, false, context);
   });
 }
 

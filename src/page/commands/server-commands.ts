@@ -313,7 +313,7 @@ function protocolCommands(host: ClusterHost, context: CommandContext): readonly 
     .map(({ state }) => state)
     .filter((state) => state.kind === 'process');
   const self = running.find(({ address }) => address === server);
-  const { offers } = currentTimeline(store).spec.lesson ?? {};
+  const { offers } = currentTimeline(store).spec.smallProtocol ?? {};
   if (offers !== undefined) {
     if (self === undefined) return [];
     return offers(self, running).map(({ what, to = null }) => tell(what, to));

@@ -46,8 +46,8 @@ const option = (id: string, label: string, question: PanelQuestion): QuestionOpt
 
 /** Returns the questions about what may yet happen. They are answered by trial, which a recorded run does not allow. */
 export function listProspectQuestions(target: MenuTarget, { store, texts }: CommandContext): readonly QuestionOption[] {
-  const { lesson, recorded } = currentTimeline(store).spec;
-  if (lesson !== undefined || recorded !== undefined) return [];
+  const { smallProtocol, recorded } = currentTimeline(store).spec;
+  if (smallProtocol !== undefined || recorded !== undefined) return [];
 
   const { questions } = texts.whyNot;
   if (target.kind === 'entry')

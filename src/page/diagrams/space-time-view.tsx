@@ -205,7 +205,7 @@ function Diagram() {
   const [showsIdle, setShowsIdle] = useState(false);
   const { timeline, step, frame, svg, stamps, zoom, stretch: range, picture } = useDiagram(size, showsIdle);
   const { slants, stations } = picture;
-  const isSmallProtocol = timeline.spec.lesson !== undefined;
+  const isSmallProtocol = timeline.spec.smallProtocol !== undefined;
   const hasSelection = useAppState(({ selection }) => selection !== null);
   const [above, setAbove] = useState<SVGSVGElement | null>(null);
   const playing = useAppState((state) => state.playing);

@@ -336,7 +336,7 @@ export function describeStep(
     return sentence ?? describeRoles(timeline.worldAt(step), { texts, name });
   }
 
-  if (timeline.spec.lesson !== undefined) return texts.protocols.start;
+  if (timeline.spec.smallProtocol !== undefined) return texts.protocols.start;
   const areFollowers = timeline
     .worldAt(0)
     .hosts.every(({ state, up }) => state.kind !== 'server' || (up && state.raft.role === 'follower'));

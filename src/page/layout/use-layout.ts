@@ -12,7 +12,7 @@ import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getSceneSurvey, type SceneSurvey } from '../scene/survey.ts';
 import { getBesideBranch } from '../store/branches/comparison.ts';
-import { hasStops, isOwnRun } from '../store/current-run.ts';
+import { hasStops, isStandaloneRun } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { isScriptPresented } from '../store/script/script.ts';
@@ -86,7 +86,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs,
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
     premises: survey === null || protocolPanes !== null ? null : getPremises(state, survey),
-    isFreePlay: !hasStops(state) && isOwnRun(state),
+    isFreePlay: !hasStops(state) && isStandaloneRun(state),
     isFirstVisit: state.firstVisit,
     isScriptOpen: state.scriptDraft !== null,
     isComparing: getBesideBranch(state) !== null,

@@ -194,8 +194,10 @@ export async function rewindToPreviousStop(): Promise<void> {
 /** Returns whether the cursor is on the root branch, paused, with no stop before it. */
 function isAtFirstStop(): boolean {
   const { branches, branchId, playing } = appStore.getState();
-  const isOwnRun = branches.find(({ id }) => id === branchId)?.parent === null;
-  return isOwnRun && !playing && getStopFinder(appStore.getState()).nearest(appStore.playhead.position(), -1) === null;
+  const isRootBranch = branches.find(({ id }) => id === branchId)?.parent === null;
+  return (
+    isRootBranch && !playing && getStopFinder(appStore.getState()).nearest(appStore.playhead.position(), -1) === null
+  );
 }
 
 async function openPreviousScene(before: SceneRef): Promise<void> {

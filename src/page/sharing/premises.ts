@@ -35,12 +35,12 @@ interface AskedQuestion {
 
 export function buildPremises(
   question: AskedQuestion,
-  textContext: PageTextContext,
+  context: PageTextContext,
 ): Pick<QuizItem, 'premises' | 'caveat'> {
   const { scenario, timeline, stop, askedStep } = question;
-  const labels = textContext.texts.premises;
-  const steps = describeSteps(question, textContext);
-  const remark = toParagraph(textContext.localize(stop.parts === undefined ? stop.text : { en: stop.parts.said }));
+  const labels = context.texts.premises;
+  const steps = describeSteps(question, context);
+  const remark = toParagraph(context.localize(stop.parts === undefined ? stop.text : { en: stop.parts.said }));
   // A small protocol has no table of servers.
   if (scenario.lesson !== undefined) {
     const protocol = toParagraph(labels.otherProtocol(scenario.lesson.protocol));
@@ -50,17 +50,17 @@ export function buildPremises(
   const view = new ClusterView(timeline.spec, timeline.worldAt(askedStep));
   const hidden = findHiddenValues(stop, view.world);
   const columns = [...(scenario.view?.columns ?? []), ...(stop.focus?.columns ?? [])];
-  const now = buildPremiseTable(labels.now, { ...textContext, view, hidden, columns });
+  const now = buildPremiseTable(labels.now, { ...context, view, hidden, columns });
   const hasActed = [...question.earlierStops, stop].some(({ parts }) => Boolean(parts?.action));
-  const start = buildStartingTable(hasActed ? labels.atStart : labels.now, question, textContext);
+  const start = buildStartingTable(hasActed ? labels.atStart : labels.now, question, context);
 
-  const premises = [describeRules(question, view, textContext)];
+  const premises = [describeRules(question, view, context)];
   if (start !== null) premises.push(start);
   premises.push(...steps);
   if (start === null || hasActed) premises.push(now.table);
-  premises.push(...toParagraph(describeCuts(findPremises(view, hidden), textContext)));
-  if (!hidesServerState(hidden)) premises.push(...describeMessages(view, stop, textContext));
-  premises.push(...toParagraph(describeAssumptions(view, stop, hidden, textContext)), ...remark);
+  premises.push(...toParagraph(describeCuts(findPremises(view, hidden), context)));
+  if (!hidesServerState(hidden)) premises.push(...describeMessages(view, stop, context));
+  premises.push(...toParagraph(describeAssumptions(view, stop, hidden, context)), ...remark);
 
   if (!now.isComplete) return { premises, caveat: labels.caveats.picture };
   return { premises, caveat: dependsOnTiming(question, hidesServerState(hidden)) ? labels.caveats.timing : null };
@@ -74,24 +74,24 @@ function toParagraph(text: string): Premise[] {
 function buildStartingTable(
   heading: string,
   { timeline, stop }: AskedQuestion,
-  textContext: PageTextContext,
+  context: PageTextContext,
 ): Premise | null {
   const view = new ClusterView(timeline.spec, timeline.worldAt(0));
   const isEmpty = view.serverIds.every((id) => view.server(id)?.currentTerm === 0);
   if (stop.parts === undefined || isEmpty) return null;
 
-  return buildPremiseTable(heading, { ...textContext, view, hidden: NOTHING_HIDDEN, columns: [] }).table;
+  return buildPremiseTable(heading, { ...context, view, hidden: NOTHING_HIDDEN, columns: [] }).table;
 }
 
 function describeRules(
   { scenario, timeline, askedStep }: AskedQuestion,
   view: ClusterView,
-  textContext: PageTextContext,
+  context: PageTextContext,
 ): Premise {
-  const { premises, topbar, common } = textContext.texts;
-  const broken = listNotRaftReasons(scenario, timeline, askedStep, textContext.texts, true);
+  const { premises, topbar, common } = context.texts;
+  const broken = listNotRaftReasons(scenario, timeline, askedStep, context.texts, true);
   const items = [
-    ...describeSwitches(view, textContext),
+    ...describeSwitches(view, context),
     ...broken.map((rule) => topbar.notRaft + common.signs.colon + rule),
   ];
 
@@ -120,11 +120,11 @@ function describeSwitches(view: ClusterView, { texts, name }: PageTextContext): 
   return settings;
 }
 
-function describeSteps({ earlierStops, stop }: AskedQuestion, textContext: PageTextContext): Premise[] {
-  const { steps, scriptSteps } = textContext.texts.premises;
-  const told = earlierStops.map((earlier) => describeStep(earlier, textContext));
+function describeSteps({ earlierStops, stop }: AskedQuestion, context: PageTextContext): Premise[] {
+  const { steps, scriptSteps } = context.texts.premises;
+  const told = earlierStops.map((earlier) => describeStep(earlier, context));
   // One line can act and then ask.
-  if (stop.parts !== undefined) told.push(describeStep(stop, textContext));
+  if (stop.parts !== undefined) told.push(describeStep(stop, context));
 
   const items = told.filter((step) => step !== '');
   return items.length === 0 ? [] : [{ kind: 'steps', text: stop.parts === undefined ? steps : scriptSteps, items }];

@@ -10,7 +10,7 @@ type RunKind = BaseKind | 'whatIf';
 
 interface CurrentRun {
   readonly kind: RunKind;
-  /** What a what-if has left. In any other run it is the same as `kind`. */
+  /** For a what-if, the kind of run that it branched from. Otherwise the same as `kind`. */
   readonly base: BaseKind;
   /** Where a what-if returns to. Null in other runs, and in a script's what-if that has come without its script's run. */
   readonly original: Branch | null;
@@ -30,8 +30,8 @@ export function listLineage(state: RunState): readonly Branch[] {
   return lineage;
 }
 
-/** Returns whether the run is the user's own, and not one of the library or of a feature. */
-export function isOwnRun({ source }: Pick<RunState, 'source'>): boolean {
+/** Returns whether the run belongs neither to the library nor to a feature. */
+export function isStandaloneRun({ source }: Pick<RunState, 'source'>): boolean {
   return ['first', 'link', 'file', 'custom'].includes(source.kind);
 }
 
@@ -59,7 +59,7 @@ export function getCurrentRun(state: RunState): CurrentRun {
 
   // The runs of features have their own ways back.
   const [parent] = ancestors;
-  return parent !== undefined && isOwnRun(state) ? whatIf('free', parent) : plain('free');
+  return parent !== undefined && isStandaloneRun(state) ? whatIf('free', parent) : plain('free');
 }
 
 /** Returns the scene or recording that the user has changed, or null. Its headline and its repairs say so. */

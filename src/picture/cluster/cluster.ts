@@ -60,34 +60,34 @@ export function buildClusterFigure(
   const world = timeline.worldAt(step);
   const { spec } = timeline;
   const addresses = world.hosts.map(({ address }) => address);
-  const scene = layOutCluster(addresses, world.links, size);
-  const setting = { scene, spec, name, texts, hidden, omits };
+  const layout = layOutCluster(addresses, world.links, size);
+  const context = { layout, spec, name, texts, hidden, omits };
 
-  const network = buildNetworkFigure(world.links, setting);
-  const { lines, notes } = buildClusterAnnotations(world, network, setting, {
+  const network = buildNetworkFigure(world.links, context);
+  const { lines, annotations } = buildClusterAnnotations(world, network, context, {
     timeline,
     step,
     ...overlays,
     atFault: listViolatingServers({ timeline, step }),
   });
   const moment = { ...overlays.layer, timeline, world, step, atUs, usPerMs: pace?.(atUs) };
-  const messages = layOutMessages(moment, setting);
+  const messages = layOutMessages(moment, context);
 
   const filled = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
   const hosts = world.hosts.map((host) => {
-    const { timer, marks } = (host.state.kind === 'process' ? buildProcessFigure : buildHostFigure)(host, setting);
-    return groupAt(getHostPosition(scene, host.address), [...(timer ? [filled(timer)] : []), ...marks]);
+    const { timer, marks } = (host.state.kind === 'process' ? buildProcessFigure : buildHostFigure)(host, context);
+    return groupAt(getHostPosition(layout, host.address), [...(timer ? [filled(timer)] : []), ...marks]);
   });
 
   const marks = [
     ...network.partition,
     ...network.connections.flatMap((connection) => connection.marks),
     ...lines,
-    ...notes.gauges.map(filled),
+    ...annotations.gauges.map(filled),
     ...messages.map((message) => groupAt(ORIGIN, drawMessageTrail(message), { opacity: message.opacity })),
     ...hosts,
-    ...notes.marks,
-    ...drawFigureNames({ messages, moment, context: setting, taken: notes.taken }, pace),
+    ...annotations.marks,
+    ...drawFigureNames({ messages, moment, context, taken: annotations.taken }, pace),
     ...messages
       .toReversed()
       .map((message) => groupAt(message.at, drawPlacedMessage(message), { opacity: message.opacity })),
@@ -111,9 +111,9 @@ export interface ProtocolMoment extends Pick<FigureInput, 'timeline' | 'step'> {
 
 /** Adds the annotations of a small protocol or of the trail, and returns their lines. Passed in, to be loaded lazily. */
 export type ClusterOverlay = (
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   moment: ProtocolMoment,
-  setting: ClusterDrawContext,
+  context: ClusterDrawContext,
 ) => readonly FigureMark[];
 
 /** What a moment at rest adds to the ring: its subject and its trail. */
@@ -140,65 +140,65 @@ interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
 export function buildClusterAnnotations(
   world: World,
   network: NetworkFigure,
-  setting: ClusterDrawContext,
+  context: ClusterDrawContext,
   highlights: Highlights,
-): { readonly lines: readonly FigureMark[]; readonly notes: AnnotationLayout } {
-  const { scene, spec } = setting;
-  const { detail } = scene.ring;
+): { readonly lines: readonly FigureMark[]; readonly annotations: AnnotationLayout } {
+  const { layout, spec } = context;
+  const { detail } = layout.ring;
   const { layer } = highlights;
-  const notes = new AnnotationLayout(scene, {
-    ...getOccupiedAreas(world, network, setting),
+  const annotations = new AnnotationLayout(layout, {
+    ...getOccupiedAreas(world, network, context),
     // In motion, labels that made way for each message would jump about.
-    arrows: layer === undefined ? [] : listArrowPoints(world, layer, setting),
+    arrows: layer === undefined ? [] : listArrowPoints(world, layer, context),
   });
   const servers = listServerHosts(world).map(({ up, state }) => ({ up, raft: state.raft }));
 
   const hosts = world.hosts.filter(({ address }) => layer?.asideClients.includes(address) !== true);
 
   // Tags cannot leave their owners, so everything else gives way to them.
-  addTags(notes, hosts, world, setting);
+  addTags(annotations, hosts, world, context);
 
   // Add permanent annotations next, so that they keep their position while others come and go.
-  addLongNames(notes, setting);
+  addLongNames(annotations, context);
   if (spec.raft.membership !== 'off' && highlights.omitsConfigurations !== true) {
     for (const raft of listServersWithBadge(servers, detail))
-      notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft, setting)], {
+      annotations.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft, context)], {
         kind: 'configuration',
         server: raft.id,
       });
   }
-  for (const server of scene.servers.filter((address) => highlights.atFault.includes(address)))
-    notes.add(server, 'octagon', [VIOLATION_OCTAGON], { kind: 'violation', server });
+  for (const server of layout.servers.filter((address) => highlights.atFault.includes(address)))
+    annotations.add(server, 'octagon', [VIOLATION_OCTAGON], { kind: 'violation', server });
   const { majorities = [] } = highlights;
-  addMajorityLabels(notes, majorities);
+  addMajorityLabels(annotations, majorities);
 
-  for (const { raft } of servers.filter(({ up }) => up)) addTransferBadge(notes, raft, setting);
+  for (const { raft } of servers.filter(({ up }) => up)) addTransferBadge(annotations, raft, context);
   // An answer's own labels need the space and the attention.
   const labelsTimers = !isWithinScript(spec, world.step) && layer?.isAnswer !== true;
   for (const host of world.hosts) {
-    if (labelsTimers || host.paused) addFrozenAnnotation(notes, host, setting);
+    if (labelsTimers || host.paused) addFrozenAnnotation(annotations, host, context);
     if (!isServerHost(host)) continue;
-    const forms = buildTextAnnotationVariants(buildHostFigure(host, setting).beside, STRONG_TEXT);
-    notes.add(host.address, 'role-word', forms, getServerMeaning(host.state.raft, host.up, setting.hidden));
+    const forms = buildTextAnnotationVariants(buildHostFigure(host, context).beside, STRONG_TEXT);
+    annotations.add(host.address, 'role-word', forms, getServerMeaning(host.state.raft, host.up, context.hidden));
   }
   const addedLines = [highlights.addMarks, layer?.addMarks].flatMap(
-    (addMarks) => addMarks?.(notes, { ...highlights, world }, setting) ?? [],
+    (addMarks) => addMarks?.(annotations, { ...highlights, world }, context) ?? [],
   );
-  if (detail.hasCaptions) addPartitionLabels(notes, network, setting);
+  if (detail.hasCaptions) addPartitionLabels(annotations, network, context);
 
-  addStatusAnnotations(notes, world, setting);
+  addStatusAnnotations(annotations, world, context);
 
   const lines = [
-    ...drawMajorityOutlines(scene, majorities),
-    ...notes.backdrop,
-    ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(scene)] : []),
-    ...hosts.flatMap((host) => drawHostPointers(host, scene, host.address === highlights.selected)),
+    ...drawMajorityOutlines(layout, majorities),
+    ...annotations.backdrop,
+    ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(layout)] : []),
+    ...hosts.flatMap((host) => drawHostPointers(host, layout, host.address === highlights.selected)),
     ...withMeaning({ kind: 'subject' }, addedLines),
   ];
   const isAboutMessages = (layer?.accented.length ?? 0) > 0;
   if (labelsTimers && detail.hasCaptions && !isAboutMessages)
-    addTimeoutLabel(notes, world, highlights.timeline, setting);
-  return { lines, notes };
+    addTimeoutLabel(annotations, world, highlights.timeline, context);
+  return { lines, annotations };
 }
 
 interface ServerState {
@@ -206,33 +206,33 @@ interface ServerState {
   readonly raft: Server;
 }
 
-function addLongNames(notes: AnnotationLayout, { scene, name }: ClusterDrawContext): void {
-  for (const server of scene.servers.filter(
-    (address) => getServerNameFontSize(name(address), scene.ring.scale) === null,
+function addLongNames(annotations: AnnotationLayout, { layout, name }: ClusterDrawContext): void {
+  for (const server of layout.servers.filter(
+    (address) => getServerNameFontSize(name(address), layout.ring.scale) === null,
   )) {
-    notes.add(server, 'long-name', buildTruncatableVariants(name(server), STRONG_TEXT), 'decoration');
+    annotations.add(server, 'long-name', buildTruncatableVariants(name(server), STRONG_TEXT), 'decoration');
   }
 }
 
 function addTags(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   hosts: readonly ClusterHost[],
   world: World,
-  setting: ClusterDrawContext,
+  context: ClusterDrawContext,
 ): void {
   for (const { up, state } of hosts) {
-    if (state.kind === 'server' && up) addVoteAnnotations(notes, state.raft, world, setting);
-    if (state.kind === 'client') addClientStatus(notes, state, setting);
+    if (state.kind === 'server' && up) addVoteAnnotations(annotations, state.raft, world, context);
+    if (state.kind === 'client') addClientStatus(annotations, state, context);
   }
 }
 
 /** Labels what each host is busy with: a disk write or the state of a process. */
-function addStatusAnnotations(notes: AnnotationLayout, world: World, setting: ClusterDrawContext): void {
+function addStatusAnnotations(annotations: AnnotationLayout, world: World, context: ClusterDrawContext): void {
   for (const host of world.hosts) {
     const { address, state } = host;
-    addDiskAnnotation(notes, host);
+    addDiskAnnotation(annotations, host);
     if (state.kind === 'process')
-      notes.add(address, 'process-word', buildTruncatableVariants(buildProcessFigure(host, setting).beside), {
+      annotations.add(address, 'process-word', buildTruncatableVariants(buildProcessFigure(host, context).beside), {
         kind: 'processState',
         server: address,
       });
@@ -265,32 +265,32 @@ function listServersWithBadge(
 
 /** Labels each partition line at the end, or each circle at the side, that is farthest from all hosts. */
 function addPartitionLabels(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   { cuts }: NetworkFigure,
-  { scene, texts }: ClusterDrawContext,
+  { layout, texts }: ClusterDrawContext,
 ): void {
   const forms = buildTextAnnotationVariants(texts.marks.partition).slice(0, 1);
   const getClearance = (point: Point): number =>
-    Math.min(...[...scene.places.values()].map((host) => distance(host, point)));
+    Math.min(...[...layout.places.values()].map((host) => distance(host, point)));
   for (const { points, isCircle } of cuts) {
     const ends = points.filter((_, index) => (isCircle ? index % 6 === 0 : index === 0 || index === points.length - 1));
     ends
       .sort((a, b) => getClearance(b) - getClearance(a))
-      .some((end) => notes.add(end, 'cut-word', forms, { kind: 'partition' }));
+      .some((end) => annotations.add(end, 'cut-word', forms, { kind: 'partition' }));
   }
 }
 
 function getOccupiedAreas(
   world: World,
   { boxes, cuts }: NetworkFigure,
-  { scene, spec }: ClusterDrawContext,
+  { layout, spec }: ClusterDrawContext,
 ): OccupiedAreas {
-  const taken = { ...getAreasOccupiedByHosts(scene), boxes: [...boxes], cuts: cuts.flatMap(({ points }) => points) };
-  if (spec.lesson === undefined) return taken;
+  const taken = { ...getAreasOccupiedByHosts(layout), boxes: [...boxes], cuts: cuts.flatMap(({ points }) => points) };
+  if (spec.smallProtocol === undefined) return taken;
   // A process has no timer arc, so it takes less space.
   const circles = world.hosts.map((host) => ({
-    ...getHostPosition(scene, host.address),
-    radius: SERVER_RADIUS * (isVacant(host) ? VACANT_SCALE : scene.ring.scale) + 3,
+    ...getHostPosition(layout, host.address),
+    radius: SERVER_RADIUS * (isVacant(host) ? VACANT_SCALE : layout.ring.scale) + 3,
   }));
   return { ...taken, circles };
 }
@@ -315,7 +315,7 @@ function getProcessMeaning(host: ClusterHost, leads: boolean): Meaning {
 }
 
 /** Draws a small protocol process. Its state summary goes inside the disc if it fits, and is otherwise returned in `beside`. */
-export function buildProcessFigure(host: ClusterHost, { scene, name, texts }: ClusterDrawContext): HostFigure {
+export function buildProcessFigure(host: ClusterHost, { layout, name, texts }: ClusterDrawContext): HostFigure {
   const { address, up, paused, state } = host;
   const { common, protocols } = texts;
   const { values, leads } = state.kind === 'process' ? state : { values: {}, leads: false };
@@ -328,7 +328,7 @@ export function buildProcessFigure(host: ClusterHost, { scene, name, texts }: Cl
   const paxosRole = phase === 'idle' ? 'follower' : 'candidate';
   const following = promised === 0 ? 'plain' : paxosRole;
   const disc = getDiscStyle(host, leads ? 'leader' : following);
-  const scale = isVacant(host) ? VACANT_SCALE : scene.ring.scale;
+  const scale = isVacant(host) ? VACANT_SCALE : layout.ring.scale;
   const hasAttempt = up && promised > 0;
   const isInside = !hasAttempt && summary !== '' && fitsBelowServerName(summary, scale);
   const below: string[] = [];

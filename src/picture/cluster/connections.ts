@@ -83,21 +83,21 @@ export const AWAITED_SERVER_STYLE = { ...THIN, thickness: 1.3, dash: [0.1, 5] } 
 
 export function buildNetworkFigure(
   links: World['links'],
-  { scene, name, texts: { cluster } }: ClusterDrawContext,
+  { layout, name, texts: { cluster } }: ClusterDrawContext,
 ): NetworkFigure {
-  const taken = getAreasOccupiedByHosts(scene);
-  const isCut = (from: Address, to: Address): boolean => getLinkBetween({ links }, scene, from, to)?.cut === true;
+  const taken = getAreasOccupiedByHosts(layout);
+  const isCut = (from: Address, to: Address): boolean => getLinkBetween({ links }, layout, from, to)?.cut === true;
 
-  const connections = scene.servers.flatMap((from, index) =>
-    scene.servers.slice(index + 1).map((to): LinkFigure => {
+  const connections = layout.servers.flatMap((from, index) =>
+    layout.servers.slice(index + 1).map((to): LinkFigure => {
       const [sender, receiver] = isCut(from, to) ? [from, to] : [to, from];
       const isBothWays = isCut(receiver, sender);
-      const route = getPathBetweenHosts(scene, sender, receiver);
+      const route = getPathBetweenHosts(layout, sender, receiver);
       const path = formatTravelledPath(route, 1);
       const cut = isBothWays ? cluster.linkCut : cluster.linkCutOneWay(name(sender), name(receiver));
       const label = cluster.link(name(from), name(to), isCut(sender, receiver) ? cut : '');
       const isMarked =
-        isCut(sender, receiver) && scene.groups.some((group) => group.includes(from) && group.includes(to));
+        isCut(sender, receiver) && layout.groups.some((group) => group.includes(from) && group.includes(to));
       const marks = isMarked
         ? [strokedPathMark(path, { ...DOTTED, thickness: 1.5 }), placeCutSign(route, isBothWays, taken)]
         : [];
@@ -106,27 +106,27 @@ export function buildNetworkFigure(
     }),
   );
 
-  const cuts = buildPartitionLines(scene);
+  const cuts = buildPartitionLines(layout);
   // Omit the background regions in a large cluster, where they would overlap a curved cut line, and if every cut is a
   // circle around one server.
   const sides =
-    scene.servers.length >= LARGE_CLUSTER_SIZE || cuts.every(({ isCircle }) => isCircle) ? [] : scene.groups;
+    layout.servers.length >= LARGE_CLUSTER_SIZE || cuts.every(({ isCircle }) => isCircle) ? [] : layout.groups;
   const partition = [
-    ...sides.map((group) => drawPartitionRegion(scene, group, 'region')),
+    ...sides.map((group) => drawPartitionRegion(layout, group, 'region')),
     ...cuts.map(({ points }): FigureMark => ({ kind: 'line', points, ...PARTITION_LINE_STYLE, className: 'cut-line' })),
   ];
   return { connections, cuts, partition, boxes: taken.boxes };
 }
 
-export function drawPartitionRegion(scene: ClusterLayout, group: readonly Address[], ink: ColourToken): FigureMark {
+export function drawPartitionRegion(layout: ClusterLayout, group: readonly Address[], ink: ColourToken): FigureMark {
   const positions = group
-    .map((server) => getHostPosition(scene, server))
+    .map((server) => getHostPosition(layout, server))
     .map(({ x, y }) => ({ x: roundToTenth(x), y: roundToTenth(y) }));
   return strokedPathMark(buildPartitionRegionPath(positions), {
     meaning: 'decoration',
     fill: ink,
     stroke: ink,
-    thickness: 2 * PARTITION_REGION_RADIUS * scene.ring.scale,
+    thickness: 2 * PARTITION_REGION_RADIUS * layout.ring.scale,
   });
 }
 
@@ -172,7 +172,7 @@ export function listArrowPoints(
   const envelopes = isCrowd(inFlight) ? ended : [...ended, ...inFlight.filter(needsClearPath)];
 
   return envelopes.flatMap((envelope) => {
-    const { points } = getMessageLane(context.scene, envelope.from, envelope.to);
+    const { points } = getMessageLane(context.layout, envelope.from, envelope.to);
     if (envelope.message.type !== 'Telling') return points;
     // A small protocol reserves the arrows that it accents itself.
     if (ended.includes(envelope) || isAside?.(envelope) === true) return [];
@@ -186,28 +186,30 @@ export function listArrowPoints(
 /** Draws the path of a message that an event has lost, up to a cross. */
 export function drawLostMessage(
   { fact, step, atUs }: TraceEvent,
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   context: ClusterDrawContext,
   timeline: Timeline,
-  isLabelled = context.scene.ring.detail.hasCaptions,
+  isLabelled = context.layout.ring.detail.hasCaptions,
 ): FigureMark[] {
-  const { scene, spec, texts } = context;
+  const { layout, spec, texts } = context;
   if (fact.type !== 'MessageLost') return [];
   if (isScaffoldingMessage(spec, fact.envelope)) return [];
   const { from, to } = fact.envelope;
-  const route = getMessageLane(scene, from, to);
+  const route = getMessageLane(layout, from, to);
 
   const reached =
     fact.reason === 'down' ? 1 : getFractionOfLane(fact.envelope, { timeline, step: step - 1, atUs }, context);
-  const fraction = reservePositionOnPath(route, reached, LOSS_CROSS_RADIUS, notes.taken);
+  const fraction = reservePositionOnPath(route, reached, LOSS_CROSS_RADIUS, annotations.taken);
   if (fraction === undefined) return [];
 
   const position = getPointOnPath(route, fraction);
   const meaning: Meaning = { kind: 'lost', from, to };
   // Label only the first cross as "lost". That is enough to explain the others.
-  if (isLabelled && !notes.marks.some(({ className }) => className === 'lost'))
-    notes.add(position, 'lost-word', buildTextAnnotationVariants(texts.cluster.lost), meaning);
-  notes.marks.push(groupAt(position, [strokedPathMark('M-5 -5l10 10m0 -10l-10 10')], { className: 'lost', meaning }));
+  if (isLabelled && !annotations.marks.some(({ className }) => className === 'lost'))
+    annotations.add(position, 'lost-word', buildTextAnnotationVariants(texts.cluster.lost), meaning);
+  annotations.marks.push(
+    groupAt(position, [strokedPathMark('M-5 -5l10 10m0 -10l-10 10')], { className: 'lost', meaning }),
+  );
   return [strokedPathMark(formatTravelledPath(route, fraction), { ...THIN, meaning })];
 }
 
@@ -236,10 +238,10 @@ export function listKnownPeers(values: ProcessValues, address: Address): readonl
 /** Draws a line from a client to the server that it awaits, or from a process to each peer that it knows. */
 export function drawHostPointers(
   { address, up, state }: ClusterHost,
-  scene: ClusterLayout,
+  layout: ClusterLayout,
   isSelected: boolean,
 ): FigureMark[] {
-  const pathTo = (other: Address): string => formatTravelledPath(getPathBetweenHosts(scene, address, other), 1);
+  const pathTo = (other: Address): string => formatTravelledPath(getPathBetweenHosts(layout, address, other), 1);
   if (state.kind === 'client') {
     const asked = getAwaitedServer(state);
     if (asked === undefined) return [];
@@ -252,7 +254,7 @@ export function drawHostPointers(
   // A line between neighbours belongs to both, so it outlasts a crash of the one that draws it.
   if (!up && !('neighbours' in state.values)) return [];
 
-  const { ring } = scene;
+  const { ring } = layout;
   const { successors, fingers = [] } = state.values as Partial<ChordNode>;
   const hasArrow = successors !== undefined;
   const style = {
@@ -261,7 +263,7 @@ export function drawHostPointers(
     className: 'pointer',
   };
 
-  const own = getHostPosition(scene, address);
+  const own = getHostPosition(layout, address);
   const trim = (SERVER_RADIUS + POINTER_GAP) * ring.scale;
   const toRim = { gap: trim - getHostClearance(address, ring), aside: 0 };
   const lines = listKnownPeers(state.values, address).map((other): FigureMark => {
@@ -276,11 +278,11 @@ export function drawHostPointers(
       };
     // A straight line behind a third process would seem to end there.
     if (!hasArrow)
-      return strokedPathMark(formatTravelledPath(getPathBetweenHosts(scene, address, other, toRim), 1), {
+      return strokedPathMark(formatTravelledPath(getPathBetweenHosts(layout, address, other, toRim), 1), {
         ...style,
         meaning,
       });
-    const { start, end } = getRingPointerPath(scene, address, other);
+    const { start, end } = getRingPointerPath(layout, address, other);
     return { kind: 'line', points: [start, end], hasArrow, ...style, meaning };
   });
 
@@ -300,9 +302,9 @@ export function drawHostPointers(
 }
 
 /** Returns the straight arrow from one node of Chord to another. */
-export function getRingPointerPath(scene: ClusterLayout, from: Address, to: Address): MessagePath {
-  const trim = (SERVER_RADIUS + POINTER_GAP) * scene.ring.scale;
-  return createMessagePath(getHostPosition(scene, from), getHostPosition(scene, to), {
+export function getRingPointerPath(layout: ClusterLayout, from: Address, to: Address): MessagePath {
+  const trim = (SERVER_RADIUS + POINTER_GAP) * layout.ring.scale;
+  return createMessagePath(getHostPosition(layout, from), getHostPosition(layout, to), {
     trimStart: trim,
     trimEnd: trim,
     aside: 4,

@@ -45,7 +45,7 @@ const LEARNER_HALF_SIZE = 36;
 
 /** The inputs for drawing a cluster that stay the same from one event to the next. */
 export interface ClusterDrawContext extends TextContext {
-  readonly scene: ClusterLayout;
+  readonly layout: ClusterLayout;
   readonly spec: Timeline['spec'];
   readonly hidden: HiddenValues;
   readonly omits?: FigureInput['omits'];
@@ -106,16 +106,16 @@ export function getTimerArcStyle(scale: number): ShapeStyle {
 
 /** Draws a Raft server or a client. */
 export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext): HostFigure {
-  const { scene, spec, texts } = context;
+  const { layout, spec, texts } = context;
   const { address, state, up } = host;
-  const { scale } = scene.ring;
+  const { scale } = layout.ring;
   const name = context.name(address);
   if (state.kind !== 'server') {
     const waits = state.kind === 'client' ? describePendingOperations(state, texts.cluster) : '';
     return {
       label: texts.cluster.client(name, waits),
       disc: null,
-      marks: withMeaning({ kind: 'client', server: address }, drawClientBox(name, texts, scene.ring)),
+      marks: withMeaning({ kind: 'client', server: address }, drawClientBox(name, texts, layout.ring)),
       beside: '',
     };
   }
@@ -127,7 +127,7 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
   const role = describeRole(state.raft, up, texts);
   const below = up && context.omits?.includes('terms') !== true ? [texts.cluster.term(term), String(term)] : [];
   const appearance: ServerAppearance =
-    scene.ring.detail.discLines === 1 ? { disc, term, name, below: [] } : { disc, term, name, role, below };
+    layout.ring.detail.discLines === 1 ? { disc, term, name, below: [] } : { disc, term, name, role, below };
   // A plain ring means follower and votes mean candidate, so a small cluster is not crowded with those words.
   const beside =
     disc === 'follower' || disc === 'candidate' || chooseDiscLines(appearance, scale).role !== undefined ? '' : role;
@@ -140,7 +140,7 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
 
   // A leader's election timer does not run.
   if (!up || disc === 'leader') return figure;
-  const index = scene.hostIndex.get(address) ?? 0;
+  const index = layout.hostIndex.get(address) ?? 0;
   // All timers share one scale, on which a full circle is the maximum election timeout.
   const fractionAt = (world: World, atUs: number) =>
     getElectionTimerRemainingUs(world, index, atUs) / spec.electionTimeout.highUs;
@@ -151,13 +151,13 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
 
 /** Draws a server whose term, and perhaps role, is the open question. Its colour and its timer would give them away. */
 function buildMaskedServer({ address, up }: ClusterHost, raft: Server, context: ClusterDrawContext): HostFigure {
-  const { scene, texts, hidden } = context;
+  const { layout, texts, hidden } = context;
   const name = context.name(address);
   const disc = up ? 'plain' : 'down';
   const role = up && hidden.role.includes(address) ? '?' : describeRole(raft, up, texts);
 
   const meaning = getServerMeaning(raft, up, hidden);
-  const marks = withMeaning(meaning, drawServerDisc({ disc, term: 0, name, role, below: [] }, scene.ring.scale));
+  const marks = withMeaning(meaning, drawServerDisc({ disc, term: 0, name, role, below: [] }, layout.ring.scale));
   return { label: name + texts.common.signs.part + role, disc, marks, beside: '' };
 }
 

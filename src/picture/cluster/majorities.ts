@@ -13,10 +13,10 @@ export interface LabelledMajority {
 }
 
 /** Outlines each majority. The outlines differ in radius and dash, so that both show around a shared server. */
-export function drawMajorityOutlines(scene: ClusterLayout, majorities: readonly LabelledMajority[]): FigureMark[] {
+export function drawMajorityOutlines(layout: ClusterLayout, majorities: readonly LabelledMajority[]): FigureMark[] {
   return majorities.map(({ servers, label }, index) => {
-    const radius = OUTER_RADIUS * scene.ring.scale + 1 + 4 * index;
-    const outline = buildOutlineAround(scene, servers, radius);
+    const radius = OUTER_RADIUS * layout.ring.scale + 1 + 4 * index;
+    const outline = buildOutlineAround(layout, servers, radius);
     const style = { fill: 'accent', stroke: 'accent', thickness: 1.5, ...(index > 0 && { dash: [6, 4] }) } as const;
     return {
       kind: 'path',
@@ -29,11 +29,13 @@ export function drawMajorityOutlines(scene: ClusterLayout, majorities: readonly 
 }
 
 /** Puts each label beside a server that belongs to no other majority, so that it is clear which outline it names. */
-export function addMajorityLabels(notes: AnnotationLayout, majorities: readonly LabelledMajority[]): void {
+export function addMajorityLabels(annotations: AnnotationLayout, majorities: readonly LabelledMajority[]): void {
   for (const majority of majorities) {
     const others = majorities.flatMap((other) => (other === majority ? [] : other.servers));
     const forms = buildTextAnnotationVariants(majority.label, { ink: 'accent-text', isStrong: true });
     const meaning: Meaning = { kind: 'majority', value: majority.label };
-    majority.servers.some((server) => !others.includes(server) && notes.add(server, 'majority-label', forms, meaning));
+    majority.servers.some(
+      (server) => !others.includes(server) && annotations.add(server, 'majority-label', forms, meaning),
+    );
   }
 }

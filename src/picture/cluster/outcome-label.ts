@@ -15,23 +15,23 @@ const FALLBACK_ANGLES = Array.from({ length: 24 }, (_, index) => (index * Math.P
 
 /** Writes beside a server what it has decided, in the style of a comparison in the table. Returns the line that joins them. */
 export function addOutcomeLabel(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   server: Address,
   outcome: string,
   meaning: Meaning,
-  scene: ClusterLayout,
+  layout: ClusterLayout,
 ): FigureMark[] {
   const variants = buildTextAnnotationVariants(outcome, { ink: 'paper', isStrong: true });
   // Of two forms with as many lines, the narrower one has the more even breaks.
   const forms = variants.toSorted((a, b) => a.height - b.height || a.width - b.width).map(fillWithAccent);
-  const centre = getHostPosition(scene, server);
-  const { scale } = scene.ring;
+  const centre = getHostPosition(layout, server);
+  const { scale } = layout.ring;
 
   const addFurtherAway = (): Point | undefined =>
     FALLBACK_DISTANCES.flatMap((distance) =>
       FALLBACK_ANGLES.map((angle) => polarToPoint(centre, OUTER_RADIUS * scale + distance, angle)),
-    ).find((point) => forms.some((form) => notes.addAt(point, CLASS_NAME, form, meaning)));
-  const middle = notes.add(server, CLASS_NAME, forms, meaning) ?? addFurtherAway();
+    ).find((point) => forms.some((form) => annotations.addAt(point, CLASS_NAME, form, meaning)));
+  const middle = annotations.add(server, CLASS_NAME, forms, meaning) ?? addFurtherAway();
   if (middle === undefined) return [];
 
   const rim = polarToPoint(centre, SERVER_RADIUS * scale, angleTo(centre, middle));

@@ -34,31 +34,31 @@ export function buildPartitionRegionPath(points: readonly Point[]): string {
 const SAMPLE_FRACTIONS = Array.from({ length: 49 }, (_, index) => index / 48);
 
 /** Returns the convex outline that keeps a distance of `radius` from the servers' centres. */
-export function buildOutlineAround(scene: ClusterLayout, servers: readonly number[], radius: number): Point[] {
+export function buildOutlineAround(layout: ClusterLayout, servers: readonly number[], radius: number): Point[] {
   const circles = servers.flatMap((server) =>
-    SAMPLE_FRACTIONS.map((fraction) => polarToPoint(getHostPosition(scene, server), radius, 2 * Math.PI * fraction)),
+    SAMPLE_FRACTIONS.map((fraction) => polarToPoint(getHostPosition(layout, server), radius, 2 * Math.PI * fraction)),
   );
   return convexHull(circles).map(([x, y]) => ({ x, y }));
 }
 
 /** Returns a line around each group except the largest, separating it from the others. A lone server gets a circle. */
 export function buildPartitionLines(
-  scene: ClusterLayout,
+  layout: ClusterLayout,
 ): { readonly isCircle: boolean; readonly points: readonly Point[] }[] {
-  const largest = minBy([...scene.groups].reverse(), (group) => -group.length);
-  return scene.groups
+  const largest = minBy([...layout.groups].reverse(), (group) => -group.length);
+  return layout.groups
     .filter((group) => group !== largest)
     .map((group) => {
       const isCircle = group.length === 1;
-      return { isCircle, points: isCircle ? circleAround(scene, group[0] ?? 0) : lineAround(scene, group) };
+      return { isCircle, points: isCircle ? circleAround(layout, group[0] ?? 0) : lineAround(layout, group) };
     });
 }
 
 /** If there is space, the circle extends further into the ring, so that messages fit inside it. */
-function circleAround(scene: ClusterLayout, server: number): Point[] {
-  const { ring } = scene;
-  const position = getHostPosition(scene, server);
-  const others = [...scene.places.values()].filter((other) => other !== position);
+function circleAround(layout: ClusterLayout, server: number): Point[] {
+  const { ring } = layout;
+  const position = getHostPosition(layout, server);
+  const others = [...layout.places.values()].filter((other) => other !== position);
   const reach = OUTER_RADIUS * ring.scale + 4;
   const gap = Math.min(...others.map((other) => distance(other, position))) - 2 * reach;
   const extra = clamp(gap / 4, 0, 24);

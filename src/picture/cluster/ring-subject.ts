@@ -23,7 +23,11 @@ const HIGHLIGHT_MARGIN = 5;
 const MAX_STATE_LENGTH = 12;
 
 /** Draws a moment's subject in the cluster: who has acted, and the messages that have decided it or were lost in it. */
-export function addSubjectMarks(notes: AnnotationLayout, view: MomentView, context: ClusterDrawContext): FigureMark[] {
+export function addSubjectMarks(
+  annotations: AnnotationLayout,
+  view: MomentView,
+  context: ClusterDrawContext,
+): FigureMark[] {
   const { timeline, step, subject } = view;
   if (subject === null) return [];
 
@@ -31,17 +35,23 @@ export function addSubjectMarks(notes: AnnotationLayout, view: MomentView, conte
   const pointer =
     outcome === undefined || subject.host === null
       ? []
-      : addOutcomeLabel(notes, subject.host, withState(outcome, view, context), { kind: 'subject' }, context.scene);
+      : addOutcomeLabel(
+          annotations,
+          subject.host,
+          withState(outcome, view, context),
+          { kind: 'subject' },
+          context.layout,
+        );
 
   const events = timeline.eventsOf(subject.step);
   const losses =
-    subject.step === step ? events.flatMap((event) => drawLostMessage(event, notes, context, timeline)) : [];
+    subject.step === step ? events.flatMap((event) => drawLostMessage(event, annotations, context, timeline)) : [];
   return [
     ...highlightHost(view, context),
     ...highlightPartition(view, context),
     ...losses,
     ...pointer,
-    ...addArrows(notes, view, events, message, context),
+    ...addArrows(annotations, view, events, message, context),
   ];
 }
 
@@ -55,20 +65,20 @@ function withState(outcome: string, { timeline, subject }: MomentView, { texts }
 }
 
 /** Only where no arrow points at it, as after a crash or a timeout. A stop has its focus for that. */
-function highlightHost({ subject, messages }: MomentView, { scene }: ClusterDrawContext): FigureMark[] {
+function highlightHost({ subject, messages }: MomentView, { layout }: ClusterDrawContext): FigureMark[] {
   if (subject?.fact === undefined || subject.host === null || messages.length > 0) return [];
 
-  const centre = getHostPosition(scene, subject.host);
+  const centre = getHostPosition(layout, subject.host);
   const style = { fill: 'lit', stroke: 'accent', className: 'subject-host', meaning: { kind: 'subject' } } as const;
   if (!isClient(subject.host))
-    return [{ kind: 'circle', ...centre, radius: OUTER_RADIUS * scene.ring.scale + 2, ...style }];
-  return [{ kind: 'rect', ...expandBox(clientBox(centre, scene.ring), HIGHLIGHT_MARGIN), radius: 10, ...style }];
+    return [{ kind: 'circle', ...centre, radius: OUTER_RADIUS * layout.ring.scale + 2, ...style }];
+  return [{ kind: 'rect', ...expandBox(clientBox(centre, layout.ring), HIGHLIGHT_MARGIN), radius: 10, ...style }];
 }
 
-function highlightPartition({ subject }: MomentView, { scene }: ClusterDrawContext): FigureMark[] {
+function highlightPartition({ subject }: MomentView, { layout }: ClusterDrawContext): FigureMark[] {
   if (subject?.fact?.kind !== 'partition') return [];
   const style = { ...PARTITION_LINE_STYLE, stroke: 'accent', thickness: 2.5 } as const;
-  return buildPartitionLines(scene).map(({ points }) => ({ kind: 'line', points, ...style }));
+  return buildPartitionLines(layout).map(({ points }) => ({ kind: 'line', points, ...style }));
 }
 
 /** The trail and the small protocols have arrows of their own. */
@@ -80,7 +90,7 @@ function hasOwnArrow(envelope: ClusterEnvelope, { trail }: MomentView): boolean 
 }
 
 function addArrows(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   view: MomentView,
   events: readonly TraceEvent[],
   label: string | undefined,
@@ -93,14 +103,14 @@ function addArrows(
 
   const { message, from, to } = deciding;
   const add = (name: string): FigureMark[] =>
-    addMessageTrail(notes, { name, envelopes, className: 'road-arrived' }, context);
+    addMessageTrail(annotations, { name, envelopes, className: 'road-arrived' }, context);
 
   // A monotonic read waits because of two numbers that the picture has nowhere else.
   const applied = findRaftState(view.timeline.worldAt(view.step), to)?.lastApplied ?? 0;
   if (message.type === 'ClientRequest' && message.minIndex !== undefined && message.minIndex > applied) {
     const meaning: Meaning = { kind: 'lastApplied', server: to, value: applied };
     return [
-      ...addOutcomeLabel(notes, to, texts.trail.hasApplied(applied), meaning, context.scene),
+      ...addOutcomeLabel(annotations, to, texts.trail.hasApplied(applied), meaning, context.layout),
       ...add(texts.trail.hasSeen(context.name(from), message.minIndex)),
     ];
   }

@@ -20,44 +20,62 @@ const CLOSE_CALL_SHARE = 0.2;
 const ARC_SEGMENT_LENGTH = 9;
 
 export function createRingTrail({ deposal, snapshots, timerResets, wiped }: Trail): ClusterOverlay {
-  return (notes, { world }, setting) => {
+  return (annotations, { world }, context) => {
     // A small ring has no space for past messages beside many present ones.
     const isCrowded =
-      !setting.scene.ring.detail.hasCaptions && messagesInFlight(world).length > setting.scene.servers.length;
+      !context.layout.ring.detail.hasCaptions && messagesInFlight(world).length > context.layout.servers.length;
     if (isCrowded) return [];
 
     for (const id of wiped)
-      notes.add(id, 'trail-name', buildTextAnnotationVariants(setting.texts.memory.newDisk, TRAIL_TEXT), {
+      annotations.add(id, 'trail-name', buildTextAnnotationVariants(context.texts.memory.newDisk, TRAIL_TEXT), {
         kind: 'remark',
       });
 
     const envelopes = snapshots.map(({ envelope }) => envelope);
     // A scripted timer can be longer than the full circle, and then has no place on it.
-    const resets = timerResets.filter(({ beforeUs }) => beforeUs < setting.spec.electionTimeout.highUs);
+    const resets = timerResets.filter(({ beforeUs }) => beforeUs < context.spec.electionTimeout.highUs);
     const [closest] = [...resets].sort((a, b) => a.beforeUs - b.beforeUs);
     return [
-      ...addDeposal(notes, deposal, setting),
-      ...addMessageTrail(notes, { name: setting.texts.trail.snapshot, envelopes, thickness: TRAIL_THICKNESS }, setting),
-      ...resets.map((reset) => addTimerReset(notes, reset, reset === closest, setting)),
+      ...addDeposal(annotations, deposal, context),
+      ...addMessageTrail(
+        annotations,
+        { name: context.texts.trail.snapshot, envelopes, thickness: TRAIL_THICKNESS },
+        context,
+      ),
+      ...resets.map((reset) => addTimerReset(annotations, reset, reset === closest, context)),
     ];
   };
 }
 
-function addDeposal(notes: AnnotationLayout, deposal: Deposal | null, setting: ClusterDrawContext): FigureMark[] {
-  const { name, texts, omits } = setting;
+function addDeposal(annotations: AnnotationLayout, deposal: Deposal | null, context: ClusterDrawContext): FigureMark[] {
+  const { name, texts, omits } = context;
   if (deposal === null || omits?.includes('terms')) return [];
   const { address, term, path, outsider } = deposal;
 
   const arrows = path.flatMap((hop) =>
-    addMessageTrail(notes, { name: texts.cluster.term(term), envelopes: [hop], thickness: TRAIL_THICKNESS }, setting),
+    addMessageTrail(
+      annotations,
+      { name: texts.cluster.term(term), envelopes: [hop], thickness: TRAIL_THICKNESS },
+      context,
+    ),
   );
-  notes.add(address, 'trail-name', buildTextAnnotationVariants(texts.trail.steppedDown(name(address)), TRAIL_TEXT), {
-    kind: 'remark',
-  });
-  if (outsider !== null)
-    notes.add(outsider, 'trail-name', buildTextAnnotationVariants(texts.trail.outsider(name(address)), TRAIL_TEXT), {
+  annotations.add(
+    address,
+    'trail-name',
+    buildTextAnnotationVariants(texts.trail.steppedDown(name(address)), TRAIL_TEXT),
+    {
       kind: 'remark',
-    });
+    },
+  );
+  if (outsider !== null)
+    annotations.add(
+      outsider,
+      'trail-name',
+      buildTextAnnotationVariants(texts.trail.outsider(name(address)), TRAIL_TEXT),
+      {
+        kind: 'remark',
+      },
+    );
 
   const senders = path.map(({ from }) => name(from)).join(texts.common.signs.name);
   return [describeMarks(arrows, 'trail-term', texts.trail.deposed(name(address), term, senders))];
@@ -74,16 +92,16 @@ export function drawTimerTick(centre: Point, radius: number, share: number): Fig
 }
 
 function addTimerReset(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   reset: TimerReset,
   isClosest: boolean,
-  setting: ClusterDrawContext,
+  context: ClusterDrawContext,
 ): FigureMark {
-  const { scene, spec, name, texts } = setting;
+  const { layout, spec, name, texts } = context;
   const { address, isByVote, beforeUs, afterUs } = reset;
   const { lowUs, highUs } = spec.electionTimeout;
-  const centre = getHostPosition(scene, address);
-  const radius = TIMER_ARC_RADIUS * scene.ring.scale;
+  const centre = getHostPosition(layout, address);
+  const radius = TIMER_ARC_RADIUS * layout.ring.scale;
   const from = beforeUs / highUs;
   const to = Math.min(1, afterUs / highUs);
 
@@ -97,7 +115,7 @@ function addTimerReset(
       getPointOnTimer(centre, radius + TICK_REACH, from + ((to - from) * index) / count),
     );
     marks.push({ kind: 'line', points, hasArrow: true, stroke: 'accent', thickness: 2.2, isRound: true });
-    notes.add(
+    annotations.add(
       address,
       'trail-name',
       [buildTextLines(lines, TRAIL_TEXT), ...buildTextAnnotationVariants(cause, TRAIL_TEXT)],

@@ -30,10 +30,10 @@ const CALLOUT_LENGTH = 7;
  * election. The label goes to the first follower that has space, so it does not give away who times out first.
  */
 export function addTimeoutLabel(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   world: World,
   timeline: Timeline,
-  { scene, texts }: ClusterDrawContext,
+  { layout, texts }: ClusterDrawContext,
 ): void {
   const servers = listRunningServers(world);
   const initialTerm = Math.max(0, ...getInitialServers(timeline).map(({ currentTerm }) => currentTerm));
@@ -44,29 +44,29 @@ export function addTimeoutLabel(
     ({ id, role, configuration }) =>
       role === 'follower' &&
       isVoter(configuration, id) &&
-      leaders.every((leader) => getLinkBetween(world, scene, leader.id, id)?.cut === true),
+      leaders.every((leader) => getLinkBetween(world, layout, leader.id, id)?.cut === true),
   );
 
   for (const form of buildTextAnnotationVariants(texts.marks.electionTimeout).slice(0, 3)) {
     for (const { id } of waiting) {
       // An arc shrinks towards the top of its server, so that is where it stays longest.
       const top = polarToPoint(
-        getHostPosition(scene, id),
-        TIMER_ARC_RADIUS * scene.ring.scale + 2,
+        getHostPosition(layout, id),
+        TIMER_ARC_RADIUS * layout.ring.scale + 2,
         CALLOUT_START_ANGLE,
       );
       const end = polarToPoint(ORIGIN, CALLOUT_LENGTH, CALLOUT_ANGLE);
       const middle = { x: top.x + end.x + form.width / 2 - 4, y: top.y + end.y - form.height / 2 };
       const meaning: Meaning = { kind: 'timer', server: id };
       const isPlaced = [middle, { ...middle, x: top.x + end.x }].some((at) =>
-        notes.addAt(at, 'timeout-word', form, meaning),
+        annotations.addAt(at, 'timeout-word', form, meaning),
       );
       if (!isPlaced) continue;
       const callout = strokedPathMark(`M0 0L${Math.round(end.x)} ${Math.round(end.y)}`, {
         stroke: 'text-2',
         thickness: 1,
       });
-      notes.marks.push(groupAt(top, [callout], { className: 'callout', meaning }));
+      annotations.marks.push(groupAt(top, [callout], { className: 'callout', meaning }));
       return;
     }
   }

@@ -20,7 +20,7 @@ const TALLY_SIDES = {
 
 /** Adds the votes on a candidate's rim, as a phrase or, if space is short, as two numbers. */
 export function addVoteAnnotations(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   candidate: Server,
   world: World,
   context: ClusterDrawContext,
@@ -28,7 +28,7 @@ export function addVoteAnnotations(
   const poll = getPoll(candidate);
   if (poll === null || context.hidden.term.includes(candidate.id)) return;
 
-  const { scene, name, texts } = context;
+  const { layout, name, texts } = context;
   const { cluster, common, marks } = texts;
   for (const half of tallyVotes(new ClusterView(context.spec, world), candidate, poll).halves) {
     const { counted, voters, needed } = half;
@@ -37,21 +37,21 @@ export function addVoteAnnotations(
     const short = half.side === 'all' && poll.of === 'votes' ? marks.votesShort(fraction) : prefix + fraction;
     const title = needed === null ? short : prefix + marks[poll.of](counted.length, needed);
     const wordings = { sentence: [title, short, fraction], phrase: [short, fraction], fraction: [fraction] };
-    const tags = wordings[scene.ring.detail.tally].map((words) =>
+    const tags = wordings[layout.ring.detail.tally].map((words) =>
       frameAsTag(buildTextLines([words], STRONG_TEXT), `term-${candidate.currentTerm}`),
     );
 
     const options = TALLY_SIDES[half.side].flatMap((side) =>
-      tags.map((tag) => ({ middle: listRimPositions(scene, candidate.id, tag)[side], tag })),
+      tags.map((tag) => ({ middle: listRimPositions(layout, candidate.id, tag)[side], tag })),
     );
-    const maxWidth = MAX_TAG_WIDTH_RATIO * 2 * SERVER_RADIUS * scene.ring.scale;
+    const maxWidth = MAX_TAG_WIDTH_RATIO * 2 * SERVER_RADIUS * layout.ring.scale;
     const fitting = options.filter(
-      ({ middle, tag }) => tag.width <= maxWidth && notes.hasRoomForTag(candidate.id, middle, tag),
+      ({ middle, tag }) => tag.width <= maxWidth && annotations.hasRoomForTag(candidate.id, middle, tag),
     );
     // A large ring has no need to give up words for the sake of an arrow.
     const acceptable =
-      scene.ring.detail.tally === 'sentence' ? fitting.filter(({ tag }) => tag === fitting[0]?.tag) : fitting;
-    const clear = acceptable.find((option) => isClearOfLanes(option, listLanesOfHost(scene, candidate.id)));
+      layout.ring.detail.tally === 'sentence' ? fitting.filter(({ tag }) => tag === fitting[0]?.tag) : fitting;
+    const clear = acceptable.find((option) => isClearOfLanes(option, listLanesOfHost(layout, candidate.id)));
     // The shortest tag barely leaves its server's outline, so it is never left out.
     const chosen = clear ?? fitting[0] ?? at(options, tags.length - 1);
 
@@ -60,7 +60,7 @@ export function addVoteAnnotations(
       return cluster.voter(name(voter), cluster.voteStates[poll.granted.includes(voter) ? 'granted' : missing]);
     });
     const label = name(candidate.id) + common.signs.colon + [title, ...descriptions].join(common.signs.saying);
-    notes.addTag(chosen, 'tally', label, {
+    annotations.addTag(chosen, 'tally', label, {
       kind: 'votes',
       server: candidate.id,
       count: counted.length,

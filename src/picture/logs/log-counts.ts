@@ -98,8 +98,11 @@ function shortenIfTooWide(count: StoredCount, lines: readonly string[], space: n
 }
 
 /** Returns how many caption lines the counts use in addition to their own. */
-export function countExtraCountLines(counts: readonly StoredCount[], { notes }: LogGrid): number {
-  return Math.min(notes, counts.some(({ tally, isOlderTerm }) => isOlderTerm || tally.halves.length > 1) ? 1 : 0);
+export function countExtraCountLines(counts: readonly StoredCount[], { captionLines }: LogGrid): number {
+  return Math.min(
+    captionLines,
+    counts.some(({ tally, isOlderTerm }) => isOlderTerm || tally.halves.length > 1) ? 1 : 0,
+  );
 }
 
 /** Neighbouring entries that share one lock and one count. `index` is the first of them. */

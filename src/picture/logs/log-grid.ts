@@ -149,7 +149,7 @@ export interface LogGrid {
   readonly fontSize: number;
   readonly hasCountLine: boolean;
   /** The number of caption lines that fit below the counts. */
-  readonly notes: number;
+  readonly captionLines: number;
   readonly sideColumns: readonly { readonly id: SideColumn; readonly x: number; readonly width: number }[];
 }
 
@@ -200,9 +200,9 @@ function layOutRows(
   const space = height - top - footerHeight;
   const roomyRowHeight = isFixed && !hasTallies ? FIXED_ROOMY_ROW_HEIGHT : ROOMY_ROW_HEIGHT;
   const spareLines = Math.floor((space - rows * roomyRowHeight) / CAPTION_LINE_HEIGHT);
-  const notes = isFixed && lastIndex === 0 && !hasTallies ? 0 : clamp(spareLines, 0, maxCaptionLines);
+  const captionLines = isFixed && lastIndex === 0 && !hasTallies ? 0 : clamp(spareLines, 0, maxCaptionLines);
   const maxRowHeight = width < NARROW_TABLE_WIDTH ? MAX_ROW_HEIGHT - 10 : MAX_ROW_HEIGHT;
-  const rowHeight = clamp((space - notes * CAPTION_LINE_HEIGHT) / rows, MIN_ROW_HEIGHT, maxRowHeight);
+  const rowHeight = clamp((space - captionLines * CAPTION_LINE_HEIGHT) / rows, MIN_ROW_HEIGHT, maxRowHeight);
   const gap = Math.min(rowHeight * 0.18, Math.max(1, (rowHeight - 14) * 0.6));
 
   const bottom = top + rows * rowHeight;
@@ -210,13 +210,13 @@ function layOutRows(
     top,
     bottom,
     hasCountLine,
-    height: bottom + footerHeight + notes * CAPTION_LINE_HEIGHT,
+    height: bottom + footerHeight + captionLines * CAPTION_LINE_HEIGHT,
     rowHeight,
     cellHeight: Math.floor(rowHeight - gap),
     fontSize: Math.floor(
       clamp(rowHeight * 0.55, FontSize.caption, width < WIDE_TABLE_WIDTH ? FontSize.label : FontSize.name),
     ),
-    notes,
+    captionLines,
   };
 }
 

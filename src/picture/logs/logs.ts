@@ -230,7 +230,7 @@ function drawFooter(
     occupied: relation?.isBelowLogs === true ? relation.box : null,
     // The count of a pair may be a past one, and that of a joint configuration is too long to repeat.
     talliedIndex: (table.tallies?.shown ?? 0) > 1 ? tallies?.index : undefined,
-    hasOneLine: tallies !== null && tallies.pairLine !== null && grid.notes < 2,
+    hasOneLine: tallies !== null && tallies.pairLine !== null && grid.captionLines < 2,
   };
 
   return {
@@ -545,12 +545,12 @@ function drawFocusBands({ grid, focus, tallyDrawing, subjectIndex }: Table): Fig
 /** Returns the middle of each caption line that the counts leave free. With enough lines, the first is always theirs. */
 function listFreeCaptionLines({ grid, counts, tallyDrawing }: Table): number[] {
   const lines = Array.from(
-    { length: grid.notes },
+    { length: grid.captionLines },
     (_, index) => grid.bottom + COUNT_LINE_HEIGHT + (index + 0.5) * CAPTION_LINE_HEIGHT,
   );
   if (tallyDrawing !== null) return tallyDrawing.pairLine === null ? lines.slice(1) : [];
   if (counts.length === 0) return grid.hasCountLine ? [grid.bottom + COUNT_LINE_HEIGHT / 2 + 3, ...lines] : [];
-  return lines.slice(grid.notes > 2 ? 1 : countExtraCountLines(counts, grid));
+  return lines.slice(grid.captionLines > 2 ? 1 : countExtraCountLines(counts, grid));
 }
 
 /** Outlines the two cells that the event compared, with their relation, and says below the logs what follows from it. */

@@ -98,8 +98,7 @@ function drawTallies(majorities: Majorities, grid: LogGrid, options: TallyOption
     ...byTally.map((own, position) => drawTally(own, position, context)),
   ];
   const index = tallies[0]?.subject?.index;
-  const words = { name: options.name, texts: options.texts };
-  const clauses = [pair && describePair(pair, tallies, words), describeAssumedRestarts(tallies, words)];
+  const clauses = [pair && describePair(pair, tallies, options), describeAssumedRestarts(tallies, options)];
   const sentence = clauses.filter((clause) => clause !== null).join(options.texts.common.signs.saying);
   if (sentence === '') return { marks, index, pairLine: null };
 
@@ -222,8 +221,8 @@ function drawHeading(tally: ShownTally, x: number, { grid, columnWidth, name, te
 }
 
 /** Returns the middle of a line below the seats. Without caption lines, two must share the line of the counts. */
-function getFooterY({ bottom, notes }: LogGrid, line: number): number {
-  return bottom + (notes > 0 ? COUNT_LINE_HEIGHT / 2 + 3 : LINE_HEIGHT / 2) + line * LINE_HEIGHT;
+function getFooterY({ bottom, captionLines }: LogGrid, line: number): number {
+  return bottom + (captionLines > 0 ? COUNT_LINE_HEIGHT / 2 + 3 : LINE_HEIGHT / 2) + line * LINE_HEIGHT;
 }
 
 function drawTally(columns: readonly Column[], position: number, context: Context): FigureMark {
@@ -270,7 +269,7 @@ function drawPairLine(sentence: string, areaX: number, { grid, pair }: Context):
   const width = estimateTextWidth(sentence, FontSize.label);
   const firstCaptionY = grid.bottom + COUNT_LINE_HEIGHT + CAPTION_LINE_HEIGHT / 2;
 
-  if (grid.notes > 1 && width <= grid.width) {
+  if (grid.captionLines > 1 && width <= grid.width) {
     const right = clamp((areaX + grid.width + width) / 2, width, grid.width);
     const mark = captionAt(right, firstCaptionY + CAPTION_LINE_HEIGHT, sentence, { ...style, size: FontSize.label });
     return { marks: [mark], pairLine: 'caption' };
@@ -278,7 +277,7 @@ function drawPairLine(sentence: string, areaX: number, { grid, pair }: Context):
 
   const right = areaX - TRACK_PADDING;
   const lines = wrapText(sentence, FontSize.caption, right);
-  if (grid.notes > 0 && lines.length === 1)
+  if (grid.captionLines > 0 && lines.length === 1)
     return { marks: [captionAt(right, firstCaptionY, sentence, style)], pairLine: 'caption' };
 
   // A third line would leave the table. The ties and the red marks still show the point.

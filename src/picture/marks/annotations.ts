@@ -63,10 +63,10 @@ export class AnnotationLayout {
   readonly backdrop: FigureMark[] = [];
   readonly gauges: TimeGauge[] = [];
   readonly taken: OccupiedAreas;
-  private readonly scene: ClusterLayout;
+  private readonly layout: ClusterLayout;
 
-  constructor(scene: ClusterLayout, taken: OccupiedAreas) {
-    this.scene = scene;
+  constructor(layout: ClusterLayout, taken: OccupiedAreas) {
+    this.layout = layout;
     this.taken = taken;
   }
 
@@ -98,7 +98,7 @@ export class AnnotationLayout {
 
   /** Returns whether a tag at this centre covers nothing but its owner. */
   hasRoomForTag(owner: Address, middle: Point, { width, height }: Size): boolean {
-    const position = getHostPosition(this.scene, owner);
+    const position = getHostPosition(this.layout, owner);
     const circles = this.taken.circles.filter(({ x, y }) => x !== position.x || y !== position.y);
     const boxes = this.taken.boxes.filter((box) => distanceToBox(position, box) > 0);
     const paper = expandBox(this.taken.paper, 0, -TEXT_OVERHANG);
@@ -125,15 +125,15 @@ export class AnnotationLayout {
   }
 
   private findFreeBox(owner: Address | Point, { width, height }: Size, cuts: readonly Point[]): Box | null {
-    const { scene, taken } = this;
+    const { layout, taken } = this;
     const isHost = typeof owner === 'number';
-    const position = isHost ? getHostPosition(scene, owner) : owner;
+    const position = isHost ? getHostPosition(layout, owner) : owner;
     const radius = taken.circles.find(({ x, y }) => x === position.x && y === position.y)?.radius ?? POINT_OWNER_RADIUS;
-    const rivals = isHost ? scene.servers.map((address) => getHostPosition(scene, address)) : [];
+    const rivals = isHost ? layout.servers.map((address) => getHostPosition(layout, address)) : [];
     const half = { width: width / 2, height: height / 2 };
 
     // Text looks best directly beside, above or below its owner.
-    const outward = (Math.round(getOutwardAngle(scene.ring, position) / (Math.PI / 2)) * Math.PI) / 2;
+    const outward = (Math.round(getOutwardAngle(layout.ring, position) / (Math.PI / 2)) * Math.PI) / 2;
     const side = (component: number): number => clamp(2 * component, -1, 1);
 
     for (const { further, turn } of CANDIDATE_OFFSETS) {
@@ -143,7 +143,7 @@ export class AnnotationLayout {
         y: position.y + y * (radius + further) + side(y) * half.height,
       };
       const box = boxAround(
-        clampInsideBounds(preferred, { width: half.width + 2, height: half.height + 2 }, scene.ring),
+        clampInsideBounds(preferred, { width: half.width + 2, height: half.height + 2 }, layout.ring),
         half,
       );
       if (!isAreaFree(box, taken) || cuts.some((point) => distanceToBox(point, box) < MIN_DISTANCE_TO_CUT)) continue;
@@ -207,23 +207,27 @@ function wrapWholeWords(content: string, maxWidth: number): string[] {
 }
 
 /** Attaches a client's status to its box. Where space is short, it leaves out the command. */
-export function addClientStatus(notes: AnnotationLayout, client: ClientMember, context: ClusterDrawContext): void {
+export function addClientStatus(
+  annotations: AnnotationLayout,
+  client: ClientMember,
+  context: ClusterDrawContext,
+): void {
   const { address } = client;
   const { whole, short, isEssential } = describeClientStatus(client, context);
   const options = [whole, short]
     .flatMap((status) => buildTextAnnotationVariants(status, { ink: 'text' }))
     .map((form) => frameAsTag(form, 'line-strong'))
-    .flatMap((tag) => listClientTagPositions(context.scene, address, tag).map((middle) => ({ tag, middle })));
+    .flatMap((tag) => listClientTagPositions(context.layout, address, tag).map((middle) => ({ tag, middle })));
 
-  const hasRoom = ({ middle, tag }: TagOption): boolean => notes.hasRoomForTag(address, middle, tag);
+  const hasRoom = ({ middle, tag }: TagOption): boolean => annotations.hasRoomForTag(address, middle, tag);
   const server = client.pending.first?.server ?? client.finished.get(client.finished.length - 1)?.server;
-  const lanes = listLanesOfHost(context.scene, address, server === undefined ? [] : [server]);
+  const lanes = listLanesOfHost(context.layout, address, server === undefined ? [] : [server]);
   const chosen = options.find((option) => hasRoom(option) && isClearOfLanes(option, lanes)) ?? options.find(hasRoom);
   if (chosen === undefined) return;
 
   const box = boxAround(chosen.middle, { width: chosen.tag.width / 2, height: chosen.tag.height / 2 });
-  if (isEssential === true || !isOnArrow(box, notes.taken))
-    notes.addTag(chosen, 'client-words', whole, { kind: 'clientStatus', server: address, value: whole });
+  if (isEssential === true || !isOnArrow(box, annotations.taken))
+    annotations.addTag(chosen, 'client-words', whole, { kind: 'clientStatus', server: address, value: whole });
 }
 
 interface ClientStatus {
@@ -269,14 +273,17 @@ export const VIOLATION_OCTAGON: Annotation = {
 
 /** Names a frozen server, or a frozen election timer. If space is short, only a pause symbol remains. */
 export function addFrozenAnnotation(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   { address, up, paused, frozen, state }: ClusterHost,
   { texts }: ClusterDrawContext,
 ): void {
   if (!up || !(paused || (state.kind === 'server' && frozen[ELECTION_TIMER]))) return;
   const words = buildTextAnnotationVariants(paused ? texts.common.paused : texts.marks.timerFrozen, STRONG_TEXT);
   const symbol = { width: 10, height: 12, marks: [strokedPathMark('M-2.5 -4v8m5 -8v8')] };
-  notes.add(address, 'frozen-word', [...words, symbol], { kind: paused ? 'frozen' : 'frozenTimer', server: address });
+  annotations.add(address, 'frozen-word', [...words, symbol], {
+    kind: paused ? 'frozen' : 'frozenTimer',
+    server: address,
+  });
 }
 
 /**
@@ -305,13 +312,13 @@ export function drawConfigurationBadge(label: string, look: keyof typeof BADGE_S
 }
 
 /** Adds an hourglass with the target of a leadership transfer. */
-export function addTransferBadge(notes: AnnotationLayout, raft: Server, { name }: ClusterDrawContext): void {
+export function addTransferBadge(annotations: AnnotationLayout, raft: Server, { name }: ClusterDrawContext): void {
   if (raft.role !== 'leader' || raft.transfer === null) return;
   const target = name(raft.transfer.to);
   const width = estimateTextWidth(target, FontSize.label) + 16;
   const hourglass = strokedPathMark(`M${roundToTenth(1 - width / 2)} -7h10l-10 14h10z`, { thickness: 1.5 });
   const marks = [hourglass, labelAt({ x: 8, y: 0 }, target, FontSize.label, { hasHalo: true })];
-  notes.add(raft.id, 'transfer-badge', [{ width, height: 18, marks }], {
+  annotations.add(raft.id, 'transfer-badge', [{ width, height: 18, marks }], {
     kind: 'transfer',
     server: raft.id,
     to: raft.transfer.to,
@@ -323,7 +330,7 @@ const MAX_QUEUE_BARS = 4;
 export const DISK_ICON_PATH = 'M-7 -6c0 4 14 4 14 0c0 -4 -14 -4 -14 0v12c0 4 14 4 14 0v-12';
 
 /** Shows pending writes: a disk that fills up, a bar for each queued write, and the messages waiting for durability. */
-export function addDiskAnnotation(notes: AnnotationLayout, { address, writes }: ClusterHost): void {
+export function addDiskAnnotation(annotations: AnnotationLayout, { address, writes }: ClusterHost): void {
   const [write, ...queued] = writes;
   if (write === undefined) return;
 
@@ -352,7 +359,7 @@ export function addDiskAnnotation(notes: AnnotationLayout, { address, writes }: 
 
   const meaning: Meaning = { kind: 'pendingWrite', server: address };
   for (const form of forms) {
-    const middle = notes.add(address, 'disk-badge', [form], meaning);
+    const middle = annotations.add(address, 'disk-badge', [form], meaning);
     if (middle === null) continue;
     const d = `M${roundToTenth(middle.x + form.width / 2 - DISK_BADGE_WIDTH / 2)} ${roundToTenth(middle.y + 8)}v-${DISK_FILL_SIZE}`;
     const mark = {
@@ -363,7 +370,7 @@ export function addDiskAnnotation(notes: AnnotationLayout, { address, writes }: 
       className: 'disk-fill',
       meaning,
     } as const;
-    notes.gauges.push({ mark, length: DISK_FILL_SIZE, fractionAt: (_, atUs) => getWriteProgress(write, atUs) });
+    annotations.gauges.push({ mark, length: DISK_FILL_SIZE, fractionAt: (_, atUs) => getWriteProgress(write, atUs) });
     return;
   }
 }

@@ -161,9 +161,9 @@ export interface SvgPaintResolver {
 /** An SVG element, for both the page and exported files. Attribute names are spelled as in React. */
 export interface SvgNode {
   readonly tag: string;
-  readonly looks: SvgAttributes;
-  readonly onPage: DomOptions;
-  readonly inside?: string | readonly SvgNode[];
+  readonly attributes: SvgAttributes;
+  readonly domOptions: DomOptions;
+  readonly children?: string | readonly SvgNode[];
 }
 
 /** Converts a React attribute name to its SVG spelling. */
@@ -178,16 +178,18 @@ export function toSvgAttributeName(name: string): string {
 export function toSvgNodes(mark: FigureMark, paint: SvgPaintResolver): SvgNode[] {
   switch (mark.kind) {
     case 'text':
-      return [{ tag: 'text', looks: getTextAttributes(mark, paint), onPage: mark, inside: mark.text }];
+      return [{ tag: 'text', attributes: getTextAttributes(mark, paint), domOptions: mark, children: mark.text }];
     case 'group': {
       const { x, y, turn = 0, scale = 1, opacity = 1 } = mark;
       const turned = turn === 0 ? '' : ` rotate(${roundToTenth(turn)})`;
       const scaled = scale === 1 ? '' : ` scale(${Math.round(scale * 100) / 100})`;
-      const looks = {
+      const attributes = {
         transform: `translate(${roundToTenth(x)} ${roundToTenth(y)})${turned}${scaled}`,
         opacity: opacity === 1 ? undefined : roundToTenth(opacity),
       };
-      return [{ tag: 'g', looks, onPage: mark, inside: mark.marks.flatMap((child) => toSvgNodes(child, paint)) }];
+      return [
+        { tag: 'g', attributes, domOptions: mark, children: mark.marks.flatMap((child) => toSvgNodes(child, paint)) },
+      ];
     }
     case 'rect': {
       const box = {
@@ -230,13 +232,17 @@ function toShapeNodes(
 
   const body = {
     tag,
-    looks: { ...geometry, fill: fill === undefined ? 'none' : colour(fill), ...line },
-    onPage: style,
+    attributes: { ...geometry, fill: fill === undefined ? 'none' : colour(fill), ...line },
+    domOptions: style,
   };
   if (pattern === undefined) return [body];
   return [
     body,
-    { tag, looks: { ...geometry, fill: `url(#${patternPrefix}${pattern})` }, onPage: { meaning: 'decoration' } },
+    {
+      tag,
+      attributes: { ...geometry, fill: `url(#${patternPrefix}${pattern})` },
+      domOptions: { meaning: 'decoration' },
+    },
   ];
 }
 

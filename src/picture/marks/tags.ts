@@ -44,12 +44,12 @@ export function frameAsTag(
 
 /** Returns the centres for a tag at the bottom and the top of a server's rim, and at its sides. */
 export function listRimPositions(
-  scene: ClusterLayout,
+  layout: ClusterLayout,
   server: Address,
   tag: Size,
 ): Record<'bottom' | 'top' | 'left' | 'right', Point> {
-  const { x, y } = getHostPosition(scene, server);
-  const { scale, detail } = scene.ring;
+  const { x, y } = getHostPosition(layout, server);
+  const { scale, detail } = layout.ring;
   const radius = SERVER_RADIUS * scale;
   const down = detail.discLines === 1 ? radius : Math.max(MIN_RIM_DISTANCE, radius);
   const across = radius + tag.width / 2 - TAG_PADDING;
@@ -62,15 +62,15 @@ export function listRimPositions(
 }
 
 /** Returns the centres for a tag on each side of a client's box. The tag touches the box only as a last resort. */
-export function listClientTagPositions(scene: ClusterLayout, client: Address, tag: Size): Point[] {
-  return [CLIENT_TAG_GAP, 0].flatMap((gap) => listPositionsAtGap(scene, client, tag, gap));
+export function listClientTagPositions(layout: ClusterLayout, client: Address, tag: Size): Point[] {
+  return [CLIENT_TAG_GAP, 0].flatMap((gap) => listPositionsAtGap(layout, client, tag, gap));
 }
 
 /** The sides away from the client's messages come first. */
-function listPositionsAtGap(scene: ClusterLayout, client: Address, tag: Size, gap: number): Point[] {
-  const { x, y } = getHostPosition(scene, client);
-  const { center } = scene.ring;
-  const box = clientBox(ORIGIN, scene.ring);
+function listPositionsAtGap(layout: ClusterLayout, client: Address, tag: Size, gap: number): Point[] {
+  const { x, y } = getHostPosition(layout, client);
+  const { center } = layout.ring;
+  const box = clientBox(ORIGIN, layout.ring);
   const dx = (x < center.x ? -1 : 1) * ((box.width + tag.width) / 2 + gap);
   const dy = (y < center.y ? -1 : 1) * ((box.height + tag.height) / 2 + gap);
   const overhang = (tag.width - box.width) / 2;

@@ -88,7 +88,7 @@ const cacheMessages = createWeakCache<World, readonly ClusterEnvelope[]>();
 
 export function listDrawnMessages(
   world: World,
-  { scene, spec, omits, hidden }: ClusterDrawContext,
+  { layout, spec, omits, hidden }: ClusterDrawContext,
 ): readonly ClusterEnvelope[] {
   const omitsVotes = omits?.includes('votes') === true;
   const isDrawn = (envelope: ClusterEnvelope): boolean => {
@@ -96,9 +96,9 @@ export function listDrawnMessages(
     // A message has the colour of its sender's term.
     if (hidden.term.includes(from)) return false;
     if (isScaffoldingMessage(spec, envelope) || isLeftoverVoteRequest(spec, world, envelope)) return false;
-    return scene.places.has(from) && scene.places.has(to) && !(omitsVotes && message.type.startsWith('RequestVote'));
+    return layout.places.has(from) && layout.places.has(to) && !(omitsVotes && message.type.startsWith('RequestVote'));
   };
-  return cacheMessages(world, [scene, spec, omitsVotes, hidden], () => messagesInFlight(world).filter(isDrawn));
+  return cacheMessages(world, [layout, spec, omitsVotes, hidden], () => messagesInFlight(world).filter(isDrawn));
 }
 
 export function isCrowd(messages: readonly ClusterEnvelope[]): boolean {
@@ -134,7 +134,7 @@ export function layOutMessages(moment: MessageMoment, context: ClusterDrawContex
     const withoutLines = placed.map((message) => ({ ...message, hasLineAhead: false }));
     return keepFirstLabel(withoutLines, isAtRest && messages.some((envelope) => moment.isSubject?.(envelope)));
   }
-  if (!context.scene.ring.detail.labelsAllMessages)
+  if (!context.layout.ring.detail.labelsAllMessages)
     return isAtRest ? keepFirstLabel(placed, true) : placed.map(labelOneOfRound);
   return isAtRest ? dropCoveredLabels(placed) : placed;
 }
@@ -180,12 +180,12 @@ function placeStack(
   context: ClusterDrawContext,
 ): PlacedMessage {
   const [{ from, to, roadUs }] = envelopes;
-  const lane = getMessageLane(context.scene, from, to);
+  const lane = getMessageLane(context.layout, from, to);
   const look = getCommonAppearance(envelopes, context);
 
   let pointer: PlacedMessage['pointer'] = null;
   if (envelopes.every(({ held }) => held)) pointer = 'held';
-  else if (getLinkBetween(world, context.scene, from, to)?.cut === true) pointer = 'stopped';
+  else if (getLinkBetween(world, context.layout, from, to)?.cut === true) pointer = 'stopped';
 
   const mayFade = look.kind === 'heartbeat' && pointer !== 'held' && usPerMs > 0;
   const opacity = mayFade ? clamp(roadUs / usPerMs / UNHURRIED_FLIGHT_MS, MIN_OPACITY, 1) : 1;
@@ -206,12 +206,12 @@ export function getAppearanceOnLane(envelope: ClusterEnvelope, context: ClusterD
     const look = getPayloadAppearance(envelope.message, context);
     if (look.label === '') return look;
 
-    const lane = getMessageLane(context.scene, envelope.from, envelope.to);
+    const lane = getMessageLane(context.layout, envelope.from, envelope.to);
     const inset = getInset(lane, context.spec);
     const way = [inset, MAX_INSET_SHARE, 0.5, 1 - MAX_INSET_SHARE, 1 - inset].map((share) =>
       getPointOnPath(lane, share),
     );
-    const hostLabels = getHostLabelAreas(context.scene);
+    const hostLabels = getHostLabelAreas(context.layout);
     const fits = way.every((point) => isAreaFree(boxAround(point, getGlyphHalfSize(look)), hostLabels));
     return fits ? look : withoutLabel(look);
   });
@@ -233,8 +233,8 @@ function getCommonAppearance(
 }
 
 /** Returns the share of a lane at each end that its messages do not travel. */
-function getInset({ start, end, length }: MessageLane, { lesson }: ClusterSpec): number {
-  const glyph = lesson === undefined ? TYPICAL_GLYPH : TYPICAL_PROTOCOL_GLYPH;
+function getInset({ start, end, length }: MessageLane, { smallProtocol }: ClusterSpec): number {
+  const glyph = smallProtocol === undefined ? TYPICAL_GLYPH : TYPICAL_PROTOCOL_GLYPH;
   return Math.min(MAX_INSET_SHARE, getGlyphEdgeDistance(glyph, angleTo(start, end)) / length);
 }
 
@@ -242,14 +242,14 @@ function getInset({ start, end, length }: MessageLane, { lesson }: ClusterSpec):
 export function getFractionOfLane(
   envelope: ClusterEnvelope,
   moment: Omit<MessageMoment, 'world'>,
-  { scene, spec }: ClusterDrawContext,
+  { layout, spec }: ClusterDrawContext,
 ): number {
-  const lane = getMessageLane(scene, envelope.from, envelope.to);
+  const lane = getMessageLane(layout, envelope.from, envelope.to);
   const inset = getInset(lane, spec);
   const progress = getDrawnProgress(moment.timeline, moment, envelope);
 
   const cut = envelope.doomed
-    ? cacheCut(envelope, [scene], () => findCutAhead(envelope, moment.timeline, scene))
+    ? cacheCut(envelope, [layout], () => findCutAhead(envelope, moment.timeline, layout))
     : null;
   if (cut === null) return inset + progress * (1 - 2 * inset);
 
@@ -267,18 +267,18 @@ const cacheCut = createWeakCache<ClusterEnvelope, number | null>();
 function findCutAhead(
   { from, to, sentStep }: ClusterEnvelope,
   timeline: Timeline,
-  scene: ClusterLayout,
+  layout: ClusterLayout,
 ): number | null {
   const world = timeline.worldAt(sentStep);
-  const isOpen = (a: number, b: number): boolean => getLinkBetween(world, scene, a, b)?.cut !== true;
+  const isOpen = (a: number, b: number): boolean => getLinkBetween(world, layout, a, b)?.cut !== true;
   // The layout cannot look up the links from before a server joined.
-  if (world.hosts.length !== scene.hostIndex.size || isOpen(from, to)) return null;
+  if (world.hosts.length !== layout.hostIndex.size || isOpen(from, to)) return null;
 
-  const groups = findConnectedGroups(scene.servers, isOpen);
-  const hasSameSeats = orderServersOnRing(scene.servers, groups).join() === scene.order.join();
-  const cuts = hasSameSeats ? buildPartitionLines({ ...scene, groups }).flatMap(({ points }) => points) : [];
+  const groups = findConnectedGroups(layout.servers, isOpen);
+  const hasSameSeats = orderServersOnRing(layout.servers, groups).join() === layout.order.join();
+  const cuts = hasSameSeats ? buildPartitionLines({ ...layout, groups }).flatMap(({ points }) => points) : [];
 
-  const { points, length } = getMessageLane(scene, from, to);
+  const { points, length } = getMessageLane(layout, from, to);
   const reached = points.findIndex((point) => cuts.some((cut) => distance(cut, point) < DISTANCE_TO_CUT));
   // A single cut link has its sign in the middle.
   return reached >= 0 ? reached / (points.length - 1) : Math.max(0, 0.5 - DISTANCE_TO_CUT / length);

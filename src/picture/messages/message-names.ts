@@ -49,7 +49,7 @@ function getNamedLane(envelope: ClusterEnvelope, context: ClusterDrawContext): N
 
 function placeName(envelope: ClusterEnvelope, context: ClusterDrawContext): PlacedName[] {
   const named = getNamedLane(envelope, context);
-  const position = findNamePosition(context.scene, named);
+  const position = findNamePosition(context.layout, named);
   return position === undefined ? [] : [{ ...position, name: named.name, envelope }];
 }
 
@@ -160,7 +160,7 @@ export function nameRestingMessages({ messages, moment, context, taken }: NameIn
   const bearers = all.filter(({ envelope }) => isBearer(envelope, moment.timeline, context)).sort(comparePrecedence);
   const names = keepFirstOfEachName([...bearers, ...all.filter(isClear)]).filter(isClear);
 
-  const maxNames = context.scene.ring.detail.labelsAllMessages ? Infinity : 1;
+  const maxNames = context.layout.ring.detail.labelsAllMessages ? Infinity : 1;
   const byImportance = all.filter((name) => names.includes(name));
   return keepSeparate(byImportance, taken.boxes).slice(0, maxNames);
 }

@@ -43,22 +43,22 @@ interface TrailPath extends MessagePath {
 
 /** Returns the arrows of messages of one kind, and writes their name once, beside the longest that has space. */
 export function addMessageTrail(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   { name, envelopes, isDashed = false, thickness = 1.4, className = 'trail' }: MessageTrail,
-  { scene }: ClusterDrawContext,
+  { layout }: ClusterDrawContext,
 ): FigureMark[] {
   const paths = envelopes.map(
-    ({ from, to }): TrailPath => ({ ...getMessageLane(scene, from, to), meaning: { kind: 'arrived', from, to } }),
+    ({ from, to }): TrailPath => ({ ...getMessageLane(layout, from, to), meaning: { kind: 'arrived', from, to } }),
   );
-  const bystanders = scene.servers.filter((server) =>
+  const bystanders = layout.servers.filter((server) =>
     envelopes.every(({ from, to }) => server !== from && server !== to),
   );
-  const clearance = OUTER_RADIUS * scene.ring.scale + NAME_GAP;
+  const clearance = OUTER_RADIUS * layout.ring.scale + NAME_GAP;
   addName(
-    notes,
+    annotations,
     name,
     paths.toSorted((a, b) => b.length - a.length),
-    (box) => bystanders.some((server) => distanceToBox(getHostPosition(scene, server), box) < clearance),
+    (box) => bystanders.some((server) => distanceToBox(getHostPosition(layout, server), box) < clearance),
   );
 
   const style = { stroke: 'accent', thickness, className, ...(isDashed && { dash: [4, 4] }) } as const;
@@ -78,7 +78,7 @@ function listNamePositions(path: MessagePath, { width, height }: Size, side: num
 }
 
 function addName(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   name: string,
   paths: readonly TrailPath[],
   isAtBystander: (box: Box) => boolean,
@@ -97,7 +97,7 @@ function addName(
     ({ middle, label }) => !isAtBystander(boxAround(middle, { width: label.width / 2, height: label.height / 2 })),
   );
   for (const { middle, label, meaning } of [...clear, ...options]) {
-    if (notes.addAt(middle, 'trail-name', label, meaning)) return;
+    if (annotations.addAt(middle, 'trail-name', label, meaning)) return;
   }
-  if (paths[0] !== undefined) notes.add(getPointOnPath(paths[0], 0.5), 'trail-name', labels, paths[0].meaning);
+  if (paths[0] !== undefined) annotations.add(getPointOnPath(paths[0], 0.5), 'trail-name', labels, paths[0].meaning);
 }

@@ -40,50 +40,52 @@ export function buildReasonTag(words: string): Annotation {
 
 /** Adds a tag at the first of the processes or points that has space for it, unless a question is open. */
 export function addReason(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   owners: readonly (Address | Point)[],
   words: string,
-  { scene, hidden }: ClusterDrawContext,
+  { layout, hidden }: ClusterDrawContext,
 ): void {
   if (hidden.outcomes) return;
 
   const variants = buildTextAnnotationVariants(words, REASON_TEXT).map((form) =>
-    listSizes(frameReason(form), scene.ring),
+    listSizes(frameReason(form), layout.ring),
   );
   const tryAdding = (forms: readonly Annotation[]): boolean =>
     owners.some((owner) =>
       typeof owner === 'number'
-        ? notes.add(owner, 'reason', forms, REASON) !== null
-        : forms.some((form) => notes.addAt(owner, 'reason', form, REASON)),
+        ? annotations.add(owner, 'reason', forms, REASON) !== null
+        : forms.some((form) => annotations.addAt(owner, 'reason', form, REASON)),
     );
   // Another owner is better than a tall and narrow tag.
-  if (!tryAdding(variants.slice(0, 2).flat())) coverArrowsIfNeeded(notes, () => tryAdding(variants.flat()));
+  if (!tryAdding(variants.slice(0, 2).flat())) coverArrowsIfNeeded(annotations, () => tryAdding(variants.flat()));
 }
 
 /** For an annotation that matters more than the arrows that it would cover. */
-export function coverArrowsIfNeeded(notes: AnnotationLayout, tryAdding: () => boolean): void {
+export function coverArrowsIfNeeded(annotations: AnnotationLayout, tryAdding: () => boolean): void {
   if (tryAdding()) return;
 
-  const arrows = notes.taken.arrows.splice(0);
+  const arrows = annotations.taken.arrows.splice(0);
   tryAdding();
-  notes.taken.arrows.push(...arrows);
+  annotations.taken.arrows.push(...arrows);
 }
 
 /** Returns the arrows of delivered messages, names them once, and keeps later labels off them. */
 export function addAccentArrows(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   name: string,
   envelopes: readonly Pick<ClusterEnvelope, 'from' | 'to'>[],
   context: ClusterDrawContext,
 ): FigureMark[] {
   const { thickness } = ACCENT_LINE;
-  notes.taken.arrows.push(...envelopes.flatMap(({ from, to }) => getMessageLane(context.scene, from, to).points));
-  return addMessageTrail(notes, { name, envelopes, thickness, className: 'road-arrived' }, context);
+  annotations.taken.arrows.push(
+    ...envelopes.flatMap(({ from, to }) => getMessageLane(context.layout, from, to).points),
+  );
+  return addMessageTrail(annotations, { name, envelopes, thickness, className: 'road-arrived' }, context);
 }
 
 /** Draws the message that the moment is about, with those of the same broadcast that have arrived before it. */
 export function addSubjectArrows(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
@@ -94,30 +96,30 @@ export function addSubjectArrows(
   const others = listReceived(listRecentEvents(moment), name).filter(
     ({ sentStep, to }) => sentStep === subject.sentStep && to !== subject.to,
   );
-  return addAccentArrows(notes, name, [subject, ...others], context);
+  return addAccentArrows(annotations, name, [subject, ...others], context);
 }
 
 /** Draws the requests for whose replies a process has waited in vain. A tag says so, and the crosses need no word. */
 export function addLostRequests(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   losses: readonly TraceEvent[],
   { timeline }: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const paths = losses.flatMap((loss) => drawLostMessage(loss, notes, context, timeline, false));
+  const paths = losses.flatMap((loss) => drawLostMessage(loss, annotations, context, timeline, false));
   for (const { fact } of losses) {
     if (fact.type === 'MessageLost')
-      notes.taken.arrows.push(...getMessageLane(context.scene, fact.envelope.from, fact.envelope.to).points);
+      annotations.taken.arrows.push(...getMessageLane(context.layout, fact.envelope.from, fact.envelope.to).points);
   }
   return paths.map((path) => ({ ...path, ...ACCENT_LINE, dash: [5, 6], meaning: { kind: 'lost' } }));
 }
 
-export function addHopNumber(notes: AnnotationLayout, middle: Point, hop: number): void {
+export function addHopNumber(annotations: AnnotationLayout, middle: Point, hop: number): void {
   const marks = [
     circleMark(HOP_BADGE_RADIUS, { fill: 'accent' }),
     labelAt(ORIGIN, String(hop), FontSize.label, { ink: 'paper' }),
   ];
   const badge = { width: 2 * HOP_BADGE_RADIUS, height: 2 * HOP_BADGE_RADIUS, marks };
   const meaning: Meaning = { kind: 'hop', count: hop };
-  if (!notes.addAt(middle, 'hop', badge, meaning)) notes.add(middle, 'hop', [badge], meaning);
+  if (!annotations.addAt(middle, 'hop', badge, meaning)) annotations.add(middle, 'hop', [badge], meaning);
 }

@@ -9,7 +9,7 @@ import { listLosses, listProcessEvents, listRecentEvents } from './recent-events
 
 /** Shows why a process has lost or won: a higher one has replied, none has, or there is none. */
 export function addBullyMarks(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
@@ -17,7 +17,7 @@ export function addBullyMarks(
   const { reasons } = texts.protocolTexts;
   if (moment.layer === undefined || hidden.outcomes) return [];
 
-  const addArrows = (): FigureMark[] => addSubjectArrows(notes, moment, context);
+  const addArrows = (): FigureMark[] => addSubjectArrows(annotations, moment, context);
   const events = listRecentEvents(moment);
   const turns = listProcessEvents(events, 'holdsElection', 'isOutbid', 'leads');
   const latest = turns.at(-1);
@@ -27,22 +27,22 @@ export function addBullyMarks(
   if (latest.deed === 'isOutbid') {
     const arrows = addArrows();
     const ranks = { higher: name(latest.values['by'] as Address), lower: name(process) };
-    addReason(notes, [process], fillTemplate(reasons.outranked, ranks), context);
+    addReason(annotations, [process], fillTemplate(reasons.outranked, ranks), context);
     return arrows;
   }
 
-  const higher = context.scene.servers.filter((other) => other > process);
+  const higher = context.layout.servers.filter((other) => other > process);
   if (higher.length === 0) {
     const arrows = addArrows();
     const ranks = { higher: name(process), lower: name(process - 1) };
-    if (process > 1) addReason(notes, [process], fillTemplate(reasons.highest, ranks), context);
+    if (process > 1) addReason(annotations, [process], fillTemplate(reasons.highest, ranks), context);
     return arrows;
   }
 
   const startStep = turns.findLast((turn) => turn.deed === 'holdsElection' && turn.process === process)?.step ?? 0;
   const losses = listLosses(events, 'ELECTION', process).filter(({ step }) => step >= startStep);
-  const lost = addLostRequests(notes, losses, moment, context);
+  const lost = addLostRequests(annotations, losses, moment, context);
   const silent = higher.map((other) => name(other)).join(texts.betweenNames);
-  addReason(notes, [process, ...higher], fillTemplate(reasons.noReply, { silent }), context);
+  addReason(annotations, [process, ...higher], fillTemplate(reasons.noReply, { silent }), context);
   return moment.layer.isAnswer ? lost : [...lost, ...addArrows()];
 }

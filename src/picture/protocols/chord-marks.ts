@@ -43,35 +43,40 @@ function findLookup(events: readonly TraceEvent[]): Lookup | undefined {
 
 /** Shows the keys, the numbered hops of the latest lookup, its result, and the range in which its key lies. */
 export function addChordMarks(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
   const { protocolTexts } = context.texts;
   const events = sinceLatestOrder(listRecentEvents(moment));
-  addKeys(notes, moment, events, context);
+  addKeys(annotations, moment, events, context);
 
   const finger = listProcessEvents(events, 'setsFinger').find(({ step }) => step === moment.layer?.subjectStep);
   if (finger !== undefined) {
     const { key, node } = finger.values as { readonly key: number; readonly node: Address };
     const from = finger.process;
-    const arrows = from === node ? [] : addAccentArrows(notes, '', [{ from, to: node }], context);
-    addReason(notes, [from], fillTemplate(protocolTexts.reasons.finger, { key, node: context.name(node) }), context);
-    addRange(notes, moment.world, key, context);
+    const arrows = from === node ? [] : addAccentArrows(annotations, '', [{ from, to: node }], context);
+    addReason(
+      annotations,
+      [from],
+      fillTemplate(protocolTexts.reasons.finger, { key, node: context.name(node) }),
+      context,
+    );
+    addRange(annotations, moment.world, key, context);
     // The arrow is a row of the table, and not a message.
     return arrows.map((mark) => ({ ...mark, meaning: { kind: 'processReason' } }));
   }
 
   const lookup = findLookup(events);
-  if (lookup === undefined) return addSubjectArrows(notes, moment, context);
+  if (lookup === undefined) return addSubjectArrows(annotations, moment, context);
 
   const { key, way } = lookup;
   const isHandingOver = listProcessEvents(events, 'getsKeys').some(({ step }) => step > lookup.step);
-  const hops = isHandingOver ? [] : addHops(notes, way, context.scene);
+  const hops = isHandingOver ? [] : addHops(annotations, way, context.layout);
   const [miss] = listProcessEvents(events, 'hasNoValue');
   if (miss !== undefined)
     addReason(
-      notes,
+      annotations,
       [miss.process, ...way.slice(0, 1)],
       fillTemplate(protocolTexts.reasons.notFound, { key }),
       context,
@@ -80,17 +85,17 @@ export function addChordMarks(
   // An answer is about the way of a lookup, and not about the reply that ends it.
   const hasEnded = listProcessEvents(events, 'learnsValue', 'learnsOfNoValue').length > 0;
   const isAboutHops = lookup.step === moment.step || (hasEnded && moment.layer?.isAnswer === true);
-  const arrows = isAboutHops ? [] : addSubjectArrows(notes, moment, context);
-  addRange(notes, moment.world, key, context);
+  const arrows = isAboutHops ? [] : addSubjectArrows(annotations, moment, context);
+  addRange(annotations, moment.world, key, context);
   return [...hops, ...arrows];
 }
 
 /** Puts each key at its position on the circle. The keys of a crashed node are marked as lost. */
 function addKeys(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   moment: ProtocolMoment,
   events: readonly TraceEvent[],
-  { scene, name, texts, hidden }: ClusterDrawContext,
+  { layout, name, texts, hidden }: ClusterDrawContext,
 ): void {
   const { storedAt, reasons } = texts.protocolTexts;
   // Nodes store only keys, so a name is known only while it is being looked up.
@@ -106,21 +111,21 @@ function addKeys(
       ] as const;
       const caption = fillTemplate(up ? storedAt : reasons.lostWith, { node: name(address) });
       const named = hashed?.['key'] === key ? [`${String(hashed['name'])} ${caption}`] : [];
-      const forms = [...named, caption, ''].flatMap((words) => listSizes(buildCellRow(cells, words), scene.ring));
-      notes.add(key + 1, 'chord-key', forms, { kind: up ? 'storedKey' : 'lostState', server: address });
+      const forms = [...named, caption, ''].flatMap((words) => listSizes(buildCellRow(cells, words), layout.ring));
+      annotations.add(key + 1, 'chord-key', forms, { kind: up ? 'storedKey' : 'lostState', server: address });
     }
   }
 }
 
 /** A hop to a successor covers the pointer that it follows. */
-function addHops(notes: AnnotationLayout, way: readonly Address[], scene: ClusterLayout): FigureMark[] {
+function addHops(annotations: AnnotationLayout, way: readonly Address[], layout: ClusterLayout): FigureMark[] {
   return way.slice(1).flatMap((to, index): FigureMark[] => {
     const from = way[index] ?? to;
     if (from === to) return [];
 
-    const { start, end } = getRingPointerPath(scene, from, to);
-    addHopNumber(notes, interpolatePoint(start, end, 0.5), index + 1);
-    notes.taken.arrows.push(
+    const { start, end } = getRingPointerPath(layout, from, to);
+    addHopNumber(annotations, interpolatePoint(start, end, 0.5), index + 1);
+    annotations.taken.arrows.push(
       ...Array.from({ length: HOP_POINTS }, (_, point) => interpolatePoint(start, end, point / HOP_POINTS)),
     );
     return [
@@ -137,14 +142,14 @@ function addHops(notes: AnnotationLayout, way: readonly Address[], scene: Cluste
 }
 
 /** Shades the positions that belong to the same running node as a key, if there are several. */
-function addRange(notes: AnnotationLayout, { hosts }: World, key: number, context: ClusterDrawContext): void {
-  const { scene, name, texts, hidden } = context;
+function addRange(annotations: AnnotationLayout, { hosts }: World, key: number, context: ClusterDrawContext): void {
+  const { layout, name, texts, hidden } = context;
   const nodes = hosts
     .filter(({ up, state }) => up && state.kind === 'process' && !isEmptyChordPosition(state.values))
     .map(({ address }) => address);
   const owner = nodes.find((node) => node > key) ?? nodes[0];
   // A partition rearranges the positions, and each side has owners of its own.
-  if (owner === undefined || hidden.outcomes || scene.groups.length > 1) return;
+  if (owner === undefined || hidden.outcomes || layout.groups.length > 1) return;
 
   const predecessor = nodes.at(nodes.indexOf(owner) - 1) ?? owner;
   const first = (predecessor % hosts.length) + 1;
@@ -152,14 +157,14 @@ function addRange(notes: AnnotationLayout, { hosts }: World, key: number, contex
 
   const range = { node: name(owner), first: first - 1, last: owner - 1 };
   const beforeOwner = owner === 1 ? hosts.length : owner - 1;
-  addReason(notes, [owner, beforeOwner, first], fillTemplate(texts.protocolTexts.reasons.owns, range), context);
-  notes.backdrop.push(drawArc(scene, first, owner));
+  addReason(annotations, [owner, beforeOwner, first], fillTemplate(texts.protocolTexts.reasons.owns, range), context);
+  annotations.backdrop.push(drawArc(layout, first, owner));
 }
 
-function drawArc(scene: ClusterLayout, first: Address, last: Address): FigureMark {
-  const { center, radius } = scene.ring;
+function drawArc(layout: ClusterLayout, first: Address, last: Address): FigureMark {
+  const { center, radius } = layout.ring;
   const getAngle = (address: Address): number => {
-    const { x, y } = getHostPosition(scene, address);
+    const { x, y } = getHostPosition(layout, address);
     return Math.atan2((y - center.y) / radius.y, (x - center.x) / radius.x);
   };
 

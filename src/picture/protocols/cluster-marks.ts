@@ -26,46 +26,50 @@ const MAX_LISTS = 3;
 
 /** Adds the annotations, and returns the lines that go below the processes. */
 export function addProtocolMarks(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
   const processes = listRunningProcesses(moment.world);
   const remembers = (field: string): boolean => processes.some(({ values }) => field in values);
-  if (remembers('successors')) return addChordMarks(notes, moment, context);
-  if (remembers('hasFile')) return addFileSearchMarks(notes, moment, context);
-  if (remembers('parts')) return addFilePartMarks(notes, moment, context);
-  if (remembers('election')) return addBullyMarks(notes, moment, context);
-  if (remembers('promised')) return addPaxosMarks(notes, moment, context);
-  if (remembers('queue')) return addLockMarks(notes, moment, context);
+  if (remembers('successors')) return addChordMarks(annotations, moment, context);
+  if (remembers('hasFile')) return addFileSearchMarks(annotations, moment, context);
+  if (remembers('parts')) return addFilePartMarks(annotations, moment, context);
+  if (remembers('election')) return addBullyMarks(annotations, moment, context);
+  if (remembers('promised')) return addPaxosMarks(annotations, moment, context);
+  if (remembers('queue')) return addLockMarks(annotations, moment, context);
 
   if (processes.some(({ values }) => formsRing(values))) {
-    addElectionLists(notes, processes, context);
+    addElectionLists(annotations, processes, context);
     // The lists decide an election, and not the message that has arrived last.
     if (moment.layer?.isAnswer === true) return [];
   }
 
-  const arrows = addSubjectArrows(notes, moment, context);
-  if (remembers('commands')) addReplicaValues(notes, moment, context);
+  const arrows = addSubjectArrows(annotations, moment, context);
+  if (remembers('commands')) addReplicaValues(annotations, moment, context);
   return arrows;
 }
 
 /** An answer about a later attempt rests on the promise of the server that both majorities share. */
-function addPaxosMarks(notes: AnnotationLayout, moment: ProtocolMoment, context: ClusterDrawContext): FigureMark[] {
-  if (moment.layer?.isAnswer !== true) return addSubjectArrows(notes, moment, context);
+function addPaxosMarks(
+  annotations: AnnotationLayout,
+  moment: ProtocolMoment,
+  context: ClusterDrawContext,
+): FigureMark[] {
+  if (moment.layer?.isAnswer !== true) return addSubjectArrows(annotations, moment, context);
 
   const { tallies, shared } = findPaxosMajorities(moment);
   const attempt = tallies.at(-1)?.attempt;
   const witness = shared.find(({ address }) => address !== attempt?.proposer && attempt?.counted.promises.has(address));
-  if (attempt === undefined || witness === undefined) return addSubjectArrows(notes, moment, context);
+  if (attempt === undefined || witness === undefined) return addSubjectArrows(annotations, moment, context);
 
   const { common, protocolTexts } = context.texts;
   const name = `PROMISE ${attempt.number}${common.signs.colon}${witness.reported ?? protocolTexts.majorities.nothing}`;
-  return addAccentArrows(notes, name, [{ from: witness.address, to: attempt.proposer }], context);
+  return addAccentArrows(annotations, name, [{ from: witness.address, to: attempt.proposer }], context);
 }
 
 /** Shows what its latest command has given each replica, and compares the copies, once all messages have arrived. */
-function addReplicaValues(notes: AnnotationLayout, moment: ProtocolMoment, context: ClusterDrawContext): void {
+function addReplicaValues(annotations: AnnotationLayout, moment: ProtocolMoment, context: ClusterDrawContext): void {
   const { world, layer } = moment;
   const replicas = listRunningProcesses(world);
   if (layer === undefined || context.hidden.outcomes || replicas.length < 2 || messagesInFlight(world).length > 0)
@@ -74,20 +78,24 @@ function addReplicaValues(notes: AnnotationLayout, moment: ProtocolMoment, conte
   const updates = listProcessEvents(listRecentEvents(moment), 'executes', 'copies');
   for (const { address } of replicas) {
     const { command, x } = updates.findLast(({ process }) => process === address)?.values ?? {};
-    if (typeof command === 'string') addReason(notes, [address], `${command} → ${String(x)}`, context);
+    if (typeof command === 'string') addReason(annotations, [address], `${command} → ${String(x)}`, context);
   }
 
   const copies = replicas.map(({ values }) => String(values['x']));
   const comparison = copies.map((x, index) => (index === 0 ? x : `${x === copies[index - 1] ? '=' : '≠'} ${x}`));
-  addReason(notes, [context.scene.ring.center], comparison.join(' '), context);
+  addReason(annotations, [context.layout.ring.center], comparison.join(' '), context);
 }
 
 /** Shows the coordinator's queue and its latest messages, or the requests that it has lost in a crash. */
-function addLockMarks(notes: AnnotationLayout, moment: ProtocolMoment, context: ClusterDrawContext): FigureMark[] {
+function addLockMarks(
+  annotations: AnnotationLayout,
+  moment: ProtocolMoment,
+  context: ClusterDrawContext,
+): FigureMark[] {
   const { name, texts, hidden } = context;
   const processes = listRunningProcesses(moment.world);
   const coordinator = processes.find(({ leads }) => leads);
-  if (coordinator === undefined) return addSubjectArrows(notes, moment, context);
+  if (coordinator === undefined) return addSubjectArrows(annotations, moment, context);
 
   const { address: to, values } = coordinator;
   const { queue: before = [] }: Partial<LockQueue> = hidden.outcomes ? {} : getValuesBeforeCrash(moment, to);
@@ -98,18 +106,18 @@ function addLockMarks(notes: AnnotationLayout, moment: ProtocolMoment, context: 
     .filter((address) => before.includes(address) && !queue.includes(address) && address !== holder);
 
   const requests = addAccentArrows(
-    notes,
+    annotations,
     'REQUEST',
     forgotten.map((from) => ({ from, to })),
     context,
   );
-  addQueue(notes, coordinator, forgotten, context);
+  addQueue(annotations, coordinator, forgotten, context);
   for (const address of forgotten)
-    addReason(notes, [address], fillTemplate(texts.protocolTexts.reasons.noReply, { silent: name(to) }), context);
+    addReason(annotations, [address], fillTemplate(texts.protocolTexts.reasons.noReply, { silent: name(to) }), context);
 
   const events = listRecentEvents(moment);
   const latest = LOCK_MESSAGES.flatMap((kind) =>
-    addMessageTrail(notes, { name: kind, envelopes: listReceived(events, kind).slice(-1) }, context),
+    addMessageTrail(annotations, { name: kind, envelopes: listReceived(events, kind).slice(-1) }, context),
   );
   return [...requests, ...latest];
 }
@@ -128,10 +136,10 @@ function listRunningProcesses({ hosts }: World): Process[] {
 
 /** The process that has been let in, and the queue behind it, with a free place at its end. */
 function addQueue(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   { address: at, values }: Process,
   forgotten: readonly Address[],
-  { scene, name, texts }: ClusterDrawContext,
+  { layout, name, texts }: ClusterDrawContext,
 ): void {
   const { holder, queue } = values as LockQueue;
   const { fields, reasons } = texts.protocolTexts;
@@ -145,7 +153,7 @@ function addQueue(
       lost.length > 0 && waiting.length === 0 ? reasons.lostQueue : fields.queue,
     ),
   ];
-  notes.add(at, 'lock-queue', [...listSizes(stackAnnotations(rows), scene.ring), ...rows.slice(1)], {
+  annotations.add(at, 'lock-queue', [...listSizes(stackAnnotations(rows), layout.ring), ...rows.slice(1)], {
     kind: 'processState',
     server: at,
   });
@@ -154,8 +162,12 @@ function addQueue(
 type PendingList = readonly [kind: string, list: readonly Address[], to: Address, sinceUs: number];
 
 /** Shows each list that is going round in the middle of the ring. Its last sender holds it until it is acknowledged. */
-function addElectionLists(notes: AnnotationLayout, processes: readonly Process[], context: ClusterDrawContext): void {
-  const { scene, name, texts } = context;
+function addElectionLists(
+  annotations: AnnotationLayout,
+  processes: readonly Process[],
+  context: ClusterDrawContext,
+): void {
+  const { layout, name, texts } = context;
   const pending = processes.flatMap(({ values }) => values['pending'] as readonly PendingList[]);
   const latest = new Map(pending.sort((a, b) => a[3] - b[3]).map((sent) => [sent[1][0] ?? 0, sent]));
   const rows = [...latest]
@@ -169,8 +181,8 @@ function addElectionLists(notes: AnnotationLayout, processes: readonly Process[]
       return buildCellRow(cells, fillTemplate(texts.protocolTexts.unacknowledged, { message: kind, to: name(to) }));
     });
   if (rows.length === 0) return;
-  const { center } = scene.ring;
-  const sizes = listSizes(stackAnnotations(rows, 8), scene.ring);
-  if (!sizes.some((lists) => notes.addAt(center, 'election-lists', lists, { kind: 'remark' })))
-    notes.add(center, 'election-lists', sizes, { kind: 'remark' });
+  const { center } = layout.ring;
+  const sizes = listSizes(stackAnnotations(rows, 8), layout.ring);
+  if (!sizes.some((lists) => annotations.addAt(center, 'election-lists', lists, { kind: 'remark' })))
+    annotations.add(center, 'election-lists', sizes, { kind: 'remark' });
 }

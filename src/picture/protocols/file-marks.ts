@@ -49,7 +49,7 @@ function listRunningMachines({ hosts }: World): Machine[] {
 
 /** Shows who has the file and who keeps a list, and returns the ways of a question and its answers. */
 export function addFileSearchMarks(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
@@ -57,13 +57,18 @@ export function addFileSearchMarks(
   const machines = listRunningMachines(moment.world);
   for (const { address, hasFile, index = [] } of machines) {
     if (hasFile === true)
-      notes.add(address, 'file-parts', listSizes(buildCellRow([{ label: file, look: 'solid' }]), context.scene.ring), {
-        kind: 'processState',
-        server: address,
-      });
+      annotations.add(
+        address,
+        'file-parts',
+        listSizes(buildCellRow([{ label: file, look: 'solid' }]), context.layout.ring),
+        {
+          kind: 'processState',
+          server: address,
+        },
+      );
     // A list with entries is the summary of its process.
     if (index.length === 0 && machines.some(({ hub }) => hub === address))
-      notes.add(address, 'empty-list', buildTextAnnotationVariants(emptyList), {
+      annotations.add(address, 'empty-list', buildTextAnnotationVariants(emptyList), {
         kind: 'processState',
         server: address,
       });
@@ -73,18 +78,20 @@ export function addFileSearchMarks(
   const end = listProcessEvents(events, 'getsFile', 'hubIsSilent').at(-1);
   if (end !== undefined) {
     if (context.hidden.outcomes) return [];
-    return end.deed === 'getsFile' ? addRoute(notes, events, end, context) : addSilentHub(notes, moment, end, context);
+    return end.deed === 'getsFile'
+      ? addRoute(annotations, events, end, context)
+      : addSilentHub(annotations, moment, end, context);
   }
 
   const trails = ['HIT', 'NOBODY', 'QUERY'].flatMap((name) =>
-    addMessageTrail(notes, { name, envelopes: listReceived(events, name), isDashed: name === 'QUERY' }, context),
+    addMessageTrail(annotations, { name, envelopes: listReceived(events, name), isDashed: name === 'QUERY' }, context),
   );
-  return trails.length > 0 ? trails : addSubjectArrows(notes, moment, context);
+  return trails.length > 0 ? trails : addSubjectArrows(annotations, moment, context);
 }
 
 /** Of all the ways that a query has taken, keeps the one that has found the file, and adds the file's own. */
 function addRoute(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   events: readonly TraceEvent[],
   { process: asker, values }: ProcessEvent,
   context: ClusterDrawContext,
@@ -97,11 +104,11 @@ function addRoute(
   const route = hits.map(({ step }) => traceQuery(events, step)).find(([first]) => first?.from === asker) ?? [];
 
   for (const [index, { from, to }] of route.entries())
-    addHopNumber(notes, getPointOnPath(getMessageLane(context.scene, from, to), 0.5), index + 1);
+    addHopNumber(annotations, getPointOnPath(getMessageLane(context.layout, from, to), 0.5), index + 1);
   const arrows = [
-    ...addAccentArrows(notes, 'QUERY', route, context),
+    ...addAccentArrows(annotations, 'QUERY', route, context),
     ...addMessageTrail(
-      notes,
+      annotations,
       { name: protocolTexts.file, envelopes: [{ from: owner, to: asker }], isDashed: true },
       context,
     ),
@@ -109,11 +116,11 @@ function addRoute(
 
   const way = [asker, ...route.map(({ to }) => to)].map((machine) => context.name(machine));
   if (route.length > 1)
-    addReason(notes, [asker, ...route.map(({ to }) => to), context.scene.ring.center], way.join('→'), context);
+    addReason(annotations, [asker, ...route.map(({ to }) => to), context.layout.ring.center], way.join('→'), context);
 
   const hub = route.at(-1)?.to ?? owner;
   if (hub !== owner)
-    addReason(notes, [hub], fillTemplate(protocolTexts.reasons.lists, { owner: context.name(owner) }), context);
+    addReason(annotations, [hub], fillTemplate(protocolTexts.reasons.lists, { owner: context.name(owner) }), context);
   return arrows;
 }
 
@@ -128,27 +135,27 @@ function traceQuery(events: readonly TraceEvent[], lastStep: number): ClusterEnv
 
 /** Shows the query that got no reply and, if the hub has crashed, the list that was lost with it. */
 function addSilentHub(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   moment: ProtocolMoment,
   { process: asker, values }: ProcessEvent,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { scene, name, texts } = context;
+  const { layout, name, texts } = context;
   const { reasons } = texts.protocolTexts;
   const hub = values['gone'] as Address;
   const losses = listLosses(listRecentEvents(moment), 'QUERY', asker).slice(-1);
-  const lines = addLostRequests(notes, losses, moment, context);
+  const lines = addLostRequests(annotations, losses, moment, context);
 
   const isRunning = listRunningMachines(moment.world).some(({ address }) => address === hub);
   const { index = [] }: Partial<Machine> = isRunning ? {} : getValuesBeforeCrash(moment, hub);
   const cells = index.map(([owner]): Cell => ({ label: name(owner), look: 'lost' }));
   if (cells.length > 0)
-    notes.add(hub, 'lost-index', listSizes(buildCellRow(cells, reasons.lostIndex), scene.ring), {
+    annotations.add(hub, 'lost-index', listSizes(buildCellRow(cells, reasons.lostIndex), layout.ring), {
       kind: 'lostState',
       server: hub,
     });
 
-  addReason(notes, [asker], fillTemplate(reasons.noReply, { silent: name(hub) }), context);
+  addReason(annotations, [asker], fillTemplate(reasons.noReply, { silent: name(hub) }), context);
   return lines;
 }
 
@@ -157,17 +164,17 @@ function addSilentHub(
  * wherever a part has travelled, and a dotted line for each other pair of machines of which one knows the other.
  */
 export function addFilePartMarks(
-  notes: AnnotationLayout,
+  annotations: AnnotationLayout,
   moment: ProtocolMoment,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { scene, name, texts } = context;
+  const { layout, name, texts } = context;
   const transfers = listProcessEvents(listPastEvents(moment), 'getsPart', 'hasAllParts').map(({ process, values }) => ({
     from: values['from'] as Address,
     to: process,
     part: values['part'],
   }));
-  const arrows = addAccentArrows(notes, '', transfers, context);
+  const arrows = addAccentArrows(annotations, '', transfers, context);
   const hasSent = (a: Address, b: Address): boolean => transfers.some(({ from, to }) => from === a && to === b);
 
   const lines = new Set<string>();
@@ -181,10 +188,15 @@ export function addFilePartMarks(
     const known = peers.map(([peer]) => peer).sort((a, b) => a - b);
     if (address === tracker?.address) {
       const cells = known.map((peer): Cell => ({ label: name(peer), look: 'outlined' }));
-      notes.add(address, 'tracker-list', listSizes(buildCellRow(cells, texts.protocolTexts.tracker), scene.ring), {
-        kind: 'processState',
-        server: address,
-      });
+      annotations.add(
+        address,
+        'tracker-list',
+        listSizes(buildCellRow(cells, texts.protocolTexts.tracker), layout.ring),
+        {
+          kind: 'processState',
+          server: address,
+        },
+      );
     } else if (parts.length + known.length > 0 || address === newcomer) {
       const cells = FILE_PARTS.map((part): Cell => {
         if (!parts.includes(part)) return { label: '', look: 'empty' };
@@ -192,15 +204,17 @@ export function addFilePartMarks(
         return { label: String(part), look: 'solid', note: origin && name(origin.from) };
       });
       const withoutOrigins = buildCellRow(cells.map(({ label, look }) => ({ label, look })));
-      const forms = [...listSizes(buildCellRow(cells), scene.ring), withoutOrigins];
+      const forms = [...listSizes(buildCellRow(cells), layout.ring), withoutOrigins];
       if (parts.length === FILE_PARTS.length)
         forms.push(buildCellRow([{ label: texts.protocolTexts.file, look: 'solid' }]));
       coverArrowsIfNeeded(
-        notes,
-        () => notes.add(address, 'file-parts', forms, { kind: 'fileParts', server: address }) !== null,
+        annotations,
+        () => annotations.add(address, 'file-parts', forms, { kind: 'fileParts', server: address }) !== null,
       );
       for (const peer of known.filter((other) => !hasSent(address, other) && !hasSent(other, address)))
-        lines.add(formatTravelledPath(getPathBetweenHosts(scene, Math.min(address, peer), Math.max(address, peer)), 1));
+        lines.add(
+          formatTravelledPath(getPathBetweenHosts(layout, Math.min(address, peer), Math.max(address, peer)), 1),
+        );
     }
   }
 
@@ -209,6 +223,6 @@ export function addFilePartMarks(
       strokedPathMark(d, { stroke: 'line-strong', dash: [0.1, 5], className: 'knows', meaning: inGeneral('peer') }),
     ),
     ...arrows,
-    ...addSubjectArrows(notes, moment, context),
+    ...addSubjectArrows(annotations, moment, context),
   ];
 }

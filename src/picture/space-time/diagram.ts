@@ -167,10 +167,12 @@ export function buildSpaceTimeFigure(
 
   const fromStep = timeline.index.stepAt(fromUs);
   const passages = step - fromStep > MAX_DRAWN_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
-  const notes = [
+  const captions = [
     name.isSmallProtocol === true ? texts.spacetime.protocolLegend : texts.spacetime.legend,
     ...(passages === null ? [texts.figureLabels.bars(step - fromStep)] : []),
-  ].flatMap((note) => (estimateMaxTextWidth(note, FontSize.caption) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
+  ].flatMap((caption) =>
+    estimateMaxTextWidth(caption, FontSize.caption) <= room ? caption : caption.split(/(?<=[.;:，：。]) */),
+  );
 
   const picture = drawSpaceTimeDiagram(subject, frame, { fromStep, toStep: step, passages });
   const accents = drawAccents?.(frame, picture);
@@ -180,13 +182,13 @@ export function buildSpaceTimeFigure(
     ...picture.labels,
     ...(accents?.tags ?? []),
     ...addresses.map((address) => drawLaneLabel(frame, address, name(address))),
-    ...notes.map((note, position) =>
-      captionAt(left, frame.bottom + NOTES_OFFSET + position * NOTE_LINE_HEIGHT, note, { meaning: 'decoration' }),
+    ...captions.map((caption, position) =>
+      captionAt(left, frame.bottom + NOTES_OFFSET + position * NOTE_LINE_HEIGHT, caption, { meaning: 'decoration' }),
     ),
   ];
   const times = texts.spacetime.now(`${formatFixedMs(fromUs)}–${formatFixedMs(atUs)}`);
   const title = texts.shell.spaceTime + (name.script === undefined ? texts.common.signs.part + times : '');
-  return { title, width: frame.right + 8, height: frame.bottom + 30 + notes.length * 18, marks };
+  return { title, width: frame.right + 8, height: frame.bottom + 30 + captions.length * 18, marks };
 }
 
 /** Width of a density bar, in px. */

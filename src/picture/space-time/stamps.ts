@@ -110,7 +110,7 @@ function eventsWithStamps(
   servers: readonly Address[],
 ): StampedEvent[] {
   const names = new Map<number, string>();
-  if (timeline.spec.lesson !== undefined)
+  if (timeline.spec.smallProtocol !== undefined)
     timeline.visitEvents(from, to, (step, events) => {
       for (const { fact } of events)
         if (fact.type === 'Did') names.set(step, getProtocolFormatters().labelProtocolEvent(fact, texts));

@@ -97,7 +97,7 @@ export interface Block {
 }
 
 /** Draws logs side by side, each centred on its lane. They have indexes where a sentence may name entries by them. */
-export function drawLogs(logs: readonly ShownLog[], top: number, layout: StoryLayout): Block {
+export function drawLaneLogs(logs: readonly ShownLog[], top: number, layout: StoryLayout): Block {
   const windows = logs
     .map((log) => ({ log, ...chooseWindow(log, layout.cells) }))
     .filter(({ first, last }) => last >= first);

@@ -20,7 +20,7 @@ import { type FigureMark, groupAt, labelAt, type TextMark, withMeaning } from '.
 import { drawArrow, drawLateArrow, drawSigns, getHeadroom, listArrows } from './arrows.ts';
 import { LanePainter } from './lanes.ts';
 import { getLaneX, type Handled, MARGIN, type StoryHandle, type StoryLayout } from './layout.ts';
-import { type Block, drawLogs, listShownLogs, type ShownLog, showsLog } from './logs.ts';
+import { type Block, drawLaneLogs, listShownLogs, type ShownLog, showsLog } from './logs.ts';
 import { drawProcessStates } from './process-states.ts';
 import { drawTags, listTags, TAG_HEIGHT } from './tags.ts';
 
@@ -103,7 +103,7 @@ function drawNames(layout: StoryLayout, name: StoryTextContext['name'], top: num
 /** Draws the names and logs with which a story begins, for a header that stays in view. */
 export function drawStickyHeader({ start }: Story, layout: StoryLayout, name: StoryTextContext['name']): Block {
   const servers = start.hosts.flatMap((host) => getRaftState(host) ?? []).map((server) => ({ server }));
-  const logs = drawLogs(servers, NAMES_HEIGHT, layout);
+  const logs = drawLaneLogs(servers, NAMES_HEIGHT, layout);
   return { marks: [...drawNames(layout, name, 2), ...logs.marks], height: NAMES_HEIGHT + logs.height + 2 };
 }
 
@@ -227,7 +227,7 @@ export class StoryPainter {
     const logs =
       this.context.name.isSmallProtocol === true
         ? drawProcessStates(states, this.y + 4, this.layout, this.context)
-        : drawLogs(servers, this.y + 4 + leaders.height, this.layout);
+        : drawLaneLogs(servers, this.y + 4 + leaders.height, this.layout);
     this.header.push(
       groupAt({ x: 0, y: 0 }, [...leaders.marks, ...logs.marks], { attributes: { 'aria-hidden': true } }),
     );
@@ -378,7 +378,7 @@ export class StoryPainter {
 
   /** Draws the logs or, in a small protocol, what the steps have changed in each process. */
   private drawStates(steps: readonly StoryStep[], top: number, logs: readonly ShownLog[]): Block {
-    if (this.context.name.isSmallProtocol !== true) return drawLogs(logs, top, this.layout);
+    if (this.context.name.isSmallProtocol !== true) return drawLaneLogs(logs, top, this.layout);
     const changes = groupBy(steps, ({ host }) => host).flatMap((own) => {
       const after = own.at(-1)?.after ?? null;
       return after === null ? [] : { before: own[0].before, after };

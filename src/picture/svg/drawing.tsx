@@ -44,10 +44,10 @@ export const SvgMarks = memo(function SvgMarks({ marks }: { readonly marks: read
   return marks.flatMap((mark) => toSvgNodes(mark, PAGE_PAINT)).map(toReactNode);
 }, isDeepEqual);
 
-function toReactNode({ tag, looks, onPage, inside }: SvgNode, nth: number): ReactNode {
-  const { key, className, attributes, meaning } = onPage;
-  const props = { key: key ?? `#${nth}`, className, ...looks, ...attributes, ...meaningProps(meaning) };
-  return createElement(tag, props, typeof inside === 'string' ? inside : inside?.map(toReactNode));
+function toReactNode({ tag, attributes, domOptions, children }: SvgNode, nth: number): ReactNode {
+  const { key, className, meaning } = domOptions;
+  const props = { key: key ?? `#${nth}`, className, ...attributes, ...domOptions.attributes, ...meaningProps(meaning) };
+  return createElement(tag, props, typeof children === 'string' ? children : children?.map(toReactNode));
 }
 
 /** Renders marks into an element without React, for content that changes on every frame. */
@@ -62,19 +62,19 @@ const appliedAttributes = new WeakMap<Element, SvgAttributes>();
 
 /** Reuses elements and writes only changed attributes, because setting a colour is expensive for the browser. */
 function patch(parent: Element, nodes: readonly SvgNode[]): void {
-  for (const [index, { tag, looks, onPage, inside = [] }] of nodes.entries()) {
+  for (const [index, { tag, attributes, domOptions, children = [] }] of nodes.entries()) {
     const old = parent.children.item(index);
     const element = old?.localName === tag ? old : parent.insertBefore(createSvgElement(tag, {}), old);
     const before = appliedAttributes.get(element) ?? {};
-    const next: SvgAttributes = { class: onPage.className, ...looks, ...meaningProps(onPage.meaning) };
+    const next: SvgAttributes = { class: domOptions.className, ...attributes, ...meaningProps(domOptions.meaning) };
     appliedAttributes.set(element, next);
     for (const name of Object.keys({ ...before, ...next })) {
       if (next[name] === before[name]) continue;
       if (next[name] === undefined) element.removeAttribute(toSvgAttributeName(name));
       else element.setAttribute(toSvgAttributeName(name), String(next[name]));
     }
-    if (typeof inside !== 'string') patch(element, inside);
-    else if (element.textContent !== inside) element.textContent = inside;
+    if (typeof children !== 'string') patch(element, children);
+    else if (element.textContent !== children) element.textContent = children;
   }
   while (parent.children.length > nodes.length) parent.lastElementChild?.remove();
 }

@@ -59,9 +59,9 @@ function patternText(name: FillPattern, theme: FigureTheme): string {
   return `<pattern ${formatAttributes(box)}>${insides[name]}</pattern>`;
 }
 
-function nodeText({ tag, looks, inside }: SvgNode): string {
-  if (inside === undefined) return element(tag, looks);
-  return `<${tag} ${formatAttributes(looks)}>${typeof inside === 'string' ? escapeXml(inside) : inside.map(nodeText).join('')}</${tag}>`;
+function nodeText({ tag, attributes, children }: SvgNode): string {
+  if (children === undefined) return element(tag, attributes);
+  return `<${tag} ${formatAttributes(attributes)}>${typeof children === 'string' ? escapeXml(children) : children.map(nodeText).join('')}</${tag}>`;
 }
 
 function element(tag: string, attributes: SvgAttributes): string {

@@ -143,7 +143,7 @@ function withTitle(text: string, { title = '' }: Scenario): string {
 }
 
 export function isWritableKind({ spec }: Timeline): boolean {
-  return spec.lesson === undefined && spec.recorded === undefined && spec.secret !== true;
+  return spec.smallProtocol === undefined && spec.recorded === undefined && spec.secret !== true;
 }
 
 function hasSameOutcome(run: Timeline, lastStep: number, script: Timeline): boolean {

@@ -42,7 +42,7 @@ function readAcknowledgement(step: StoryStep): Statement[] {
   const request = getReceived(step)?.message;
   const reply = step.sent.at(-1)?.message;
   if (request?.type !== 'AppendEntriesRequest' || reply?.type !== 'AppendEntriesResponse' || !reply.success) return [];
-  // The copy says it, if the reply covers just what was added.
+  // A reply that ends at the last appended entry would only repeat the statement about that append.
   const isNews = reply.matchIndex !== getLogChange(step).added?.last && reply.matchIndex > 0;
   return isNews ? [{ kind: 'acknowledges', index: reply.matchIndex }] : [];
 }

@@ -40,7 +40,9 @@ function readExchangeRow(row: StoryRow, timeline: Timeline): readonly StoryFact[
 
   const merged = mergeFacts(facts);
   if (merged.length > 0)
-    return timeline.spec.lesson === undefined ? merged.map(withoutRepeatedReassurance) : selectProtocolFacts(merged);
+    return timeline.spec.smallProtocol === undefined
+      ? merged.map(withoutRepeatedReassurance)
+      : selectProtocolFacts(merged);
 
   const first = listStepFacts(getFirstStep(row), timeline).flatMap(addArrival);
   return withCauses(first.length > 0 ? first : listPlainFacts(getFirstStep(row)), row, timeline);

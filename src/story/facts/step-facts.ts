@@ -23,7 +23,7 @@ export function listStepFacts(step: StoryStep, timeline: Timeline): readonly Sto
 
 function readStep(step: StoryStep, timeline: Timeline): Statement[] {
   const effects =
-    timeline.spec.lesson === undefined ? readRaftEffects(step, timeline) : readEvents(step, isProtocolEvent);
+    timeline.spec.smallProtocol === undefined ? readRaftEffects(step, timeline) : readEvents(step, isProtocolEvent);
   const envelope = getReceived(step);
   if (envelope === null) return [...readMishap(step), ...effects];
 

@@ -79,7 +79,7 @@ function findToldSteps({ timeline, step, stops, topic }: MomentViewInput): Recen
 
 function getDefaultTopic({ spec }: Timeline, { stop, isAnswer }: RecentSteps): Topic {
   if (stop !== undefined) return { kind: isAnswer === true ? 'answer' : 'stop', stop };
-  return { kind: spec.lesson === undefined && spec.recorded === undefined ? 'story' : 'event' };
+  return { kind: spec.smallProtocol === undefined && spec.recorded === undefined ? 'story' : 'event' };
 }
 
 function chooseMajorities(

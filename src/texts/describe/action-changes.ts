@@ -5,7 +5,7 @@ import type { TextContext } from '../types.ts';
 import { describeUserAction } from './actions.ts';
 
 interface Context extends TextContext {
-  /** What the what-if has left. */
+  /** The kind of run that the what-if branched from. */
   readonly base: 'free' | 'scene' | 'script';
   /** The last line of the script that the what-if has begun, if any. */
   readonly line: number | null;

@@ -229,7 +229,7 @@ const cacheUsesTime = createWeakCache<ClusterSpec, boolean>();
 /** Whether durations decide anything in a run, besides its timers. */
 export function dependsOnDurations(spec: ClusterSpec): boolean {
   const { raft, serverFlags = [], clockRates = [], writeLatency, actions } = spec;
-  if (spec.lesson !== undefined || spec.recorded !== undefined) return false;
+  if (spec.smallProtocol !== undefined || spec.recorded !== undefined) return false;
   if (raft.reads !== 'log' || raft.stickiness || raft.clientRetries > 0) return true;
 
   return cacheUsesTime(

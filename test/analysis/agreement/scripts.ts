@@ -49,7 +49,7 @@ function drawSettings(dice: RandomStream): string[] {
 }
 
 /** Each log is a prefix of one history, and may end with an entry from a term of its own. */
-function drawLogs(dice: RandomStream, serverCount: number): string[] {
+function generateLogs(dice: RandomStream, serverCount: number): string[] {
   return Array.from({ length: serverCount }, (_, index) => {
     const terms = [1, 1, 2].slice(0, dice.between(1, 3));
     if (dice.chance(40)) terms.push(3 + index);
@@ -139,7 +139,7 @@ export function drawScript(seed: number): RandomScript {
     serverCount,
     settings: drawSettings(dice),
     broken: dice.chance(20) ? [dice.pick(STALLING_RULES)] : [],
-    logs: dice.chance(20) ? drawLogs(dice, serverCount) : [],
+    logs: dice.chance(20) ? generateLogs(dice, serverCount) : [],
     steps: [],
   };
   return addSteps(setup, dice.between(2, 14), (world, value) => drawStep(dice, world, value, changesMembers));
@@ -155,7 +155,7 @@ export function drawScriptWithReasons(seed: number): RandomScript {
     serverCount,
     settings: [...settings, `reads=${dice.pick(['log', 'local', 'readIndex', 'readIndex', 'lease', 'lease'])}`],
     broken: dice.chance(35) ? [dice.pick(BROKEN_RULE_NAMES)] : [],
-    logs: dice.chance(10) ? drawLogs(dice, serverCount) : [],
+    logs: dice.chance(10) ? generateLogs(dice, serverCount) : [],
     steps: dice.chance(60) ? ['S1 tries to win', 'S1 tries to commit x=0'] : [],
   };
 

@@ -21,9 +21,9 @@ function open(
 ): ClusterRun {
   const processes = setting.processes ?? 9;
   const link = { lowUs: 15 * MS, highUs: 15 * MS, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
-  const lesson = protocol({ processes, numbers: {}, start: () => 0, events: [], draw: () => 1, ...setting });
+  const smallProtocol = protocol({ processes, numbers: {}, start: () => 0, events: [], draw: () => 1, ...setting });
   const links = new Array(processes * processes).fill(link);
-  return openClusterRun(createTestSpec({ seed, servers: processes, clients: 0, links, lesson }));
+  return openClusterRun(createTestSpec({ seed, servers: processes, clients: 0, links, smallProtocol }));
 }
 
 function runUntil(run: ClusterRun, us: number): void {

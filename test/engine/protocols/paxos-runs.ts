@@ -19,8 +19,8 @@ export function paxosSpec(
 ): ClusterSpec {
   const spec = createTestSpec({ servers, clients: 0 });
   const names = Array.from({ length: servers }, (_, index) => `S${index + 1}`);
-  const lesson = paxosProtocol(resolveProtocolSetting({ numbers }, names, () => 1));
-  return { ...spec, lesson, links: spec.links.map((original) => ({ ...original, ...link })) };
+  const smallProtocol = paxosProtocol(resolveProtocolSetting({ numbers }, names, () => 1));
+  return { ...spec, smallProtocol, links: spec.links.map((original) => ({ ...original, ...link })) };
 }
 
 export function processOrder(server: number, what: string): ClusterAction {

@@ -50,7 +50,7 @@ export function simulateRandomChordRing(seed: number): ChordRingResult {
   const link = { lowUs: MS, highUs: 25 * MS, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
   const links = new Array(size * size).fill(link);
   const run = openClusterRun(
-    createTestSpec({ seed, servers: size, clients: 0, links, lesson: chordProtocol(setting) }),
+    createTestSpec({ seed, servers: size, clients: 0, links, smallProtocol: chordProtocol(setting) }),
     null,
     true,
   );

@@ -35,15 +35,15 @@ function layOutAt(scenario: Scenario, atMs: number, hidesCommitment = false) {
   const { timeline, step, atUs, name, texts } = createFigureInputAt(scenario, atMs);
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
-  const scene = layOutCluster(addresses, world.links, LAPTOP);
+  const layout = layOutCluster(addresses, world.links, LAPTOP);
   const context = {
-    scene,
+    layout,
     spec: timeline.spec,
     name,
     texts,
     hidden: { ...NOTHING_HIDDEN, commitment: hidesCommitment },
   };
-  return { scene, messages: layOutMessages({ timeline, world, step, atUs }, context) };
+  return { layout, messages: layOutMessages({ timeline, world, step, atUs }, context) };
 }
 
 describe('servers', () => {
@@ -141,11 +141,11 @@ describe('messages', () => {
   });
 
   it('have an arrow that ends at the rim of the receiver', () => {
-    const { scene, messages } = layOutAt(defaultScenario, 158);
+    const { layout, messages } = layOutAt(defaultScenario, 158);
     expect(messages).toHaveLength(4);
     for (const { lane, envelopes } of messages) {
-      const gap = distance(lane.end, getHostPosition(scene, envelopes[0].to));
-      expect(gap - OUTER_RADIUS * scene.ring.scale).toBeLessThan(8);
+      const gap = distance(lane.end, getHostPosition(layout, envelopes[0].to));
+      expect(gap - OUTER_RADIUS * layout.ring.scale).toBeLessThan(8);
     }
   });
 
@@ -171,10 +171,10 @@ describe('messages', () => {
 });
 
 it('keeps a client’s status clear of its box where there is room', () => {
-  const scene = layOutAt(runWith(COMMAND), 300).scene;
-  const client = [...scene.places.keys()].find(isClient) ?? 0;
-  const box = expandBox(clientBox(getHostPosition(scene, client), scene.ring), 2);
-  const touches = listClientTagPositions(scene, client, { width: 60, height: 16 }).map((middle) =>
+  const layout = layOutAt(runWith(COMMAND), 300).layout;
+  const client = [...layout.places.keys()].find(isClient) ?? 0;
+  const box = expandBox(clientBox(getHostPosition(layout, client), layout.ring), 2);
+  const touches = listClientTagPositions(layout, client, { width: 60, height: 16 }).map((middle) =>
     boxesOverlap(box, boxAround(middle, { width: 30, height: 8 })),
   );
   expect(touches).toEqual([...Array<boolean>(8).fill(false), ...Array<boolean>(8).fill(true)]);

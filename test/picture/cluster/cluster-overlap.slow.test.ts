@@ -31,19 +31,19 @@ function findProblems({ timeline, name, texts }: FigureInput, atUs: number, size
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
   const context = {
-    scene: layOutCluster(addresses, world.links, size),
+    layout: layOutCluster(addresses, world.links, size),
     spec: timeline.spec,
     name,
     texts,
     hidden: NOTHING_HIDDEN,
   };
   const network = buildNetworkFigure(world.links, context);
-  const { notes } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
+  const { annotations } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
   const problems: string[] = [];
   const candidates = world.hosts.filter(({ up, state }) => up && state.kind === 'server' && getPoll(state.raft));
-  const tallies = notes.marks.filter(({ className }) => className?.endsWith('tally'));
+  const tallies = annotations.marks.filter(({ className }) => className?.endsWith('tally'));
   if (tallies.length < candidates.length) problems.push('a candidate has no votes');
-  const { places, scale } = context.scene.ring;
+  const { places, scale } = context.layout.ring;
   for (const tally of tallies) {
     assert(tally.kind === 'group' && tally.marks[0]?.kind === 'rect');
     const { width, height } = tally.marks[0];
@@ -61,11 +61,11 @@ function findProblems({ timeline, name, texts }: FigureInput, atUs: number, size
       problems.push('a message is on a server');
   }
 
-  const names = nameRestingMessages({ messages, moment, context, taken: notes.taken });
-  notes.taken.boxes.push(...messages.map(({ at, look }) => boxAround(at, getGlyphHalfSize(look))));
+  const names = nameRestingMessages({ messages, moment, context, taken: annotations.taken });
+  annotations.taken.boxes.push(...messages.map(({ at, look }) => boxAround(at, getGlyphHalfSize(look))));
   for (const { name: words, box } of names) {
-    if (!isAreaFree(expandBox(box, -3), notes.taken)) problems.push(`"${words}" is covered`);
-    notes.taken.boxes.push(box);
+    if (!isAreaFree(expandBox(box, -3), annotations.taken)) problems.push(`"${words}" is covered`);
+    annotations.taken.boxes.push(box);
   }
   return problems.map((problem) => `${atUs} µs: ${problem}`);
 }

@@ -30,17 +30,17 @@ function draw(scenario: Scenario, atMs: number, size: Size, isSubject: MessageMo
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
   const context = {
-    scene: layOutCluster(addresses, world.links, size, true),
+    layout: layOutCluster(addresses, world.links, size, true),
     spec: timeline.spec,
     name,
     texts,
     hidden: NOTHING_HIDDEN,
   };
   const network = buildNetworkFigure(world.links, context);
-  const { notes } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
+  const { annotations } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
   return {
     hosts: world.hosts.map((host) => listTexts(buildHostFigure(host, context).marks)),
-    notes: listTexts(notes.marks),
+    notes: listTexts(annotations.marks),
     messages: layOutMessages({ timeline, world, step, atUs, isSubject }, context),
   };
 }

@@ -72,21 +72,21 @@ it.each([
   ['12|3|45', ['line', 'circle']],
   ['12|3456789', ['line']],
 ])('separates %s with cuts that cross no server: %j', (partition, shapes) => {
-  const scene = layOutPartition(partition);
-  const cuts = buildPartitionLines(scene);
+  const layout = layOutPartition(partition);
+  const cuts = buildPartitionLines(layout);
   expect(cuts.map(({ isCircle }) => (isCircle ? 'circle' : 'line'))).toEqual(shapes);
   const gaps = cuts
     .flatMap(({ points }) => points)
-    .flatMap((point) => scene.ring.places.map((place) => distance(place, point)));
-  expect(Math.min(...gaps)).toBeGreaterThan(OUTER_RADIUS * scene.ring.scale);
+    .flatMap((point) => layout.ring.places.map((place) => distance(place, point)));
+  expect(Math.min(...gaps)).toBeGreaterThan(OUTER_RADIUS * layout.ring.scale);
 });
 
 it('has each group on its own side of the line', () => {
-  const scene = layOutPartition('15|234');
-  const { points } = at(buildPartitionLines(scene), 0);
+  const layout = layOutPartition('15|234');
+  const { points } = at(buildPartitionLines(layout), 0);
   const from = at(points, 0);
   const to = at(points, points.length - 1);
-  const sides = scene.ring.places.map(({ x, y }) => (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x));
+  const sides = layout.ring.places.map(({ x, y }) => (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x));
   expect(sides.map((side) => side === sides[0])).toEqual([true, false, false, false, true]);
 });
 

@@ -79,19 +79,19 @@ it.each([3, 5, 7])('keeps two clients in their corners beside %i servers, whatev
 it.each(SIZES)('leads a client’s line past the other servers in $width x $height', (size) => {
   for (let count = 3; count <= 9; count++) {
     const servers = Array.from({ length: count }, (_, index) => index + 1);
-    const scene = layOutCluster([...servers, 101], [], size);
+    const layout = layOutCluster([...servers, 101], [], size);
     const points = servers.flatMap((server) =>
-      Array.from({ length: 30 }, (_, index) => getPointOnPath(getPathBetweenHosts(scene, 101, server), index / 30)),
+      Array.from({ length: 30 }, (_, index) => getPointOnPath(getPathBetweenHosts(layout, 101, server), index / 30)),
     );
-    const gaps = points.flatMap((point) => servers.map((server) => distance(point, getHostPosition(scene, server))));
-    expect.soft(Math.min(...gaps) / scene.ring.scale, `${count} servers`).toBeGreaterThan(SERVER_RADIUS);
+    const gaps = points.flatMap((point) => servers.map((server) => distance(point, getHostPosition(layout, server))));
+    expect.soft(Math.min(...gaps) / layout.ring.scale, `${count} servers`).toBeGreaterThan(SERVER_RADIUS);
   }
 });
 
 it('leads the reply from the top server straight to its client in the flat ring of a phone', () => {
-  const scene = layOutCluster([1, 2, 3, 4, 5, 101], [], { width: 374, height: 172 });
-  const path = getPathBetweenHosts(scene, 1, 101, { gap: 3, aside: 9 });
-  expect(path.length).toBeLessThan(distance(getHostPosition(scene, 1), getHostPosition(scene, 101)));
+  const layout = layOutCluster([1, 2, 3, 4, 5, 101], [], { width: 374, height: 172 });
+  const path = getPathBetweenHosts(layout, 1, 101, { gap: 3, aside: 9 });
+  expect(path.length).toBeLessThan(distance(getHostPosition(layout, 1), getHostPosition(layout, 101)));
 });
 
 it('keeps the discs of up to six servers large enough for "term 1"', () => {

@@ -22,20 +22,20 @@ function layOut({ timeline, name, texts }: FigureInput, atMs: number, usPerMs?: 
   const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
   const context = {
-    scene: layOutCluster(addresses, world.links, size, true),
+    layout: layOutCluster(addresses, world.links, size, true),
     spec: timeline.spec,
     name,
     texts,
     hidden: NOTHING_HIDDEN,
   };
   const moment = { timeline, world, step, atUs, usPerMs };
-  return { moment, context, messages: layOutMessages(moment, context), taken: getAreasOccupiedByHosts(context.scene) };
+  return { moment, context, messages: layOutMessages(moment, context), taken: getAreasOccupiedByHosts(context.layout) };
 }
 
 function toFrame({ messages, context }: ReturnType<typeof layOut>): Frame {
   const marks = messages.flatMap(({ envelopes, at }) =>
     envelopes.map(({ from, to, ordinal, copy }) => {
-      const mark = { kind: 'message', ...at, target: getHostPosition(context.scene, to) } as const;
+      const mark = { kind: 'message', ...at, target: getHostPosition(context.layout, to) } as const;
       return [`${from}>${to}#${ordinal}.${copy}`, mark] as const;
     }),
   );

@@ -55,7 +55,6 @@ function* requests() {
   }
 }
 
-/** Section 4: the follower's side. */
 describe('AppendEntries', () => {
   test('appendResponse: the answer vouches for exactly what was asked', () => {
     const server = follower({ term: 2, log: [1, 1, 2, 2] });

@@ -42,7 +42,6 @@ function figure8(): TestCluster {
   return stage.dropAll().heartbeat(1);
 }
 
-/** Section 6: commitment. */
 describe('commitment and applying', () => {
   test('commitRule: a leader commits the largest index of its own term that a majority stores', () => {
     let commits = 0;

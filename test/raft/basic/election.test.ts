@@ -33,7 +33,6 @@ const logs: readonly (readonly number[])[] = [
   ),
 ];
 
-/** Section 3: elections. */
 describe('election', () => {
   test('electionTimeoutRule: the election timer starts anew only for the leader, for a granted vote and for an own election', () => {
     const here = { term: 3, log: [1, 3] };

@@ -58,7 +58,6 @@ function repair(theirs: readonly number[], mine: readonly number[], term: number
   throw new Error('the logs never match');
 }
 
-/** Section 5: the leader's side. */
 describe('replication', () => {
   test('newCommand: a command is appended, replicated in parallel, and answered when it is applied', () => {
     const { server, sent, effects } = command(leader({ term: 2, log: [1] }), set('x', 3));

@@ -31,7 +31,6 @@ const anyServer: fc.Arbitrary<Server> = fc
 
 const anyMessage = fc.tuple(fc.integer({ min: 1, max: 5 }), fc.nat(6)).map(([term, kind]) => everyMessage(term)[kind]);
 
-/** Section 2: terms are Raft's clock. */
 describe('terms', () => {
   test('termInEveryMessage: currentTerm never goes back and is in every message', () => {
     fc.assert(

@@ -75,7 +75,7 @@ function canStartAsLeader(driver: ScriptDriver, server: ServerId): boolean {
 
 function explainSilence(driver: ScriptDriver, winner: ServerId, leader: ServerId): Remark {
   const hasHeardLeader = (voter: ServerId): boolean =>
-    voter !== leader && driver.findBallot(voter, winner)?.isGranted === true && driver.reaches(leader, voter);
+    voter !== leader && driver.findVoteReply(voter, winner)?.isGranted === true && driver.reaches(leader, voter);
   const voters = driver.servers.filter(hasHeardLeader);
   return { key: 'missedHeartbeats', server: leader, others: voters.length > 0 ? voters : [winner] };
 }

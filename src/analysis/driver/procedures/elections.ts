@@ -6,7 +6,7 @@ import { findVoteObjection } from '#raft/rules/votes.ts';
 import { evaluate } from '#raft/rules.ts';
 import { peersOf } from '#raft/server.ts';
 import { getPoll, tallyVotes } from '../../tallies/tally.ts';
-import { type Ballot, isRefusalForLeader, type ScriptDriver } from '../driver.ts';
+import { isRefusalForLeader, type ScriptDriver, type VoteReply } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
 import type { CampaignStage, InstructionArguments } from '../instructions.ts';
 import { findFault, type MessageFate, withholds } from '../message-fates.ts';
@@ -196,16 +196,16 @@ function pollNamedOrAll(
 }
 
 /** Lists the refusals that a candidate has got since a step, or in its current term. */
-function listRefusals(driver: ScriptDriver, server: ServerId, voters: readonly ServerId[], since: number): Ballot[] {
+function listRefusals(driver: ScriptDriver, server: ServerId, voters: readonly ServerId[], since: number): VoteReply[] {
   const { currentTerm } = driver.state(server);
-  const ballots = voters.flatMap((voter) => driver.findBallot(voter, server) ?? []);
-  return ballots.filter(
+  const voteReplies = voters.flatMap((voter) => driver.findVoteReply(voter, server) ?? []);
+  return voteReplies.filter(
     ({ isGranted, isPreVote, term, event }) =>
       !isGranted && (event.step > since || (!isPreVote && term === currentTerm)),
   );
 }
 
-function isAboutLog({ event: { fact } }: Ballot): boolean {
+function isAboutLog({ event: { fact } }: VoteReply): boolean {
   if (fact.type !== 'VoteDecided' && fact.type !== 'PreVoteDecided') return false;
   const objection = findVoteObjection(fact.decision.values);
   return objection === 'olderLog' || objection === 'shorterLog';
@@ -223,8 +223,8 @@ export function explainRefusal(driver: ScriptDriver, event: TraceEvent): Remark 
   return { key: 'event', event };
 }
 
-function toRemarks(driver: ScriptDriver, ballots: readonly Ballot[]): Remark[] {
-  return ballots.map(({ event }) => explainRefusal(driver, event));
+function toRemarks(driver: ScriptDriver, voteReplies: readonly VoteReply[]): Remark[] {
+  return voteReplies.map(({ event }) => explainRefusal(driver, event));
 }
 
 /** Whether a candidate has counted enough votes for Raft, and a broken or custom rule has kept it from winning. */
@@ -472,15 +472,15 @@ function explainBallot(
   driver: ScriptDriver,
   voter: ServerId,
   candidate: ServerId,
-  { term, isPreVote }: Pick<Ballot, 'term' | 'isPreVote'>,
+  { term, isPreVote }: Pick<VoteReply, 'term' | 'isPreVote'>,
 ): Remark {
-  const ballot = driver.findBallot(voter, candidate);
+  const voteReply = driver.findVoteReply(voter, candidate);
   const isOutdated =
-    ballot !== null && ballot.event.step <= driver.since && !isInSameElection(driver, voter, candidate);
-  if (ballot?.isPreVote !== isPreVote || ballot.term !== term || isOutdated)
+    voteReply !== null && voteReply.event.step <= driver.since && !isInSameElection(driver, voter, candidate);
+  if (voteReply?.isPreVote !== isPreVote || voteReply.term !== term || isOutdated)
     throw new Refusal(...explainMissingRequest(driver, voter, candidate));
 
-  if (!ballot.isGranted) return explainRefusal(driver, ballot.event);
+  if (!voteReply.isGranted) return explainRefusal(driver, voteReply.event);
   return { key: isPreVote ? 'grantsPreVote' : 'votesFor', server: voter, others: [candidate] };
 }
 
@@ -489,7 +489,7 @@ export function areVotesRequested(
   { server, others, fate, isPreVote = false }: InstructionArguments['requestVotes'],
 ): boolean {
   return (
-    withholds(fate, 'request') || others.every((voter) => driver.findBallot(voter, server)?.isPreVote === isPreVote)
+    withholds(fate, 'request') || others.every((voter) => driver.findVoteReply(voter, server)?.isPreVote === isPreVote)
   );
 }
 
@@ -543,5 +543,5 @@ export function isVoteRefused(
   driver: ScriptDriver,
   { server, other: candidate }: InstructionArguments['refuse'],
 ): boolean {
-  return driver.findBallot(server, candidate)?.isGranted === false;
+  return driver.findVoteReply(server, candidate)?.isGranted === false;
 }

@@ -160,7 +160,7 @@ export function findBlockingLeader(driver: ScriptDriver, server: ServerId, trial
   }
   if (trial.state(server).role === 'leader') return null;
 
-  const isLoyal = (voter: ServerId): boolean => trial.findBallot(voter, server)?.isLoyal === true;
+  const isLoyal = (voter: ServerId): boolean => trial.findVoteReply(voter, server)?.isLoyal === true;
   const followed = others.filter(isLoyal).map((voter) => driver.state(voter).leaderId);
   return followed.find((leader) => leader !== null && leader !== server && leads(leader)) ?? null;
 }

@@ -158,7 +158,7 @@ function Question({ stop, input: { timeline, name, texts } }: { readonly stop: S
 
   const answer = findAnswer(stop, timeline);
   const right = answer === null ? null : toCorrectGuess(answer);
-  const words = { texts, name, localize: ({ en }: StopJson['text']) => en };
+  const context = { texts, name, localize: ({ en }: StopJson['text']) => en };
   return (
     <div className="scene-question">
       <p>
@@ -174,7 +174,7 @@ function Question({ stop, input: { timeline, name, texts } }: { readonly stop: S
       {(right !== null || because !== undefined) && (
         <details>
           <summary>Show the answer</summary>
-          {right !== null && <p className="scene-answer">{formatGuess(words, stop, right)}</p>}
+          {right !== null && <p className="scene-answer">{formatGuess(context, stop, right)}</p>}
           <p>{because?.en}</p>
         </details>
       )}

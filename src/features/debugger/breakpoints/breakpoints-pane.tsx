@@ -67,7 +67,7 @@ export default function BreakpointsPane() {
         );
       }}
     >
-      {breakpoints.length === 0 && timeline.spec.lesson === undefined && <Examples />}
+      {breakpoints.length === 0 && timeline.spec.smallProtocol === undefined && <Examples />}
       <ScanProgressBar scanning={scanning} />
       {breakpoints.some(({ isOn }) => isOn) && (
         <>

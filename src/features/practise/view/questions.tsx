@@ -48,8 +48,8 @@ export function SceneQuestionList() {
 
 /** Returns the current scene's questions, or null while they are being computed. */
 function useQuestions(): readonly QuizItemWithResult[] | null {
-  const words = { texts: useTexts(), localize: useSceneTextLocalizer(), name: useHostNamer() };
-  const [loading] = useState(() => buildQuizItems(appStore.getState(), words));
+  const context = { texts: useTexts(), localize: useSceneTextLocalizer(), name: useHostNamer() };
+  const [loading] = useState(() => buildQuizItems(appStore.getState(), context));
   const [items, setItems] = useState<readonly QuizItemWithResult[] | null>(null);
   useEffect(() => {
     const { source } = appStore.getState();

@@ -29,21 +29,21 @@ const QUESTIONS_PER_SHEET = 10;
 
 /** Lets the user choose a subject and difficulty, then start a quiz or generate a printable sheet of ten questions. */
 export function QuizSetupForm() {
-  const words = useTextContext();
+  const context = useTextContext();
   const { randomQuestions, practise } = useFeatureTexts(getPractiseTexts);
   const { about, level } = useStore(quizStore);
   const [items, setItems] = useState<readonly SheetItem[]>([]);
 
   const subjects = [
     { value: '', label: practise.anything },
-    ...QUIZ_CHAPTERS.map(({ title }) => ({ value: title, label: words.localize(title) })),
+    ...QUIZ_CHAPTERS.map(({ title }) => ({ value: title, label: context.localize(title) })),
     { value: RANDOM_QUESTIONS_SUBJECT, label: randomQuestions.window },
     ...RANDOM_QUESTION_KINDS.map((value) => ({ value, label: randomQuestions[value].title })),
   ];
 
   const makeSheet = async (): Promise<void> => {
     const first = createRandomQuestionSource(RANDOM_QUESTION_KINDS.find((kind) => kind === about) ?? null, level);
-    setItems(await withLoadError('scene', generateSheetItems(appStore.getState(), first, words)));
+    setItems(await withLoadError('scene', generateSheetItems(appStore.getState(), first, context)));
   };
 
   return (
@@ -79,7 +79,7 @@ export function QuizSetupForm() {
 async function generateSheetItems(
   state: AppState,
   first: RandomQuestionSource,
-  words: PageTextContext,
+  context: PageTextContext,
 ): Promise<readonly SheetItem[]> {
   const items: SheetItem[] = [];
   let source = first;
@@ -87,7 +87,7 @@ async function generateSheetItems(
     const scenario = await loadRandomQuestionScenario(source.order);
     const [item] = await buildQuizItems(
       { ...withReplacedScenario(state, scenario), source },
-      { ...words, name: getHostNamer(scenario) },
+      { ...context, name: getHostNamer(scenario) },
     );
     if (item !== undefined) items.push({ ...item, stopIndex: items.length });
     source = nextRandomQuestionSource(source);

@@ -7,7 +7,7 @@ const NEARBY_STEPS = 12;
 
 /** Lists the changeable rules that servers decide by around a step, the nearest first. Heartbeats do not count. */
 export function listNearbyRules(timeline: Timeline, step: number): CustomRuleName[] {
-  if (timeline.spec.lesson !== undefined || timeline.spec.recorded !== undefined) return [];
+  if (timeline.spec.smallProtocol !== undefined || timeline.spec.recorded !== undefined) return [];
   const steps = Array.from({ length: NEARBY_STEPS }, (_, distance) => [step - distance, step + distance + 1])
     .flat()
     .filter((other) => other >= 1 && other <= timeline.steps && !isQuietStep(timeline, other));

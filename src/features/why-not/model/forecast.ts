@@ -113,7 +113,7 @@ export class WhyNotForecast {
     yield* this.findFate();
     this.isKnown = true;
     // A recording cannot be played in another way, and a small protocol has no leader that serves clients.
-    if (now.spec.recorded === undefined && now.spec.lesson === undefined) {
+    if (now.spec.recorded === undefined && now.spec.smallProtocol === undefined) {
       yield* this.lookBack();
       yield* this.findCauses();
     }

@@ -33,23 +33,24 @@ type Describers = {
 const DESCRIBERS: Describers = {
   // Faults
   hostFault: ({ type }, { faults, subjects }) => fillTemplate(faults[type], subjects),
-  unwritten: ({ entries }, words) =>
-    fillTemplate(words.faults.unwritten, { ...words.subjects, entries: nameRemovedEntries(entries, words) }),
-  partition: ({ groups }, words) => fillTemplate(words.faults.split, { sides: formatPartitionGroups(groups, words) }),
+  unwritten: ({ entries }, context) =>
+    fillTemplate(context.faults.unwritten, { ...context.subjects, entries: nameRemovedEntries(entries, context) }),
+  partition: ({ groups }, context) =>
+    fillTemplate(context.faults.split, { sides: formatPartitionGroups(groups, context) }),
   healed: (_, { faults }) => faults.healed,
-  links: ({ change, from, others }, words) =>
-    fillTemplate(words.faults[change], { who: words.name(from), others: nameHosts(others, words).who }),
+  links: ({ change, from, others }, context) =>
+    fillTemplate(context.faults[change], { who: context.name(from), others: nameHosts(others, context).who }),
   linksChanged: ({ count }, { faults }) => fillTemplate(faults.linksChanged, { count }),
-  edited: ({ edits }, words) => {
-    const list = edits.map((edit) => describeManualEdit(edit, words)).join(words.texts.betweenNames);
-    return fillTemplate(words.faults.edit, { ...words.subjects, edits: list });
+  edited: ({ edits }, context) => {
+    const list = edits.map((edit) => describeManualEdit(edit, context)).join(context.texts.betweenNames);
+    return fillTemplate(context.faults.edit, { ...context.subjects, edits: list });
   },
-  event: ({ event, hosts: [server = null, ...others] }, words) => {
-    const text = describeEvent({ server, fact: event }, words.name, words.texts, null);
-    const sentence = EVENTS_IN_FULL.has(event.type) ? text.sentence : text.title + words.texts.fullStop;
+  event: ({ event, hosts: [server = null, ...others] }, context) => {
+    const text = describeEvent({ server, fact: event }, context.name, context.texts, null);
+    const sentence = EVENTS_IN_FULL.has(event.type) ? text.sentence : text.title + context.texts.fullStop;
     return others.length === 0
       ? sentence
-      : fillTemplate(words.messages.likewise, { ...nameHosts(others, words), sentence });
+      : fillTemplate(context.messages.likewise, { ...nameHosts(others, context), sentence });
   },
 
   // Elections
@@ -61,14 +62,14 @@ const DESCRIBERS: Describers = {
     const vote = isRepeated ? elections.repeatsVote : elections.votes;
     return fillTemplate(isPreVote ? elections.preVotesGiven : vote, { ...subjects, candidate: name(candidate) });
   },
-  refuses: ({ candidate, isIgnored, objection }, words) => {
-    const { elections, subjects } = words;
-    const sender = words.name(candidate);
+  refuses: ({ candidate, isIgnored, objection }, context) => {
+    const { elections, subjects } = context;
+    const sender = context.name(candidate);
     const statement = fillTemplate(isIgnored ? elections.ignores : elections.refuses, {
       ...subjects,
       candidate: sender,
     });
-    return addObjection(statement, objection, { sender, count: subjects.count }, words);
+    return addObjection(statement, objection, { sender, count: subjects.count }, context);
   },
   tooFewVotes: ({ votes, needed }, { elections, subjects }) =>
     fillTemplate(elections.tooFew, { candidate: subjects.who, votes, needed }),
@@ -77,17 +78,21 @@ const DESCRIBERS: Describers = {
     fillTemplate(elections.alreadyWon, { winner: name(winner), term }),
   decidingVote: ({ voter }, { elections, subjects, name }) =>
     fillTemplate(elections.decidingVote, { ...subjects, voter: name(voter) }),
-  wins: ({ term, lastTerm, outranked }, words) => {
-    const template = outranked.length === 0 ? words.elections.wins : words.elections.winsByLastTerm;
+  wins: ({ term, lastTerm, outranked }, context) => {
+    const template = outranked.length === 0 ? context.elections.wins : context.elections.winsByLastTerm;
     return fillTemplate(template, {
-      ...nameHosts(outranked, words),
-      candidate: words.subjects.who,
+      ...nameHosts(outranked, context),
+      candidate: context.subjects.who,
       term,
       theirs: lastTerm,
     });
   },
-  stepsDown: ({ cause, term, sender }, words) =>
-    fillTemplate(words.elections.stepsDown[cause], { ...words.subjects, term, sender: nameHosts([sender], words).who }),
+  stepsDown: ({ cause, term, sender }, context) =>
+    fillTemplate(context.elections.stepsDown[cause], {
+      ...context.subjects,
+      term,
+      sender: nameHosts([sender], context).who,
+    }),
   follows: ({ leader, term, wasCandidate, refuser }, { elections, subjects, name }) => {
     if (refuser !== null)
       return fillTemplate(elections.learnsFromRefusal, { ...subjects, term, refuser: name(refuser) });
@@ -100,40 +105,44 @@ const DESCRIBERS: Describers = {
   },
 
   // Logs
-  appends: (fact, words) => fillTemplate(words.logs.appends, { ...words.subjects, entries: nameAppended(fact, words) }),
-  stores: ({ leader, entries, senderChange }, words) => {
-    const template = senderChange === null ? words.logs.copies : words.logs.storesFrom[senderChange];
+  appends: (fact, context) =>
+    fillTemplate(context.logs.appends, { ...context.subjects, entries: nameAppended(fact, context) }),
+  stores: ({ leader, entries, senderChange }, context) => {
+    const template = senderChange === null ? context.logs.copies : context.logs.storesFrom[senderChange];
     return fillTemplate(template, {
-      ...words.subjects,
-      leader: words.name(leader),
-      entries: nameEntries(entries, words),
+      ...context.subjects,
+      leader: context.name(leader),
+      entries: nameEntries(entries, context),
     });
   },
   erases: describeErasure,
-  leavesClientWaiting: ({ client, operations }, words) =>
-    fillTemplate(words.clients.stillWaits, { client: words.name(client), command: nameOperations(operations, words) }),
-  acknowledgesCopy: ({ leader, entries, isRetry }, words) =>
-    fillTemplate(isRetry ? words.logs.asksAgain : words.logs.hasAsked, {
-      ...words.subjects,
-      leader: words.name(leader),
-      entries: nameEntries(entries, words),
+  leavesClientWaiting: ({ client, operations }, context) =>
+    fillTemplate(context.clients.stillWaits, {
+      client: context.name(client),
+      command: nameOperations(operations, context),
+    }),
+  acknowledgesCopy: ({ leader, entries, isRetry }, context) =>
+    fillTemplate(isRetry ? context.logs.asksAgain : context.logs.hasAsked, {
+      ...context.subjects,
+      leader: context.name(leader),
+      entries: nameEntries(entries, context),
     }),
   commits: describeCommit,
-  withholdsCommit: ({ entries, stored, term, cause }, words) =>
-    fillTemplate(words.logs.withholds[cause], {
-      leader: words.subjects.who,
-      entries: nameEntries(entries, words),
+  withholdsCommit: ({ entries, stored, term, cause }, context) =>
+    fillTemplate(context.logs.withholds[cause], {
+      leader: context.subjects.who,
+      entries: nameEntries(entries, context),
       stored,
       term,
     }),
   tooFewCopies: ({ count }, { logs }) => fillTemplate(logs.tooFew, count),
-  rejects: ({ leader, message, entries, objection }, words) => {
-    const values = { ...words.subjects, leader: words.name(leader) };
+  rejects: ({ leader, message, entries, objection }, context) => {
+    const values = { ...context.subjects, leader: context.name(leader) };
     const statement =
       entries === null
-        ? fillTemplate(words.logs.rejectsOther, { ...values, message: getMessageNoun(message, words.texts) })
-        : fillTemplate(words.logs.rejectsEntries, { ...values, entries: nameEntries(entries, words) });
-    return addObjection(statement, objection, { sender: values.leader, count: values.count }, words);
+        ? fillTemplate(context.logs.rejectsOther, { ...values, message: getMessageNoun(message, context.texts) })
+        : fillTemplate(context.logs.rejectsEntries, { ...values, entries: nameEntries(entries, context) });
+    return addObjection(statement, objection, { sender: values.leader, count: values.count }, context);
   },
   mismatches: ({ leader }, { logs, subjects, name }) =>
     fillTemplate(logs.rejectsMany, { ...subjects, leader: name(leader) }),
@@ -143,80 +152,90 @@ const DESCRIBERS: Describers = {
     fillTemplate(hasConflict ? logs.installsOverConflict : logs.installs, { ...subjects, leader: name(leader), index }),
   takesSnapshot: ({ index }, { logs, subjects }) => fillTemplate(logs.takesSnapshot, { ...subjects, index }),
   discards: ({ index }, { logs, subjects }) => fillTemplate(logs.discards, { ...subjects, index }),
-  restoresConfiguration: ({ configuration }, words) =>
-    fillTemplate(words.logs.restoresConfiguration, {
-      ...words.subjects,
-      configuration: nameConfiguration(configuration, words),
+  restoresConfiguration: ({ configuration }, context) =>
+    fillTemplate(context.logs.restoresConfiguration, {
+      ...context.subjects,
+      configuration: nameConfiguration(configuration, context),
     }),
 
   // Messages
-  receives: (fact, words) => {
+  receives: (fact, context) => {
     if (fact.manner === 'queued' && fact.message.type === 'ClientRequest' && fact.steps.length === 1) {
-      const message = nameOperations([fact.message.operation], words);
-      return fillTemplate(words.messages.arrives.queued, { ...nameMessage(fact, words), message });
+      const message = nameOperations([fact.message.operation], context);
+      return fillTemplate(context.messages.arrives.queued, { ...nameMessage(fact, context), message });
     }
 
     const isProtocolMessage = fact.message.type === 'Telling' && fact.manner === 'punctual';
     return fillTemplate(
-      isProtocolMessage ? words.messages.sends : words.messages.arrives[fact.manner],
-      nameMessage(fact, words),
+      isProtocolMessage ? context.messages.sends : context.messages.arrives[fact.manner],
+      nameMessage(fact, context),
     );
   },
-  lost: (fact, words) =>
-    fillTemplate(fact.isReceiverDown ? words.messages.lostByCrash : words.messages.lost, nameMessage(fact, words)),
+  lost: (fact, context) =>
+    fillTemplate(
+      fact.isReceiverDown ? context.messages.lostByCrash : context.messages.lost,
+      nameMessage(fact, context),
+    ),
   replyLost: ({ to }, { messages, subjects, name }) =>
     fillTemplate(messages.repliesLost, { ...subjects, to: name(to) }),
-  delayed: (fact, words) => fillTemplate(words.messages.delayed, nameMessage(fact, words)),
-  duplicated: (fact, words) => fillTemplate(words.messages.duplicated, nameMessage(fact, words)),
-  shortened: ({ from, entries }, words) => {
-    const values = { ...words.subjects, from: words.name(from) };
-    if (entries === null) return fillTemplate(words.messages.emptied, values);
-    return fillTemplate(words.messages.shortened, { ...values, entries: nameEntries(entries, words) });
+  delayed: (fact, context) => fillTemplate(context.messages.delayed, nameMessage(fact, context)),
+  duplicated: (fact, context) => fillTemplate(context.messages.duplicated, nameMessage(fact, context)),
+  shortened: ({ from, entries }, context) => {
+    const values = { ...context.subjects, from: context.name(from) };
+    if (entries === null) return fillTemplate(context.messages.emptied, values);
+    return fillTemplate(context.messages.shortened, { ...values, entries: nameEntries(entries, context) });
   },
   snapshotCovers: ({ index }, { outcomes, subjects }) => fillTemplate(outcomes.snapshotCovers, { ...subjects, index }),
-  keeps: ({ entries }, words) =>
-    fillTemplate(words.outcomes.keeps, { ...words.subjects, entries: nameEntries(entries, words) }),
-  alreadyStores: ({ entries }, words) =>
-    fillTemplate(words.outcomes.alreadyStores, { ...words.subjects, entries: nameEntries(entries, words) }),
+  keeps: ({ entries }, context) =>
+    fillTemplate(context.outcomes.keeps, { ...context.subjects, entries: nameEntries(entries, context) }),
+  alreadyStores: ({ entries }, context) =>
+    fillTemplate(context.outcomes.alreadyStores, { ...context.subjects, entries: nameEntries(entries, context) }),
   countsReply: (_, { outcomes, subjects }) => fillTemplate(outcomes.counts, subjects),
   unaffected: ({ cause }, { outcomes, subjects }) => fillTemplate(outcomes[cause], subjects),
 
   // Clients
-  sends: ({ server, operations, isRetry }, words) => {
+  sends: ({ server, operations, isRetry }, context) => {
     const values = {
-      client: words.subjects.who,
-      server: words.name(server),
-      command: nameOperations(operations, words),
+      client: context.subjects.who,
+      server: context.name(server),
+      command: nameOperations(operations, context),
     };
-    return fillTemplate(isRetry ? words.clients.sendsAgain : words.clients.sends, values);
+    return fillTemplate(isRetry ? context.clients.sendsAgain : context.clients.sends, values);
   },
-  cannotSend: ({ client, operations, cause }, words) =>
-    fillTemplate(words.clients[cause], { client: words.name(client), command: nameOperations(operations, words) }),
-  receivesCommand: ({ client, operations }, words) =>
-    fillTemplate(words.clients.arrives, {
-      server: words.subjects.who,
-      client: words.name(client),
-      command: nameOperations(operations, words),
+  cannotSend: ({ client, operations, cause }, context) =>
+    fillTemplate(context.clients[cause], {
+      client: context.name(client),
+      command: nameOperations(operations, context),
+    }),
+  receivesCommand: ({ client, operations }, context) =>
+    fillTemplate(context.clients.arrives, {
+      server: context.subjects.who,
+      client: context.name(client),
+      command: nameOperations(operations, context),
     }),
   asksForSession: ({ client, server, isRenewal }, { clients, name }) =>
     fillTemplate(isRenewal ? clients.keepsAlive : clients.registers, { client: name(client), server: name(server) }),
-  turnsAway: ({ status, leader }, words) =>
-    fillTemplate(words.clients[status], { server: words.subjects.who, leader: nameHosts([leader], words).who }),
+  turnsAway: ({ status, leader }, context) =>
+    fillTemplate(context.clients[status], { server: context.subjects.who, leader: nameHosts([leader], context).who }),
   askedForReadIndex: ({ follower }, { clients, subjects, name }) =>
     fillTemplate(clients.asksLeader, { server: name(follower), leader: subjects.who }),
   confirmsLeader: ({ leader }, { clients, subjects, name }) =>
     fillTemplate(clients.confirms, { ...subjects, leader: name(leader) }),
-  roundConfirmed: ({ leader, round, followers }, words) =>
-    fillTemplate(words.clients.roundConfirmed, { ...nameHosts(followers, words), leader: words.name(leader), round }),
+  roundConfirmed: ({ leader, round, followers }, context) =>
+    fillTemplate(context.clients.roundConfirmed, {
+      ...nameHosts(followers, context),
+      leader: context.name(leader),
+      round,
+    }),
   servesRead: ({ method, steps }, { clients, subjects }) =>
     fillTemplate(clients[method], { server: subjects.who, size: steps.length }),
   answers: ({ client }, { clients, subjects, name }) =>
     fillTemplate(clients.answers, { server: subjects.who, client: name(client) }),
-  finishes: (fact, words) => addSendTime(describeFinish(fact, words), fact, words),
+  finishes: (fact, context) => addSendTime(describeFinish(fact, context), fact, context),
 
   // Details of steps that go wrong
-  losesInCrash: ({ entries }, words) =>
-    fillTemplate(words.details.loses, { ...words.subjects, entries: nameRemovedEntries(entries, words) }),
+  losesInCrash: ({ entries }, context) =>
+    fillTemplate(context.details.loses, { ...context.subjects, entries: nameRemovedEntries(entries, context) }),
   acceptsHeartbeat: ({ leader }, { details, subjects, name }) =>
     fillTemplate(details.accepts, { ...subjects, leader: name(leader) }),
   forgetsVote: ({ term }, { details, subjects }) => fillTemplate(details.forgetsVote, { ...subjects, term }),
@@ -250,31 +269,31 @@ function nameMessage(
   return { ...subjects, from: name(from), message: getMessageNoun(message, texts) };
 }
 
-function nameAppended({ entries, isElectionNoOp }: StatementOf<'appends'>, words: Wording): string {
-  if (isElectionNoOp) return fillTemplate(words.entries.noop, { first: entries.first });
-  if (countEntries(entries) > 1) return nameEntries(entries, words);
+function nameAppended({ entries, isElectionNoOp }: StatementOf<'appends'>, context: Wording): string {
+  if (isElectionNoOp) return fillTemplate(context.entries.noop, { first: entries.first });
+  if (countEntries(entries) > 1) return nameEntries(entries, context);
 
   const repeated = nameRepeatedCommand(entries);
-  if (repeated !== null) return fillTemplate(words.entries.repeated, { command: repeated, first: entries.first });
+  if (repeated !== null) return fillTemplate(context.entries.repeated, { command: repeated, first: entries.first });
   const command = entries.log.entryAt(entries.first)?.command;
   return command?.kind === 'configuration'
-    ? nameConfiguration(command.configuration, words)
-    : nameEntries(entries, words);
+    ? nameConfiguration(command.configuration, context)
+    : nameEntries(entries, context);
 }
 
-function describeErasure(fact: StatementOf<'erases'>, words: Wording): string {
-  const { logs, subjects, texts } = words;
+function describeErasure(fact: StatementOf<'erases'>, context: Wording): string {
+  const { logs, subjects, texts } = context;
   const { entries, replacement, senderChange, wasUncommitted } = fact;
-  const indexes = nameIndexes(entries, words);
-  let removed = nameRemovedEntries(entries, words);
+  const indexes = nameIndexes(entries, context);
+  let removed = nameRemovedEntries(entries, context);
   let sentence = fillTemplate(logs.erases, { ...subjects, removed });
 
   if (replacement !== null) {
-    const added = nameEntries(replacement.entries, words);
-    const isByIndex = removed === indexes || removed === added || added === nameIndexes(replacement.entries, words);
+    const added = nameEntries(replacement.entries, context);
+    const isByIndex = removed === indexes || removed === added || added === nameIndexes(replacement.entries, context);
     if (isByIndex) removed = indexes;
     const templates = senderChange === null ? logs.replaces : logs.replacesOwn;
-    const values = { ...subjects, removed, entries: added, leader: words.name(replacement.leader) };
+    const values = { ...subjects, removed, entries: added, leader: context.name(replacement.leader) };
     sentence = fillTemplate(isByIndex ? templates.byIndex : templates.byCommand, values);
   }
   if (!wasUncommitted) return sentence;
@@ -285,27 +304,27 @@ function describeErasure(fact: StatementOf<'erases'>, words: Wording): string {
 
 function describeCommit(
   { entries, inherited, wasInheritedCommitted, count }: StatementOf<'commits'>,
-  words: Wording,
+  context: Wording,
 ): string {
-  const { logs, subjects } = words;
-  const values = { leader: subjects.who, entries: nameEntries(entries, words) };
+  const { logs, subjects } = context;
+  const values = { leader: subjects.who, entries: nameEntries(entries, context) };
   if (inherited === null)
     return count === null
       ? fillTemplate(logs.commits, values)
       : fillTemplate(logs.commitsWithCount, { ...values, ...count });
 
-  const older = nameEntries(inherited, words);
-  const named = { ...values, inherited: older === values.entries ? nameIndexes(inherited, words) : older };
+  const older = nameEntries(inherited, context);
+  const named = { ...values, inherited: older === values.entries ? nameIndexes(inherited, context) : older };
   if (wasInheritedCommitted) return fillTemplate(logs.commitsAndLearns, { ...named, size: countEntries(inherited) });
   return fillTemplate(logs.commitsAlong, { ...named, size: countEntries(entries) });
 }
 
 function describeFinish(
   { operations, outcome, result, isRead, isTimeout }: StatementOf<'finishes'>,
-  words: Wording,
+  context: Wording,
 ): string {
-  const { clients, subjects, texts } = words;
-  const values = { client: subjects.who, command: nameOperations(operations, words), size: operations.length };
+  const { clients, subjects, texts } = context;
+  const values = { client: subjects.who, command: nameOperations(operations, context), size: operations.length };
   if (outcome === 'failed') return fillTemplate(clients.failed, values);
   if (outcome === 'unknown' && isTimeout === true && !isRead) return fillTemplate(clients.stopsWaiting, values);
   if (outcome === 'unknown') return fillTemplate(isRead ? clients.unanswered : clients.unknown, values);

@@ -54,7 +54,7 @@ describe('every change is explained, and every decision follows from its values'
     const { complaints: problems, decisions } = check(found);
     expect(problems).toEqual([]);
     // Figure 3.6 only shows given states and has no activity, and a small protocol uses no Raft rule.
-    expect(decisions > 0).toBe(id !== 'figure-3-6' && found.spec.lesson === undefined);
+    expect(decisions > 0).toBe(id !== 'figure-3-6' && found.spec.smallProtocol === undefined);
   });
 
   it.each(GOLDEN_LINK_SOURCES)('in the golden run: $name', ({ scenario, step }) => {
