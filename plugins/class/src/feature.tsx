@@ -29,8 +29,8 @@ const openClassDialog = (): void => openDialog({ kind: 'class' });
 /** The class feature: students answer questions with cards or phones, and play the servers in groups. */
 export const classFeature: Feature = {
   dialogs: {
-    class: lazyComponent(() => import('./view/class-dialog.tsx'), 'window'),
-    cards: lazyComponent(() => import('./view/cards.tsx'), 'window'),
+    class: lazyComponent(() => import('./view/class-dialog.tsx'), 'dialog'),
+    cards: lazyComponent(() => import('./view/cards.tsx'), 'dialog'),
   },
   slots: { head: Head, answers: Answers, speakerNotes: Notes, forLecturers: ClassItem },
   commands: ({ kind }, { store }) =>

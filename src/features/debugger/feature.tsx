@@ -13,7 +13,7 @@ export const debuggerFeature: Feature = {
     'list-whatIfs': lazyComponent(() => import('./what-ifs/what-ifs-pane.tsx')),
   },
   dialogs: {
-    edit: lazyComponent(() => import('./inspector/edit-form.tsx'), 'window'),
-    branches: lazyComponent(() => import('./what-ifs/branches-dialog.tsx'), 'window'),
+    edit: lazyComponent(() => import('./inspector/edit-form.tsx'), 'dialog'),
+    branches: lazyComponent(() => import('./what-ifs/branches-dialog.tsx'), 'dialog'),
   },
 };

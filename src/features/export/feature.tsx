@@ -20,9 +20,9 @@ const openPictureDialog = (): void => openDialog({ kind: 'picture' });
 /** The export feature: pictures, recordings, handouts and course material. */
 export const exportFeature: Feature = {
   dialogs: {
-    picture: lazyComponent(() => import('./picture-dialog.tsx'), 'window'),
-    students: lazyComponent(() => import('./students-dialog.tsx'), 'window'),
-    course: lazyComponent(() => import('./course-dialog.tsx'), 'window'),
+    picture: lazyComponent(() => import('./picture-dialog.tsx'), 'dialog'),
+    students: lazyComponent(() => import('./students-dialog.tsx'), 'dialog'),
+    course: lazyComponent(() => import('./course-dialog.tsx'), 'dialog'),
   },
   slots: { share: PictureExportSection, scenes: CourseExportButton },
   commands: ({ kind }, { item }) => (kind === 'cluster' ? [item('picture', openPictureDialog)] : []),

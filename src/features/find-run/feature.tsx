@@ -17,7 +17,7 @@ const requestSearch = (request: SearchPageRequest): void =>
 
 const ShowFoundEventButton = lazyComponent(
   async () => ({ default: (await loadComponents()).ShowFoundEventButton }),
-  'part',
+  'component',
   renderNothing,
 );
 
@@ -43,7 +43,7 @@ export const findRunFeature: Feature = {
     experiment: ExperimentSlot,
     event: FoundEventSlot,
     scriptEnd: ScriptSearchSlot,
-    rule: lazyComponent(async () => ({ default: (await loadComponents()).FindRunButton }), 'part', renderNothing),
+    rule: lazyComponent(async () => ({ default: (await loadComponents()).FindRunButton }), 'component', renderNothing),
   },
   commands: (target, context) => [
     ...searchCommands(target, context),

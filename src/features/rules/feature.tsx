@@ -25,7 +25,7 @@ const editor = lazyModule(() => import('./state/editor.ts'));
 const RulePane = lazyComponent(async () => (await Promise.all([import('./view/rule-pane.tsx'), editor.load()]))[0]);
 const LectureButtons = lazyComponent(
   () => import('./view/lecture-buttons.tsx'),
-  'part',
+  'component',
   () => null,
 );
 

@@ -77,7 +77,7 @@ const ZOOM_STEP = 1.6;
 const MemoizedMarks = memo(SvgMarks);
 const ProtocolAccents = lazyComponent(
   () => import('./protocols/accents.tsx'),
-  'part',
+  'component',
   () => null,
 );
 

@@ -6,13 +6,13 @@ import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder } from './error-boun
 
 /**
  * Creates a component that loads its code on first render, along with the texts that the first script lacks. If
- * loading fails, a 'part' shows the error inline; for other resources, src/page/shell/shell.tsx reports it.
+ * loading fails, a 'component' shows the error inline; for other resources, src/page/shell/shell.tsx reports it.
  *
  * React's `lazy` is not used because `Suspense` delays already loaded content by 300 ms.
  */
 export function lazyComponent<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
-  resource: LoadableResource = 'part',
+  resource: LoadableResource = 'component',
   Fallback: ComponentType = LoadingPlaceholder,
 ): LazyComponent<P> {
   let Loaded: ComponentType<P> | null = null;
@@ -22,11 +22,11 @@ export function lazyComponent<P extends object>(
     Loaded = loaded.default;
   };
 
-  const isInline = resource === 'part';
+  const isInline = resource === 'component';
   const Loading = ({ onLoaded }: { readonly onLoaded: () => void }) => {
     useEffect(() => {
       loading ??= loadWithRetry(resource, loadAll);
-      void (isInline || resource === 'window' ? withProgressBar(loading) : loading).then(onLoaded);
+      void (isInline || resource === 'dialog' ? withProgressBar(loading) : loading).then(onLoaded);
     }, [onLoaded]);
     const isMissing = useLoadFailures(({ resources }) => resources.has(loadAll));
     return isInline && isMissing ? createElement(LoadErrorNotice, { resource }) : createElement(Fallback);

@@ -5,7 +5,7 @@ import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import type { DialogParams, DialogRequest } from '../store/view/view-types.ts';
 
-const lazyDialog = <P extends object>(load: Parameters<typeof lazyComponent<P>>[0]) => lazyComponent(load, 'window');
+const lazyDialog = <P extends object>(load: Parameters<typeof lazyComponent<P>>[0]) => lazyComponent(load, 'dialog');
 
 /** The built-in dialogs. Each is loaded on first use. */
 const dialogs: Feature['dialogs'] = {

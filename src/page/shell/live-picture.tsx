@@ -45,7 +45,7 @@ export default function LivePicture({ screen }: { readonly screen?: ScreenSize }
 
 const PremiseNote = lazyComponent(
   () => import('./premise-note.tsx'),
-  'part',
+  'component',
   () => null,
 );
 const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx'));

@@ -24,7 +24,7 @@ const ContextMenu = lazyComponent(
   async () => ({ default: (await import('../menus/context-menu.tsx')).ContextMenu }),
   'menu',
 );
-const Dialogs = lazyComponent(async () => ({ default: (await import('./dialog-host.tsx')).DialogHost }), 'window');
+const Dialogs = lazyComponent(async () => ({ default: (await import('./dialog-host.tsx')).DialogHost }), 'dialog');
 const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
 const Legend = lazyComponent(() => import('../legend/legend.tsx'));
 const EmbedBar = lazyComponent(() => import('./embed-bar.tsx'));

@@ -138,8 +138,8 @@ export const transport = {
 /** Messages for a component that fails to load or render. */
 export const missing = {
   things: {
-    part: 'This part could not be loaded.',
-    window: 'This window could not be loaded.',
+    component: 'This part could not be loaded.',
+    dialog: 'This window could not be loaded.',
     menu: 'This menu could not be loaded.',
     link: 'The contents of this link could not be loaded.',
     language: 'The translation could not be loaded.',

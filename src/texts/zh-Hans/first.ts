@@ -128,8 +128,8 @@ export const transport: Texts['transport'] = {
 /** What is said where a part of the page does not come, or cannot be drawn. */
 export const missing: Texts['missing'] = {
   things: {
-    part: '这一部分未能加载。',
-    window: '这个窗口未能加载。',
+    component: '这一部分未能加载。',
+    dialog: '这个窗口未能加载。',
     menu: '这个菜单未能加载。',
     link: '这个链接的内容未能加载。',
     language: '所选语言的文字未能加载。',

@@ -35,7 +35,7 @@ it('shows an inline error if it fails to load, and loads when the network is bac
       <Logs />
     </>,
   );
-  expect(await screen.findByText(startingWith(en.missing.things.part))).toBeInTheDocument();
+  expect(await screen.findByText(startingWith(en.missing.things.component))).toBeInTheDocument();
   expect(screen.getByText('The rest')).toBeInTheDocument();
   expect(screen.queryByRole('button', { name: en.missing.reload })).toBeNull();
   isOnline = true;
@@ -72,7 +72,7 @@ it('reports what is missing when the request hangs', async () => {
   render(<Slow />);
   await act(() => vi.advanceTimersByTimeAsync(10_000));
   vi.useRealTimers();
-  expect(screen.getByText(startingWith(en.missing.things.part))).toBeInTheDocument();
+  expect(screen.getByText(startingWith(en.missing.things.component))).toBeInTheDocument();
   await act(() => {
     arrive();
     return Promise.resolve();
