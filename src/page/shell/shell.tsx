@@ -153,8 +153,8 @@ function GlobalLoadError() {
   const text = useTexts().missing;
   const all = [...useLoadFailures((state) => state.resources).values()];
   const isRequested: { readonly [T in LoadableResource]?: boolean } = {
-    part: false,
-    window: useAppState((state) => state.dialog) !== null,
+    component: false,
+    dialog: useAppState((state) => state.dialog) !== null,
     menu: useAppState((state) => state.menu) !== null,
   };
 
