@@ -12,7 +12,7 @@ export * from './inspector.ts';
 export * from './legend.ts';
 export * from './links.ts';
 export * from './mark-kinds.ts';
-export * from './outages.ts';
+export * from '#features/why-not/texts/en/outages.ts';
 export * from './palette.ts';
 export * from './playlists.ts';
 export * from './present.ts';

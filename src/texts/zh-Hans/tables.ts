@@ -18,7 +18,7 @@ export * from './legend.ts';
 export * from './links.ts';
 export * from './mark-kinds.ts';
 export * from './menus.ts';
-export * from './outages.ts';
+export * from '#features/why-not/texts/zh-Hans/outages.ts';
 export * from './palette.ts';
 export * from './pictures.ts';
 export * from './pins.ts';
