@@ -15,10 +15,7 @@ import {
 } from './extensions/state.ts';
 import { Log, latestConfiguration } from './log.ts';
 
-/**
- * The state of a server. It begins, in each part, with what figure 2 of the Raft paper lists under "State". What the
- * extensions add comes after that; extensions/state.ts has its types.
- */
+/** The state of a server. Each type lists the fields of figure 2 of the Raft paper first, then those of extensions. */
 
 /** Persistent state on all servers: it is on disk, and so survives a crash. */
 export interface Durable {
@@ -29,7 +26,7 @@ export interface Durable {
   // Extensions
   /** The latest configuration in the log, committed or not. */
   readonly configuration: Configuration;
-  /** The index of its entry. If no entry of the log is a configuration: the log's baseIndex. */
+  /** The log index of `configuration`, or the log's baseIndex if the log has no configuration entry. */
   readonly configurationIndex: number;
   /** The configuration before the first entry of the log: the initial one, or the snapshot's. */
   readonly baseConfiguration: Configuration;
@@ -40,9 +37,8 @@ export interface Durable {
 }
 
 /**
- * What every server has, whatever its role. The constructor of a role copies all fields in one order. So a JavaScript engine
- * sees only four kinds of server objects, and reads them fast (docs/contributing/decisions.md). Fields are only written
- * in a copy that nobody else has seen yet: by `replaceByCopy`, and where one role becomes another.
+ * The fields of every role. Constructors assign them in a fixed order, so the JavaScript engine sees only four object
+ * shapes, which keeps property access fast. Only a fresh copy is ever mutated: see `replaceByCopy` in turn.ts.
  */
 class MutableServerBase implements Durable {
   id: ServerId;
@@ -105,10 +101,10 @@ export class MutablePreCandidate extends MutableServerBase {
   preVotesGranted: readonly ServerId[];
   preVotesRefused: readonly ServerId[];
 
-  constructor(from: Readonly<MutableServerBase>, own: Own<MutablePreCandidate>) {
+  constructor(from: Readonly<MutableServerBase>, fields: RoleFields<MutablePreCandidate>) {
     super(from);
-    this.preVotesGranted = own.preVotesGranted;
-    this.preVotesRefused = own.preVotesRefused;
+    this.preVotesGranted = fields.preVotesGranted;
+    this.preVotesRefused = fields.preVotesRefused;
   }
 }
 
@@ -120,11 +116,11 @@ export class MutableCandidate extends MutableServerBase {
   /** The leader told it to start this election. Its vote requests say so. */
   byTransfer: boolean;
 
-  constructor(from: Readonly<MutableServerBase>, own: Own<MutableCandidate>) {
+  constructor(from: Readonly<MutableServerBase>, fields: RoleFields<MutableCandidate>) {
     super(from);
-    this.votesGranted = own.votesGranted;
-    this.votesRefused = own.votesRefused;
-    this.byTransfer = own.byTransfer;
+    this.votesGranted = fields.votesGranted;
+    this.votesRefused = fields.votesRefused;
+    this.byTransfer = fields.byTransfer;
   }
 }
 
@@ -152,24 +148,24 @@ export class MutableLeader extends MutableServerBase {
   /** By server id: it may obey a TimeoutNow while its last index is below this. 0 if none was sent in this term. */
   obeysBelow: readonly number[];
 
-  constructor(from: Readonly<MutableServerBase>, own: Own<MutableLeader>) {
+  constructor(from: Readonly<MutableServerBase>, fields: RoleFields<MutableLeader>) {
     super(from);
-    this.nextIndex = own.nextIndex;
-    this.matchIndex = own.matchIndex;
-    this.votesGranted = own.votesGranted;
-    this.awaiting = own.awaiting;
-    this.inFlight = own.inFlight;
-    this.heardUs = own.heardUs;
-    this.change = own.change;
-    this.rounds = own.rounds;
-    this.installing = own.installing;
-    this.transfer = own.transfer;
-    this.obeysBelow = own.obeysBelow;
+    this.nextIndex = fields.nextIndex;
+    this.matchIndex = fields.matchIndex;
+    this.votesGranted = fields.votesGranted;
+    this.awaiting = fields.awaiting;
+    this.inFlight = fields.inFlight;
+    this.heardUs = fields.heardUs;
+    this.change = fields.change;
+    this.rounds = fields.rounds;
+    this.installing = fields.installing;
+    this.transfer = fields.transfer;
+    this.obeysBelow = fields.obeysBelow;
   }
 }
 
 /** The fields that a role adds. */
-type Own<Shape extends MutableServerBase> = Readonly<Omit<Shape, keyof MutableServerBase | 'role'>>;
+type RoleFields<Shape extends MutableServerBase> = Readonly<Omit<Shape, keyof MutableServerBase | 'role'>>;
 
 export type Follower = Readonly<MutableFollower>;
 export type PreCandidate = Readonly<MutablePreCandidate>;
@@ -190,12 +186,12 @@ export type Draft<S extends Server> = S extends Leader
         ? MutableFollower
         : never;
 
-/** A copy that the caller may write to until it passes it on. */
+/** Returns a copy that the caller may mutate until it passes it on. */
 export function cloneServer<S extends Server>(server: S): Draft<S> {
-  return shaped(server) as Draft<S>;
+  return cloneByRole(server) as Draft<S>;
 }
 
-function shaped(server: Server): MutableFollower | MutablePreCandidate | MutableCandidate | MutableLeader {
+function cloneByRole(server: Server): MutableFollower | MutablePreCandidate | MutableCandidate | MutableLeader {
   switch (server.role) {
     case 'follower':
       return new MutableFollower(server);
@@ -223,8 +219,8 @@ export function createDurableState(configuration: Configuration): Durable {
 }
 
 /**
- * A server as it comes back from its disk: a follower without volatile state. What its snapshot covers is applied, and is
- * not in the log any more, even if the crash came before it could be discarded.
+ * Restarts a server from its disk, as a follower with fresh volatile state. Entries that the snapshot covers count as
+ * applied and are dropped from the log, even if the server crashed before it could discard them.
  */
 export function restoreFromDisk(id: ServerId, disk: Durable): Follower {
   const { snapshot } = disk;
@@ -266,7 +262,7 @@ export function extractDurableState(server: Server): Durable {
   };
 }
 
-/** The same disk with another log, and the configuration that follows from it. */
+/** Returns the persistent state with another log, and with the configuration that this log implies. */
 export function withLog(durable: Durable, log: Log): Durable {
   const { snapshot } = durable;
   const isBase = snapshot !== null && snapshot.lastIndex === log.baseIndex;

@@ -130,10 +130,7 @@ export function recordsDecisions({ config, protocol }: Turn): boolean {
   return config.explain || protocol.overrule !== null;
 }
 
-/**
- * Replaces the server of this turn by a copy, which the caller changes at once and in place. Nobody else has seen the copy
- * yet, and it has the one shape of its role.
- */
+/** Copy on write: replaces the turn's server by a fresh copy, and returns it for the caller to mutate at once. */
 export function replaceByCopy<S extends Server>(turn: Turn, server: S): Draft<S> {
   const draft = cloneServer(server);
   turn.server = draft;

@@ -46,7 +46,7 @@ export interface AppliedAction {
   readonly action: ClusterAction;
 }
 
-/** The part of a run after `fromStep`, which this engine simulates starting from `world`. */
+/** The steps after `fromStep`, which `engine` simulates from `world`. Each branching adds one segment. */
 interface Segment {
   readonly fromStep: number;
   readonly engine: ClusterEngine;
@@ -97,27 +97,30 @@ export class Timeline {
   readonly index: StepIndex;
   /** True once the run has hit its size limit and cannot be extended. */
   isFull = false;
+
   private readonly segments: readonly Segment[];
   private readonly checkpoints: Checkpoint[];
+  /** The simulation at the last step. Only `extendTo` advances it. */
   private readonly frontier: ClusterRun;
   private readonly monitor: InvariantMonitor;
-  private viewer: ClusterRun;
+  /** The simulation that `worldAt` used last, so that stepping forward replays only one step. */
+  private replayRun: ClusterRun;
   /** Caches the most recently requested worlds, so that repeated requests return the same object. */
-  private readonly worlds = new Map<number, World>();
+  private readonly worldCache = new Map<number, World>();
   private readonly waypoints = new Map<number, World>();
-  private readonly explained = new Map<number, readonly TraceEvent[]>();
+  private readonly eventCache = new Map<number, readonly TraceEvent[]>();
 
-  private constructor(segments: readonly Segment[], monitor: InvariantMonitor, shared: Timeline | null) {
+  private constructor(segments: readonly Segment[], monitor: InvariantMonitor, parent: Timeline | null) {
     const last = at(segments, segments.length - 1);
     const { step } = last.world;
     this.segments = segments;
     this.monitor = monitor;
     this.staleReads = monitor.staleReads;
     this.frontier = last.engine.open(last.world, false);
-    this.viewer = last.engine.open(last.world, false);
-    this.worlds.set(step, last.world);
+    this.replayRun = last.engine.open(last.world, false);
+    this.worldCache.set(step, last.world);
 
-    if (shared === null) {
+    if (parent === null) {
       this.index = StepIndex.empty();
       this.index.push(0, null, 0, 0);
       this.checkpoints = [last];
@@ -129,15 +132,15 @@ export class Timeline {
       this.cutChanges = [{ step: 0, atUs: 0, cut: this.getCutPairs() }];
       this.appliedActions = [];
     } else {
-      this.index = shared.index.fork(step);
-      this.checkpoints = shared.checkpoints.slice(0, Math.floor(step / CHECKPOINT_INTERVAL_STEPS) + 1);
-      this.violations = shared.violations.filter((violation) => violation.step <= step);
-      this.termChanges = shared.termChanges.filter((change) => change.step <= step);
-      this.commitments = shared.commitments.upTo(step);
-      this.elections = shared.elections.upTo(step);
-      this.laneChanges = shared.laneChanges.filter((change) => change.step <= step);
-      this.cutChanges = shared.cutChanges.filter((change) => change.step <= step);
-      this.appliedActions = shared.appliedActions.filter((applied) => applied.step <= step);
+      this.index = parent.index.fork(step);
+      this.checkpoints = parent.checkpoints.slice(0, Math.floor(step / CHECKPOINT_INTERVAL_STEPS) + 1);
+      this.violations = parent.violations.filter((violation) => violation.step <= step);
+      this.termChanges = parent.termChanges.filter((change) => change.step <= step);
+      this.commitments = parent.commitments.upTo(step);
+      this.elections = parent.elections.upTo(step);
+      this.laneChanges = parent.laneChanges.filter((change) => change.step <= step);
+      this.cutChanges = parent.cutChanges.filter((change) => change.step <= step);
+      this.appliedActions = parent.appliedActions.filter((applied) => applied.step <= step);
     }
     this.tamperingActions = this.appliedActions.filter(({ action }) => isStateTamperingAction(action));
   }
@@ -178,13 +181,11 @@ export class Timeline {
     return this.frontier.nextAtUs();
   }
 
-  /**
-   * Simulates until `atUs` or `steps` is reached, or for at most `maxSteps` more steps. Returns the number of new
-   * steps.
-   */
+  /** Simulates up to `atUs` or `steps`, but at most `maxSteps` more steps. Returns the number of new steps. */
   extendTo(limit: SimulationLimit): number {
     const { atUs = Infinity, steps = Infinity, maxSteps = Infinity } = limit;
     assert(Math.min(atUs, steps, maxSteps) < Infinity, 'a run grows to a limit: atUs, steps or maxSteps');
+
     const first = this.steps;
     const last = Math.min(steps, first + maxSteps);
     let step = first;
@@ -202,11 +203,13 @@ export class Timeline {
     index.push(record.atUs, record.address, record.kind, marks, getSendStepOfDelivery(record));
     if (record.after !== record.before || record.action !== null) this.recordChanges(marks);
     this.elections.observe(record);
-    const broken = this.monitor.observe(frontier);
-    if (broken.length > 0) {
-      this.violations.push(...broken);
+
+    const violations = this.monitor.observe(frontier);
+    if (violations.length > 0) {
+      this.violations.push(...violations);
       index.addMark(record.step, StepMark.violation);
     }
+
     if (record.step % CHECKPOINT_INTERVAL_STEPS === 0) this.checkpoints.push(this.createCheckpoint());
   }
 
@@ -224,6 +227,7 @@ export class Timeline {
     this.commitments.observe(record);
     const lane = getLaneChange(record);
     if (lane !== null) this.laneChanges.push(lane);
+
     const { step, action } = record;
     if (action !== null) this.appliedActions.push({ step, action });
     if (action !== null && isStateTamperingAction(action)) this.tamperingActions.push({ step, action });
@@ -246,27 +250,31 @@ export class Timeline {
 
   /** Returns the world right after a simulated step. Recently requested steps return the same object. */
   worldAt(step: number): World {
-    const cached = this.worlds.get(step);
+    const cached = this.worldCache.get(step);
     if (cached !== undefined) return cached;
+
     assert(step >= 0 && step <= this.steps, `step ${step} must already have been simulated`);
-    this.viewer = this.runAt(step, this.viewer);
-    const world = this.viewer.world();
-    const [oldest] = this.worlds.keys();
-    if (this.worlds.size >= MAX_CACHED_WORLDS && oldest !== undefined) this.worlds.delete(oldest);
-    this.worlds.set(step, world);
+    this.replayRun = this.runAt(step, this.replayRun);
+    const world = this.replayRun.world();
+
+    const [oldest] = this.worldCache.keys();
+    if (this.worldCache.size >= MAX_CACHED_WORLDS && oldest !== undefined) this.worldCache.delete(oldest);
+    this.worldCache.set(step, world);
     return world;
   }
 
-  /**
-   * Returns a run, without explanations, positioned right after `step`. Reuses `near` if it is a short way before it.
-   */
-  private runAt(step: number, near: ClusterRun | null): ClusterRun {
+  /** Replays up to and including `step`, without events. Continues `reusable` if that is the shortest replay. */
+  private runAt(step: number, reusable: ClusterRun | null): ClusterRun {
     const { segment, start } = this.findReplayStart(step);
     const waypoint = this.waypoints.get(step - (step % WAYPOINT_INTERVAL_STEPS));
     const world = waypoint !== undefined && waypoint.step > start.world.step ? waypoint : start.world;
-    const usable =
-      near !== null && near.step <= step && near.step >= world.step && this.getSegment(near.step) === segment;
-    const run = usable ? near : segment.engine.open(world, false);
+    const canReuse =
+      reusable !== null &&
+      reusable.step <= step &&
+      reusable.step >= world.step &&
+      this.getSegment(reusable.step) === segment;
+    const run = canReuse ? reusable : segment.engine.open(world, false);
+
     if (this.waypoints.size >= MAX_CACHED_WAYPOINTS) this.waypoints.clear();
     while (run.step < step) {
       run.advance();
@@ -274,6 +282,12 @@ export class Timeline {
         this.waypoints.set(run.step, run.world());
     }
     return run;
+  }
+
+  /** Returns a run whose next step is `step`. The first step of a branch needs that branch's own engine. */
+  private runBefore(step: number, segment: Segment): ClusterRun {
+    const startsBranch = step - 1 === segment.fromStep && segment !== this.segments[0];
+    return startsBranch ? segment.engine.open(segment.world, false) : this.runAt(step - 1, null);
   }
 
   /** Returns the segment in which a step ran. A segment's `fromStep` still belongs to the previous segment. */
@@ -288,28 +302,27 @@ export class Timeline {
     const checkpoint = at(this.checkpoints, Math.floor(step / CHECKPOINT_INTERVAL_STEPS));
     // A checkpoint from an earlier segment tracks progress through that segment's action list, which is not valid here.
     // In that case, start from this segment's own first world.
-    const fits = checkpoint.world.step > segment.fromStep || segment === this.segments[0];
-    return { segment, start: fits ? checkpoint : segment };
+    const isInSegment = checkpoint.world.step > segment.fromStep || segment === this.segments[0];
+    return { segment, start: isInSegment ? checkpoint : segment };
   }
 
   /** Returns the explained events of a step, each with its causes as (step, i). Step 0 is the start of the run. */
   eventsOf(step: number): readonly TraceEvent[] {
-    const cached = this.explained.get(step);
+    const cached = this.eventCache.get(step);
     if (cached !== undefined) return cached;
-    const raw = this.replayEvents(step);
-    const events = resolveCauses(raw, (cause) => (cause === step ? raw : this.replayEvents(cause)));
-    if (this.explained.size >= MAX_CACHED_EXPLANATIONS) this.explained.clear();
-    this.explained.set(step, events);
+
+    const unresolved = this.replayEvents(step);
+    const events = resolveCauses(unresolved, (cause) => (cause === step ? unresolved : this.replayEvents(cause)));
+    if (this.eventCache.size >= MAX_CACHED_EXPLANATIONS) this.eventCache.clear();
+    this.eventCache.set(step, events);
     return events;
   }
 
   private replayEvents(step: number): readonly TraceEvent[] {
     const segment = this.getSegment(step);
     if (step === 0) return [...segment.engine.open(null, true).events];
-    const run =
-      step - 1 === segment.fromStep && segment !== this.segments[0]
-        ? segment.engine.open(segment.world, false)
-        : this.runAt(step - 1, null);
+
+    const run = this.runBefore(step, segment);
     run.explaining = true;
     run.advance();
     return [...run.events];
@@ -332,8 +345,7 @@ export class Timeline {
     for (let step = Math.max(1, from); step <= Math.min(to, this.steps); step++) {
       if (run === null || this.getSegment(step) !== segment) {
         segment = this.getSegment(step);
-        const isFirstOfSegment = step - 1 === segment.fromStep && segment !== this.segments[0];
-        run = isFirstOfSegment ? segment.engine.open(segment.world, false) : this.runAt(step - 1, null);
+        run = this.runBefore(step, segment);
         // A run with event-triggered actions always explains every step.
         mustExplain = run.explaining;
       }
@@ -368,7 +380,7 @@ export class Timeline {
     return listTakenActionsUnexpanded(this.getSegment(step).engine.plan, this.worldAt(step).actionsDone);
   }
 
-  private takenUntil(step: number): ClusterPlacedAction[] {
+  private expandedActionsUntil(step: number): ClusterPlacedAction[] {
     return listTakenActions(this.getSegment(step).engine.plan, this.worldAt(step).actionsDone);
   }
 
@@ -379,21 +391,18 @@ export class Timeline {
   branch(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
     const isPast = ({ place }: ClusterPlacedAction): boolean =>
       'when' in place || ('atUs' in place ? place.atUs <= this.index.atUs(step) : place.afterStep <= step);
-    const off = this.spec.actions.filter((placed) => placed.off === true && isPast(placed));
-    return this.branchWithActionList(step, [...this.actionsUntil(step), ...off, ...actions]);
+    const disabled = this.spec.actions.filter((placed) => placed.off === true && isPast(placed));
+    return this.branchWithActionList(step, [...this.actionsUntil(step), ...disabled, ...actions]);
   }
 
   /** Like `branch`, but repeating actions end at `step` too. */
   branchWithOnly(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
-    return this.branchWithActionList(step, [...this.takenUntil(step), ...actions]);
+    return this.branchWithActionList(step, [...this.expandedActionsUntil(step), ...actions]);
   }
 
-  /**
-   * Creates a branch that shares this run up to `step` and uses this action list, which must include all applied so
-   * far.
-   */
+  /** Like `branch`, but takes the whole action list, which must include every action applied up to `step`. */
   branchWithActionList(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
-    const taken = this.takenUntil(step);
+    const taken = this.expandedActionsUntil(step);
     const engine = createEngine({ ...this.getSegment(step).engine.spec, actions });
     const world: World = { ...this.worldAt(step), actionsDone: computePlanProgress(engine.plan, taken) };
     const sharedSegments = this.segments.filter((segment) => segment.fromStep < step || segment === this.segments[0]);

@@ -40,9 +40,7 @@ import {
 
 const NO_EFFECTS: readonly ClusterEffect[] = [];
 
-/**
- * Wraps a Raft server with a state machine restored from its snapshot. Entries are reapplied as commitIndex advances.
- */
+/** Wraps a Raft server with a state machine restored from its snapshot. Later entries are reapplied once committed. */
 export function createServerMember(raft: Server): ServerMember {
   const machine = raft.snapshot === null ? EMPTY_STATE_MACHINE : machineFromSnapshotData(raft.snapshot.data);
   return { kind: 'server', raft, machine, requests: [], ackSteps: NO_STEPS, voteSteps: NO_STEPS };
@@ -54,18 +52,18 @@ export function stepServer(member: ServerMember, input: ClusterInput, context: S
     const raft = rememberStart(member.raft, input.localUs, context.config);
     const state = raft === member.raft ? member : { ...member, raft };
     const timer = raft.role === 'leader' ? context.resetHeartbeat : context.resetElection;
-    return checkGivenMajority({ state, effects: [timer] }, input, context);
+    return checkPresetMajority({ state, effects: [timer] }, input, context);
   }
 
   if (input.type === 'OrderReceived' && isEditOrder(input.order)) {
     const { edit } = input.order;
-    const done = applyManualEdit(member, edit, input.localUs, context);
-    return done.state !== member && editAffectsMajority(edit) ? checkGivenMajority(done, input, context) : done;
+    const result = applyManualEdit(member, edit, input.localUs, context);
+    return result.state !== member && editAffectsMajority(edit) ? checkPresetMajority(result, input, context) : result;
   }
   if (input.type === 'OrderReceived' && isDecideOrder(input.order))
     return { state: { ...member, forced: [input.order] }, effects: NO_EFFECTS };
 
-  const cached = context.repeated.find(member, input);
+  const cached = context.idleSteps.find(member, input);
   if (cached !== null) return cached;
 
   const raftInput = toRaftInput(input, context);
@@ -86,6 +84,7 @@ function applyManualEdit(
   const toNoteEffect = (note: ClusterNote): ClusterEffect => ({ type: 'Note', note, causes: [] });
   const problem = validateEdit(member, edit);
   if (problem !== null) return { state: member, effects: [toNoteEffect({ type: 'EditRefused', edit, problem })] };
+
   const state = applyEdit(member, edit, localUs);
   const effects: ClusterEffect[] = needsPersist(member.raft, state.raft) ? [{ type: 'Persist' }] : [];
   if (state.raft.role !== member.raft.role) effects.push(...timerEffectsForRole(state.raft.role, context));
@@ -102,24 +101,22 @@ function stepRaft(member: ServerMember, raftInput: Input, input: ClusterInput, c
   if (outcome.server === member.raft) {
     const effects = toSendAndTimerEffects(outcome.effects, context);
     if (effects !== null) {
-      const done = { state: member, effects };
-      if (outcome.readsClock === false) context.repeated.store(member, input, done);
-      return done;
+      const result = { state: member, effects };
+      if (outcome.readsClock === false) context.idleSteps.store(member, input, result);
+      return result;
     }
   }
-  const work = new MemberTurn(member, outcome.server, input, context);
-  for (const effect of outcome.effects) work.handleEffect(effect);
-  const done = work.finish();
-  return work.snapshotIndex === 0 ? done : takeSnapshot(done, work.snapshotIndex, input, context);
+
+  const turn = new MemberTurn(member, outcome.server, input, context);
+  for (const effect of outcome.effects) turn.handleEffect(effect);
+  const result = turn.finish();
+  return turn.snapshotIndex === 0 ? result : takeSnapshot(result, turn.snapshotIndex, input, context);
 }
 
-/**
- * Lets Raft act immediately on a majority of votes or acknowledgements that no message brought about, because the
- * scenario's initial state or a user's edit put it there.
- */
-function checkGivenMajority(done: ServerOutcome, input: ClusterInput, context: ServerContext): ServerOutcome {
-  if (done.state.raft.role === 'follower') return done;
-  return mergeOutcomes(done, stepRaft(done.state, { type: 'StateGiven', localUs: input.localUs }, input, context));
+/** Lets Raft act on a majority of votes or acknowledgements that came from the initial state or a user's edit. */
+function checkPresetMajority(result: ServerOutcome, input: ClusterInput, context: ServerContext): ServerOutcome {
+  if (result.state.raft.role === 'follower') return result;
+  return mergeOutcomes(result, stepRaft(result.state, { type: 'StateGiven', localUs: input.localUs }, input, context));
 }
 
 /** Combines two consecutive outcomes, keeping a single Persist effect. */
@@ -129,28 +126,25 @@ function mergeOutcomes(first: ServerOutcome, { state, effects }: ServerOutcome):
   return { state, effects: [...first.effects, ...rest] };
 }
 
-/**
- * Fast path for steps that change no state and only send messages and set timers, such as heartbeats. Returns null if
- * there is any other effect.
- */
+/** Fast path for steps that only send messages and set timers, such as heartbeats. Returns null for other steps. */
 function toSendAndTimerEffects(effects: readonly Effect[], context: ServerContext): readonly ClusterEffect[] | null {
-  const orders: ClusterEffect[] = [];
+  const simEffects: ClusterEffect[] = [];
   for (const effect of effects) {
-    const order = effect.type === 'Send' ? effect : toTimerEffect(effect, context);
-    if (order === null) return null;
-    orders.push(order);
+    const simEffect = effect.type === 'Send' ? effect : toTimerEffect(effect, context);
+    if (simEffect === null) return null;
+    simEffects.push(simEffect);
   }
-  return orders;
+  return simEffects;
 }
 
 /** Hands Raft a snapshot of the state machine, which has applied the entries up to `index`. */
-function takeSnapshot(done: ServerOutcome, index: number, input: ClusterInput, context: ServerContext): ServerOutcome {
-  const data = machineToSnapshotData(done.state.machine);
+function takeSnapshot(prior: ServerOutcome, index: number, input: ClusterInput, context: ServerContext): ServerOutcome {
+  const data = machineToSnapshotData(prior.state.machine);
   const raftInput: Input = { type: 'SnapshotTaken', index, data, localUs: input.localUs };
-  const outcome = context.behaviour.step(done.state.raft, raftInput, context.config);
-  const work = new MemberTurn(done.state, outcome.server, input, context);
-  for (const effect of outcome.effects) work.handleEffect(effect);
-  return mergeOutcomes(done, work.finish());
+  const outcome = context.behaviour.step(prior.state.raft, raftInput, context.config);
+  const turn = new MemberTurn(prior.state, outcome.server, input, context);
+  for (const effect of outcome.effects) turn.handleEffect(effect);
+  return mergeOutcomes(prior, turn.finish());
 }
 
 function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | null {
@@ -235,29 +229,26 @@ class MemberTurn {
   finish(): ServerOutcome {
     const { before, raft, requests, ackSteps, voteSteps, effects } = this;
     const machine = this.draft === null ? before.machine : this.draft.finish();
-    const same = raft === before.raft && machine === before.machine && requests === before.requests;
-    const state: ServerMember = same ? before : { kind: 'server', raft, machine, requests, ackSteps, voteSteps };
+    const isUnchanged = raft === before.raft && machine === before.machine && requests === before.requests;
+    const state: ServerMember = isUnchanged ? before : { kind: 'server', raft, machine, requests, ackSteps, voteSteps };
     return { state, effects };
   }
 
-  /**
-   * Records the step in which each vote and acknowledgement arrived, so that a majority event can list them as its
-   * causes.
-   */
+  /** Records the step in which each vote and acknowledgement arrived, for `findCauseSteps`. */
   private recordCauseSteps(input: ClusterInput): void {
     const { raft } = this;
-    const was = this.before.raft;
-    if (raft.role === 'leader' && was.role === 'leader') {
-      if (input.type === 'Received' && raft.matchIndex !== was.matchIndex) {
+    const previous = this.before.raft;
+    if (raft.role === 'leader' && previous.role === 'leader') {
+      if (input.type === 'Received' && raft.matchIndex !== previous.matchIndex) {
         this.ackSteps = replacedAt(this.ackSteps, input.from, input.step);
       }
     } else if (raft.role === 'follower') {
       this.ackSteps = NO_STEPS;
       this.voteSteps = NO_STEPS;
-    } else if (raft.role === 'pre-candidate' && was.role !== 'pre-candidate') this.voteSteps = NO_STEPS;
-    else if (raft.role === 'candidate' && was.role === 'pre-candidate') this.voteSteps = NO_STEPS;
+    } else if (raft.role === 'pre-candidate' && previous.role !== 'pre-candidate') this.voteSteps = NO_STEPS;
+    else if (raft.role === 'candidate' && previous.role === 'pre-candidate') this.voteSteps = NO_STEPS;
     else if (input.type === 'Received') this.voteSteps = replacedAt(this.voteSteps, input.from, input.step);
-    else if (raft.currentTerm !== was.currentTerm) this.voteSteps = NO_STEPS;
+    else if (raft.currentTerm !== previous.currentTerm) this.voteSteps = NO_STEPS;
   }
 
   handleEffect(effect: Effect): void {
@@ -274,8 +265,8 @@ class MemberTurn {
       case 'StopElectionTimer':
       case 'ResetHeartbeatTimer':
       case 'StopHeartbeatTimer': {
-        const order = toTimerEffect(effect, this.context);
-        if (order !== null) this.effects.push(order);
+        const timer = toTimerEffect(effect, this.context);
+        if (timer !== null) this.effects.push(timer);
         return;
       }
       case 'Apply':
@@ -294,7 +285,7 @@ class MemberTurn {
         this.serveRead(effect);
         return;
       case 'Repeat':
-        this.repeat(effect);
+        this.answerDuplicate(effect);
         return;
       case 'Refuse':
         this.refuse(effect);
@@ -313,8 +304,8 @@ class MemberTurn {
    * newer term follows.
    */
   private isTermAndVoteUnchanged(): boolean {
-    const was = this.before.raft;
-    return this.raft.currentTerm === was.currentTerm && this.raft.votedFor === was.votedFor;
+    const previous = this.before.raft;
+    return this.raft.currentTerm === previous.currentTerm && this.raft.votedFor === previous.votedFor;
   }
 
   private emitNote(note: ClusterNote): void {
@@ -329,6 +320,7 @@ class MemberTurn {
     const result = this.machine.apply(index, entry.command);
     const { term, command } = entry;
     if (this.context.config.explain) this.emitNote({ type: 'Applied', index, term, command, result });
+
     while (this.requests[0]?.index === index) {
       const { tag, term: requestTerm } = this.requests[0];
       this.requests = this.requests.slice(1);
@@ -346,10 +338,7 @@ class MemberTurn {
     this.respond(tag, { type: 'ClientResponse', request: tag.request, status: 'ok', result, index, term });
   }
 
-  /**
-   * Keeps the requests sorted by index: a duplicate found in the log may wait for an older entry than earlier requests
-   * do.
-   */
+  /** Keeps the requests sorted by index, because a duplicate may wait for an older entry than the last request. */
   private track({ index, term, tag }: TrackedRequest): void {
     if (this.service.answersWhen === 'appended') {
       this.answer(tag, { ok: true, value: null }, index, term);
@@ -361,7 +350,7 @@ class MemberTurn {
   }
 
   /** Answers a duplicate request by replaying the log up to its entry. */
-  private repeat({ index, term, tag }: Extract<Effect, { type: 'Repeat' }>): void {
+  private answerDuplicate({ index, term, tag }: Extract<Effect, { type: 'Repeat' }>): void {
     this.answer(tag, replayResultAt(this.raft, index), index, term);
   }
 
@@ -378,9 +367,7 @@ class MemberTurn {
     else this.respond(tag, { type: 'ClientResponse', request, status: 'redirect', leaderHint });
   }
 
-  /**
-   * Answers all waiting requests after the server has lost leadership. A later leader may still commit their entries.
-   */
+  /** Answers all waiting requests when the leader steps down. A later leader may still commit their entries. */
   private abandon(): void {
     if (this.service.answersFor === 'anyCommand') return;
     const status = this.service.openCommandsAre;
@@ -399,19 +386,19 @@ class MemberTurn {
     );
   }
 
-  /**
-   * Returns the steps that caused an event: the acknowledgements for a commit, the votes or pre-votes for an election.
-   */
+  /** Returns the steps that caused an event: the acknowledgements for a commit, or the votes for an election. */
   private findCauseSteps(note: Note): readonly number[] {
     const { raft, ackSteps, voteSteps } = this;
     if (note.type === 'RoleChanged' && note.to === 'leader' && raft.role === 'leader') {
       return raft.votesGranted.map((id) => voteSteps[id] ?? 0).filter((step) => step > 0);
     }
+
     if (note.type === 'RoleChanged' && note.edge === 'winsPreVotes') {
-      const was = this.before.raft;
-      const granted = was.role === 'pre-candidate' ? was.preVotesGranted : [];
+      const previous = this.before.raft;
+      const granted = previous.role === 'pre-candidate' ? previous.preVotesGranted : [];
       return granted.map((id) => this.before.voteSteps[id] ?? 0).filter((step) => step > 0);
     }
+
     if (note.type !== 'CommitDecided' || note.decision.rule !== 'commitRule' || raft.role !== 'leader') return NO_STEPS;
     const { index } = note.decision.values;
     return membersOf(raft.configuration)

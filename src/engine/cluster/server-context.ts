@@ -20,7 +20,7 @@ export interface ServerContext {
   readonly machineRules: SessionRules;
   readonly resetElection: ClusterEffect;
   readonly resetHeartbeat: ClusterEffect;
-  readonly repeated: IdleStepCache;
+  readonly idleSteps: IdleStepCache;
 }
 
 export function createServerContext(
@@ -35,7 +35,7 @@ export function createServerContext(
     machineRules: createSessionRules(config, behaviour.service),
     resetElection: { type: 'SetTimer', timer: ELECTION_TIMER, lowUs: election.lowUs, highUs: election.highUs },
     resetHeartbeat: { type: 'SetTimer', timer: HEARTBEAT_TIMER, lowUs: heartbeatUs, highUs: heartbeatUs },
-    repeated: new IdleStepCache(),
+    idleSteps: new IdleStepCache(),
   };
 }
 

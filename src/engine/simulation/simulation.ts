@@ -50,8 +50,9 @@ export class Simulation<State, Disk, Message, Note, Order>
   readonly record: StepRecord<State, Disk, Message, Order> = createStepRecord();
   /** The events of the last step. Empty unless `explaining`. */
   readonly events: SimTraceEvent<SimFact<Message> | Note>[] = [];
+  /** Whether steps emit trace events. Off by default, for speed. */
   explaining = false;
-  private lastTaken: ScheduledAction<Order> | null = null;
+  private lastAction: ScheduledAction<Order> | null = null;
 
   nowUs: number;
   step: number;
@@ -110,6 +111,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     };
   }
 
+  /** Returns the index in `hosts`, which lists the servers and then the clients. */
   indexOf(address: Address): number {
     return address <= CLIENT_ADDRESS_BASE ? address - 1 : this.serverCount + address - CLIENT_ADDRESS_BASE - 1;
   }
@@ -151,50 +153,53 @@ export class Simulation<State, Disk, Message, Note, Order>
 
   /** Returns the next action if it has the same trigger as the one that the last step took, else null. */
   nextActionOfSameTrigger(): ScheduledAction<Order> | null {
-    const { lastTaken } = this;
-    const next = lastTaken?.action === this.record.action ? this.nextAction() : null;
-    return next !== null && JSON.stringify(next.place) === JSON.stringify(lastTaken?.place) ? next : null;
+    const { lastAction } = this;
+    const next = lastAction?.action === this.record.action ? this.nextAction() : null;
+    return next !== null && JSON.stringify(next.place) === JSON.stringify(lastAction?.place) ? next : null;
   }
 
   protected nextItemAtUs(): number {
-    const top = this.queue.peek()?.dueAtUs ?? Infinity;
-    const timer = this.timers.firstBefore(top);
-    return Math.max(this.nowUs, timer < 0 ? top : at(this.timers.dueUs, timer));
+    const itemAtUs = this.queue.peek()?.dueAtUs ?? Infinity;
+    const timer = this.timers.firstBefore(itemAtUs);
+    return Math.max(this.nowUs, timer < 0 ? itemAtUs : at(this.timers.dueUs, timer));
   }
 
   private actionTime({ place, action }: ScheduledAction<Order>): number {
     return getActionTime(this, action, 'atUs' in place ? Math.max(place.atUs, this.nowUs) : this.nowUs);
   }
 
-  /** Takes one step. Returns false if nothing happens up to `limitUs`. */
+  /** Takes one step: the next action, write, message or timer. Returns false if none is due by `limitUs`. */
   advance(limitUs: number = Infinity): boolean {
     if (!this.schedule.isEmpty) {
       const action = this.nextAction();
       if (action !== null) return this.advanceAction(action, limitUs);
     }
-    const top = this.queue.peek();
-    const topAtUs = top === undefined ? Infinity : top.dueAtUs;
-    const timer = this.timers.firstBefore(topAtUs);
-    const dueUs = timer < 0 ? topAtUs : at(this.timers.dueUs, timer);
+
+    const item = this.queue.peek();
+    const itemAtUs = item === undefined ? Infinity : item.dueAtUs;
+    const timer = this.timers.firstBefore(itemAtUs);
+    const dueUs = timer < 0 ? itemAtUs : at(this.timers.dueUs, timer);
     if (dueUs > limitUs || dueUs === Infinity) return false;
+
     const atUs = dueUs < this.nowUs ? this.nowUs : dueUs;
     if (timer >= 0) this.fireTimer(timer, atUs, false);
     else this.takeItem(this.queue.pop() as QueueItem<Disk, Message>, atUs);
-    if (this.schedule.watches) this.watch();
+    if (this.schedule.watches) this.checkActionTriggers();
     return true;
   }
 
-  private advanceAction(placed: ScheduledAction<Order>, limitUs: number): boolean {
-    const atUs = this.actionTime(placed);
+  private advanceAction(scheduled: ScheduledAction<Order>, limitUs: number): boolean {
+    const atUs = this.actionTime(scheduled);
     if (atUs > limitUs) return false;
-    this.schedule.take(placed);
-    this.lastTaken = placed;
-    runActionStep(this, placed.action, atUs);
-    if (this.schedule.watches) this.watch();
+
+    this.schedule.take(scheduled);
+    this.lastAction = scheduled;
+    runActionStep(this, scheduled.action, atUs);
+    if (this.schedule.watches) this.checkActionTriggers();
     return true;
   }
 
-  private watch(): void {
+  private checkActionTriggers(): void {
     assert(this.explaining, 'actions scheduled by event require a simulation with explanations enabled');
     this.schedule.watch(this.events);
   }
@@ -204,6 +209,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     this.nowUs = atUs;
     this.step = step;
     if (this.explaining) this.events.length = 0;
+
     record.step = step;
     record.atUs = atUs;
     record.kind = kind;
@@ -271,6 +277,7 @@ export class Simulation<State, Disk, Message, Note, Order>
       const causes = byHand ? [] : [cause];
       this.emit(host.address, { type: 'TimerFired', timer, byHand }, causes);
     }
+
     this.timers.stop(index);
     const localUs = readClockAt(host.clock, this.nowUs);
     this.stepHost(host.address, { type: 'TimerFired', timer, localUs, step: this.step });
@@ -283,6 +290,7 @@ export class Simulation<State, Disk, Message, Note, Order>
       this.replace(host).inbox = [...host.inbox, write];
       return this.emit(host.address, { type: 'WriteWaits', ordinal: write.ordinal }, []);
     }
+
     const next = this.replace(host);
     next.disk = write.disk;
     next.writes = host.writes.filter((other) => other !== write);
@@ -291,7 +299,8 @@ export class Simulation<State, Disk, Message, Note, Order>
       const cause: EventRef = { step, i, find: `write:${write.owner}.${ordinal}` };
       this.emit(host.address, { type: 'WriteCompleted', ordinal }, [cause]);
     }
-    for (const order of write.sends) this.sendMessage(write.owner, order.to, order.message);
+
+    for (const send of write.sends) this.sendMessage(write.owner, send.to, send.message);
     const localUs = readClockAt(host.clock, this.nowUs);
     this.stepHost(host.address, { type: 'Written', disk: write.disk, localUs, step: this.step });
   }
@@ -319,6 +328,7 @@ export class Simulation<State, Disk, Message, Note, Order>
 
   private applyEffects(address: Address, effects: readonly SimEffect<Message, Note>[]): void {
     let persisted: Disk | null = null;
+    // Messages that must wait for the disk: a vote, for example, may only be sent once it is saved.
     let waiting: { to: Address; message: Message }[] | null = null;
     // Hot loops use indexes: before the JIT compiler optimizes them, iterators make a first run 8% slower.
     for (let index = 0; index < effects.length; index++) {
@@ -353,9 +363,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     this.stepHost(address, { type: 'Written', disk: persisted, localUs, step: this.step });
   }
 
-  /**
-   * Starts a write. Without write latency it completes immediately, and the written state is returned; otherwise null.
-   */
+  /** Starts a write. Returns the written state if the disk has no latency, and null if the write is pending. */
   private persist(address: Address, joins: boolean): Disk | null {
     const index = this.indexOf(address);
     const host = this.host(address);
@@ -366,26 +374,24 @@ export class Simulation<State, Disk, Message, Note, Order>
       return disk;
     }
     if (joins && mergeIntoQueuedWrite(this, host, disk)) return null;
+
     const ordinal = (this.writeCounts[index] ?? 0) + 1;
     this.writeCounts[index] = ordinal;
-    const takesUs = sampleWriteLatencyUs(this.settings.seed, speed, address, ordinal);
-    const write = createPendingWrite(host, disk, ordinal, takesUs, this, this.explaining ? this.events.length : -1);
+    const latencyUs = sampleWriteLatencyUs(this.settings.seed, speed, address, ordinal);
+    const write = createPendingWrite(host, disk, ordinal, latencyUs, this, this.explaining ? this.events.length : -1);
     this.replace(host).writes = [...host.writes, write];
     this.queue.push(write);
     if (this.explaining) this.emit(address, { type: 'WriteStarted', ordinal, dueAtUs: write.dueAtUs }, []);
     return null;
   }
 
-  /**
-   * Sends a message that need not wait for this step's write: immediately, or after the last write from an earlier
-   * step.
-   */
-  private sendEarly(address: Address, order: Extract<SimEffect<Message, Note>, { type: 'Send' }>): void {
+  /** Sends a message without waiting for this step's write. It may still wait for the writes of earlier steps. */
+  private sendEarly(address: Address, send: Extract<SimEffect<Message, Note>, { type: 'Send' }>): void {
     const { writes } = this.host(address);
-    const atOnce = order.leaves === 'atOnce' || !this.settings.sendsWaitForDisk;
+    const atOnce = send.leaves === 'atOnce' || !this.settings.sendsWaitForDisk;
     const writeIndex = atOnce ? -1 : findLastWriteBeforeStep(writes, this.step);
-    if (writeIndex < 0) this.sendMessage(address, order.to, order.message);
-    else this.sendAfterWrite(address, writeIndex, [order]);
+    if (writeIndex < 0) this.sendMessage(address, send.to, send.message);
+    else this.sendAfterWrite(address, writeIndex, [send]);
   }
 
   /** Holds the messages back until the write at `writeIndex` has completed. */
@@ -419,15 +425,17 @@ export class Simulation<State, Disk, Message, Note, Order>
     const link = this.links[index] as NetworkLink;
     const ordinal = (this.sentCounts[index] ?? 0) + 1;
     this.sentCounts[index] = ordinal;
+
     const { seed } = this.settings;
-    const roadUs = sampleLatencyUs(this.latencies, link, from, to, ordinal);
+    const latencyUs = sampleLatencyUs(this.latencies, link, from, to, ordinal);
     const lost = link.cut || (link.lossPpm > 0 && sampleIsLost(seed, link, from, to, ordinal));
-    const leavesUs = computeDepartureUs(this, from, message);
-    this.dispatch(createEnvelope(this, leavesUs, from, to, ordinal, 0, message, roadUs, lost));
+    const departureUs = computeDepartureUs(this, from, message);
+    this.dispatch(createEnvelope(this, departureUs, from, to, ordinal, 0, message, latencyUs, lost));
+
     if (link.duplicatePpm === 0) return;
     const duplicateUs = sampleDuplicateLatencyUs(seed, link, from, to, ordinal);
     if (duplicateUs !== null)
-      this.dispatch(createEnvelope(this, leavesUs, from, to, ordinal, 1, message, duplicateUs, link.cut));
+      this.dispatch(createEnvelope(this, departureUs, from, to, ordinal, 1, message, duplicateUs, link.cut));
   }
 
   protected dispatch(envelope: Envelope<Message>): void {

@@ -43,7 +43,7 @@ export default function ClusterAnnotations({ drawn, context, parts, above, isDra
     timeline,
     step,
     addMarks,
-    atFault: listViolatingServers(drawn),
+    violators: listViolatingServers(drawn),
     layer,
     selected,
     omitsConfigurations: useAppState(showsVotersAsSeats),

@@ -50,7 +50,7 @@ const PremiseNote = lazyComponent(
 );
 const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx'));
 
-function Foot({ layout }: { readonly layout: Layout }) {
+function Footer({ layout }: { readonly layout: Layout }) {
   return (
     <div className="live-foot">
       <ErrorBoundary>
@@ -97,9 +97,9 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
   const { screen, main, beside, stage, debugger: areas, headlineActions } = layout;
   const rows = useAppState(countTableRows);
   const isSmallProtocol = useAppState((state) => state.scenario.lesson !== undefined);
-  const isReplaced = useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
+  const showsLogAnswer = useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
 
-  const asks = <Asks hasActions={headlineActions === 'asks'} />;
+  const asks = <AnswerArea hasActions={headlineActions === 'asks'} />;
   const hasTabs = main.panes.length > 1;
 
   return (
@@ -120,8 +120,8 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
           <FeatureSlot at="head" />
         </ErrorBoundary>
       </div>
-      {isReplaced && <LogAnswerArea layout={layout} asks={asks} />}
-      {!isReplaced && areas === null && (
+      {showsLogAnswer && <LogAnswerArea layout={layout} asks={asks} />}
+      {!showsLogAnswer && areas === null && (
         <>
           <PaneRegion slot={main} isMain note={layout.premiseNote === 'main' && <PremiseNote />} />
           {!hasTabs && layout.table.canUnfold && <UnfoldTableButton />}
@@ -136,12 +136,12 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
           {hasTabs && <PaneTabs slot={main} isMain />}
         </>
       )}
-      {!isReplaced && areas !== null && (
+      {!showsLogAnswer && areas !== null && (
         <ErrorBoundary>
           <DebuggerPanes areas={areas} asks={asks} />
         </ErrorBoundary>
       )}
-      <Foot layout={layout} />
+      <Footer layout={layout} />
       <Spacers layout={layout} />
     </div>
   );
@@ -157,7 +157,7 @@ function UnfoldTableButton() {
 }
 
 /** The answers and the cards of features. On small screens, the headline's buttons go here too. */
-function Asks({ hasActions }: { readonly hasActions: boolean }) {
+function AnswerArea({ hasActions }: { readonly hasActions: boolean }) {
   return (
     <div className="live-asks">
       <ErrorBoundary>
@@ -195,8 +195,8 @@ function useSwipe() {
   return {
     onTouchStartCapture: ({ touches, target }: TouchEvent): void => {
       const excluded = '[data-server], .tab-list, .workbench, .region:not(.region-cluster), .region:has(.zoom-reset)';
-      const isFree = touches.length === 1 && target instanceof Element && target.closest(excluded) === null;
-      start.current = isFree ? (touches[0] ?? null) : null;
+      const canSwipe = touches.length === 1 && target instanceof Element && target.closest(excluded) === null;
+      start.current = canSwipe ? (touches[0] ?? null) : null;
     },
     onTouchEndCapture: ({ changedTouches }: TouchEvent): void => {
       const from = start.current;

@@ -32,9 +32,7 @@ import type { ViewFieldIn, ViewState } from './view/view.ts';
 import { createViewState, getViewStorage, PER_SCENE_DEFAULTS } from './view/view.ts';
 import type { Selection } from './view/view-types.ts';
 
-/**
- * Limits of a forward search: the virtual time after which it gives up, and the steps that it runs without yielding.
- */
+/** A forward search gives up after `maxUs` of virtual time, and runs `syncSteps` steps before it first yields. */
 const EVENT_SEARCH_LIMIT = { maxUs: 10 * US_PER_SECOND, syncSteps: 200 };
 export const STOP_SEARCH_LIMIT = { maxUs: 60 * US_PER_SECOND, syncSteps: 1_500 };
 const MAX_UNDO_DEPTH = 200;
@@ -42,6 +40,7 @@ const MAX_UNDO_DEPTH = 200;
 export const MAX_SYNC_SEEK_STEPS = 2_000;
 /** Maximum number of steps that a search simulates, however little virtual time they cover. */
 const MAX_SEARCH_STEPS = 50_000;
+const PAUSE_AND_DESELECT = { playing: false, selection: null } as const;
 
 const store = createStore<AppStore>()(() => ({
   ...createInitialState(),
@@ -55,7 +54,7 @@ export const appStore: StoreApi<AppStore> & { readonly playhead: Playhead } = Ob
   playhead: new Playhead(store),
 });
 
-// View state that ends with what it refers to.
+// Clear view state once it is stale, such as a notice after the route has changed.
 appStore.subscribe((state, before) => {
   if (state.source !== before.source) appStore.setState(PER_SCENE_DEFAULTS);
   if (state.whyNot !== null && state.selection !== before.selection) appStore.setState({ whyNot: null });
@@ -65,10 +64,10 @@ appStore.subscribe((state, before) => {
   if (state.isChoosing && state.playing) appStore.setState({ isChoosing: false, hover: null });
 });
 
-// Load the small protocol texts together with the small protocols, so that no small protocol is shown without them.
+// A small protocol must load with its texts, but the scenario layer knows neither texts nor the current language.
 setProtocolTextsLoader(() => loadProtocolTexts(appStore.getState().language));
 
-function texts(): Texts['shell'] {
+function shellTexts(): Texts['shell'] {
   return getTexts(appStore.getState().language).shell;
 }
 
@@ -149,14 +148,14 @@ function findFollowedStep(state: AppState, from: number, direction: 1 | -1): num
   return null;
 }
 
-/** Returns the last step that stepping and breakpoints may reach. Playback alone leaves a script. */
+/** Returns the last step that stepping and breakpoints may reach. Only playback goes past a script's end. */
 export function findSteppingLimit(state: AppState): number {
   if (showsEveryEvent(state) || getCurrentRun(state).kind !== 'script') return Infinity;
   const end = findLastScriptedStep(currentTimeline(state).spec);
   return state.cursor.step <= end ? end : Infinity;
 }
 
-/** Edits a view field that is kept in storage. A frame stores nothing, so there the change lasts for the visit. */
+/** Edits a view field that is kept in storage. An embedded page changes it in memory only. */
 export function updateStoredField<F extends ViewFieldIn<'storage'>>(
   name: F,
   edit: (current: ViewState[F]) => ViewState[F],
@@ -199,14 +198,7 @@ export function createInitialSnapshot(
   timeline = Timeline.of(scenarioToSpec(scenario)),
 ): UndoSnapshot {
   const cursor: RunCursor = { step: 0, atUs: 0 };
-  const branch: Branch = {
-    id: 1,
-    name: mainBranch,
-    timeline,
-    parent: null,
-    forkStep: 0,
-    cursor,
-  };
+  const branch: Branch = { id: 1, name: mainBranch, timeline, parent: null, forkStep: 0, cursor };
   const progress = { scriptDraft: null, chosenLine: null, guesses: {}, dismissedStop: null };
   return { scenario, source, branches: [branch], branchId: 1, besideId: null, cursor, ...progress };
 }
@@ -246,23 +238,24 @@ function navigationActions() {
     stepForward: () => {
       const { step } = appStore.playhead.settle();
       const next = findFollowedStep(appStore.getState(), step + 1, 1);
-      if (next === null) return notify(texts().noSuchEventAhead);
-      if (next > findSteppingLimit(appStore.getState())) return notify(texts().scriptEnds);
+      if (next === null) return notify(shellTexts().noSuchEventAhead);
+      if (next > findSteppingLimit(appStore.getState())) return notify(shellTexts().scriptEnds);
 
       timeline().extendTo({ steps: next });
       if (timeline().steps >= next) seekStep(next);
-      else notify(timeline().isFull ? null : texts().nothingLeft);
+      else notify(timeline().isFull ? null : shellTexts().nothingLeft);
     },
     stepBack: () => {
       const { step } = appStore.playhead.settle();
       const shown = findVisibleStep(appStore.getState(), step, -1);
       const previous = findFollowedStep(appStore.getState(), Math.max(0, shown - 1), -1);
-      if (previous === null) notify(texts().noSuchEventBefore);
+      if (previous === null) notify(shellTexts().noSuchEventBefore);
       else seekStep(previous);
     },
     jump: (kinds, direction) => {
       const onDone = (found: number | null): void => {
-        if (found === null) return notify(direction === 1 ? texts().noSuchEventAhead : texts().noSuchEventBefore);
+        if (found === null)
+          return notify(direction === 1 ? shellTexts().noSuchEventAhead : shellTexts().noSuchEventBefore);
         seekStep(found);
         const { selection, select } = appStore.getState();
         if (kinds.includes('violation') || !isSelectionRelevant(selection, timeline().eventsOf(found))) select(null);
@@ -280,12 +273,8 @@ function navigationActions() {
         return;
       }
       timeline().extendTo({ steps: step });
-      moveTo(
-        clampCursorToRun(timeline(), {
-          step,
-          atUs: timeline().index.atUs(Math.min(step, timeline().steps)) + offsetUs,
-        }),
-      );
+      const atUs = timeline().index.atUs(Math.min(step, timeline().steps)) + offsetUs;
+      moveTo(clampCursorToRun(timeline(), { step, atUs }));
     },
     seekTime: (atUs) => {
       timeline().extendTo({ atUs, maxSteps: MAX_SYNC_SEEK_STEPS });
@@ -330,10 +319,7 @@ function seekToAdjacentStop(direction: 1 | -1, moveTo: (cursor: RunCursor) => vo
   else onDone(find());
 }
 
-/**
- * Extends the run until `find` returns a result. After the first `syncSteps` steps, periodically yields its progress
- * from 0 to 1.
- */
+/** Extends the run until `find` returns a result. After `syncSteps` steps, it yields its progress from 0 to 1. */
 export function* simulateUntilFound<T>(
   timeline: Timeline,
   find: (lastChecked: number) => T | null,
@@ -342,6 +328,7 @@ export function* simulateUntilFound<T>(
 ): Work<T | null, number> {
   const { steps: first, endUs } = timeline;
   const limit = { atUs: endUs + maxUs, steps: first + MAX_SEARCH_STEPS, maxSteps: STEPS_PER_BUDGET_CHECK };
+
   let found = find(lastChecked);
   for (let before = first; found === null && timeline.extendTo(limit) > 0; before = timeline.steps) {
     found = find(before);
@@ -352,13 +339,14 @@ export function* simulateUntilFound<T>(
   return found;
 }
 
-function snapshot(): UndoSnapshot {
+function takeSnapshot(): UndoSnapshot {
   const cursor = appStore.playhead.settle();
   const { scenario, source, branches, branchId, besideId, scriptDraft, chosenLine, guesses, dismissedStop } =
     appStore.getState();
   return { scenario, source, branches, branchId, besideId, cursor, scriptDraft, chosenLine, guesses, dismissedStop };
 }
 
+/** Makes a snapshot the current state, without adding an undo step. */
 function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   appStore.playhead.settle();
   // A run restored from a session has not been simulated yet, and the cursor must stay within the simulated steps.
@@ -368,6 +356,7 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
     appStore.playhead.playTo(next.cursor);
     return;
   }
+
   // The story, the timeline and the editor's warnings show the whole script, wherever the cursor is.
   const scriptEnd = run !== undefined && next.scenario.script !== undefined ? findLastScriptedStep(run.spec) : 0;
   run?.extendTo({ steps: Math.max(next.cursor.step, scriptEnd) });
@@ -382,13 +371,13 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   appStore.playhead.refresh();
 }
 
-/** Like `restore`, but the state before it can be returned to with undo. */
+/** Like `restore`, but adds an undo step. */
 function commit(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
-  const undoStack = [...appStore.getState().undoStack, snapshot()].slice(-MAX_UNDO_DEPTH);
+  const undoStack = [...appStore.getState().undoStack, takeSnapshot()].slice(-MAX_UNDO_DEPTH);
   restore(next, { ...overrides, undoStack, redoStack: [] });
 }
 
-/** Like `restore`, for a further state of the edit that the latest `commit` began. */
+/** Like `restore`, but continues the last `commit`, so that a whole drag is one undo step. */
 function amend(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   restore(next, { ...overrides, editId: appStore.getState().editId });
 }
@@ -398,10 +387,9 @@ function undo(): void {
   const target = undoStack.at(-1);
   if (target === undefined) return;
   restore(target, {
-    playing: false,
-    selection: null,
+    ...PAUSE_AND_DESELECT,
     undoStack: undoStack.slice(0, -1),
-    redoStack: [...redoStack, snapshot()],
+    redoStack: [...redoStack, takeSnapshot()],
   });
 }
 
@@ -410,9 +398,8 @@ function redo(): void {
   const target = redoStack.at(-1);
   if (target === undefined) return;
   restore(target, {
-    playing: false,
-    selection: null,
-    undoStack: [...undoStack, snapshot()],
+    ...PAUSE_AND_DESELECT,
+    undoStack: [...undoStack, takeSnapshot()],
     redoStack: redoStack.slice(0, -1),
   });
 }
@@ -423,16 +410,17 @@ function showEditedRun(
   apply: typeof restore,
   toSnapshot: (now: UndoSnapshot, cursor: RunCursor) => UndoSnapshot,
 ): void {
-  const now = snapshot();
+  const now = takeSnapshot();
   const { atUs } = now.cursor;
   const endUs = Math.max(atUs, getSnapshotBranch(now).timeline.endUs);
   timeline.extendTo({ atUs: endUs, maxSteps: MAX_SYNC_SEEK_STEPS });
+
   const cursor = clampCursorToRun(timeline, { step: timeline.index.stepAt(atUs), atUs });
-  apply(toSnapshot(now, cursor), { playing: false, selection: null });
+  apply(toSnapshot(now, cursor), PAUSE_AND_DESELECT);
   if (timeline.nextAtUs <= atUs && !timeline.isFull) appStore.playhead.playTo({ step: Infinity, atUs }, 0, atUs);
 }
 
-/** A speed that the user has chosen stays. That of a scenario ends with it, except in a frame. */
+/** Returns the speed for the next run. A user's choice carries over; a scenario's does so only when embedded. */
 function getKeptSpeed(): number | null {
   const state = appStore.getState();
   const isKept = state.speed !== state.scenario.view?.speed || isEmbedded(state);
@@ -441,7 +429,7 @@ function getKeptSpeed(): number | null {
 
 function applyAtCursor(actions: readonly ClusterAction[], repeat?: Parameters<AppActions['repeat']>[1]): void {
   if (actions.length === 0) return;
-  const now = snapshot();
+  const now = takeSnapshot();
   const state = appStore.getState();
   const { action } = getRunRules(state);
 
@@ -451,36 +439,36 @@ function applyAtCursor(actions: readonly ClusterAction[], repeat?: Parameters<Ap
     mayJoin: action === 'join' || action === 'move',
     stops: listStopsKept(state, now.cursor.step),
   };
-  commit(applyActionsAtCursor(now, actions, texts().branchName, options));
+  commit(applyActionsAtCursor(now, actions, shellTexts().branchName, options));
 }
 
 function editActions() {
   return {
     openScenario: (scenario, source, timeline) => {
-      const next = createInitialSnapshot(scenario, source, texts(), timeline);
+      const next = createInitialSnapshot(scenario, source, shellTexts(), timeline);
       const speed = scenario.view?.speed ?? getKeptSpeed();
       const apply = source.kind === 'first' ? restore : commit;
       // Starting the same run again leaves its editor open.
       const before = appStore.getState();
       const scriptDraft = source === before.source ? before.scriptDraft : null;
-      apply({ ...next, scriptDraft }, { playing: false, selection: null, firstVisit: source.kind === 'first', speed });
+      apply({ ...next, scriptDraft }, { ...PAUSE_AND_DESELECT, firstVisit: source.kind === 'first', speed });
     },
     openSession: (restored) => {
       const speed = getKeptSpeed() ?? restored.scenario.view?.speed ?? null;
-      restore(restored, { playing: false, selection: null, speed });
+      restore(restored, { ...PAUSE_AND_DESELECT, speed });
     },
     reviseRun: (revise, amends) => {
-      const now = snapshot();
+      const now = takeSnapshot();
       const before = amends ? appStore.getState().undoStack.at(-1) : undefined;
       const apply = before === undefined ? commit : amend;
-      apply(revise(before ?? now, now), { playing: false, selection: null });
+      apply(revise(before ?? now, now), PAUSE_AND_DESELECT);
     },
     changeScenario: (change) => {
       const { scenario, source } = appStore.getState();
       const changed = change(scenario);
       // A modified library scene becomes 'custom', because the scene's short link would open the unmodified version.
-      const kind: ScenarioOrigin = source.kind === 'file' ? source : { kind: 'custom' };
-      commit(createInitialSnapshot(changed, kind, texts()), { playing: false, selection: null, firstVisit: false });
+      const origin: ScenarioOrigin = source.kind === 'file' ? source : { kind: 'custom' };
+      commit(createInitialSnapshot(changed, origin, shellTexts()), { ...PAUSE_AND_DESELECT, firstVisit: false });
     },
     applyActions: (...actions) => applyAtCursor(actions),
     repeat: (action, times) => applyAtCursor([action], times),
@@ -493,7 +481,7 @@ function editActions() {
         (now, cursor) => withVariantBranch(now, variant, name, cursor),
       ),
     addBesideBranch: (variant, name) => {
-      const { branches, branchId } = withVariantBranch(snapshot(), variant, name, { step: 0, atUs: 0 });
+      const { branches, branchId } = withVariantBranch(takeSnapshot(), variant, name, { step: 0, atUs: 0 });
       appStore.setState({ branches, besideId: branchId });
     },
     reviseBranch: (timeline, forkStep, name) =>
@@ -507,11 +495,11 @@ function editActions() {
     undo,
     redo,
     switchBranch: (id) => {
-      const next = withCurrentBranch(snapshot(), id);
-      if (next !== null) restore(next, { playing: false, selection: null });
+      const next = withCurrentBranch(takeSnapshot(), id);
+      if (next !== null) restore(next, PAUSE_AND_DESELECT);
     },
     removeBranch: (id) => {
-      const now = snapshot();
+      const now = takeSnapshot();
       if (id === now.branchId) return;
       commit({
         ...now,

@@ -49,9 +49,7 @@ import { addVoteAnnotations } from './votes.ts';
 
 const DEFAULT_SIZE = { width: 520, height: 476 };
 
-/**
- * Draws the cluster at a moment. The live view draws the same layers in the same order, updating each as it changes.
- */
+/** Draws the cluster at a moment. The live view draws the same layers in the same order, but updates each alone. */
 export function buildClusterFigure(
   { timeline, step, atUs, pace, name, texts, hidden, omits }: FigureInput,
   size: Size = DEFAULT_SIZE,
@@ -68,22 +66,22 @@ export function buildClusterFigure(
     timeline,
     step,
     ...overlays,
-    atFault: listViolatingServers({ timeline, step }),
+    violators: listViolatingServers({ timeline, step }),
   });
   const moment = { ...overlays.layer, timeline, world, step, atUs, usPerMs: pace?.(atUs) };
   const messages = layOutMessages(moment, context);
 
-  const filled = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
+  const drawGauge = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
   const hosts = world.hosts.map((host) => {
     const { timer, marks } = (host.state.kind === 'process' ? buildProcessFigure : buildHostFigure)(host, context);
-    return groupAt(getHostPosition(layout, host.address), [...(timer ? [filled(timer)] : []), ...marks]);
+    return groupAt(getHostPosition(layout, host.address), [...(timer ? [drawGauge(timer)] : []), ...marks]);
   });
 
   const marks = [
     ...network.partition,
     ...network.connections.flatMap((connection) => connection.marks),
     ...lines,
-    ...annotations.gauges.map(filled),
+    ...annotations.gauges.map(drawGauge),
     ...messages.map((message) => groupAt(ORIGIN, drawMessageTrail(message), { opacity: message.opacity })),
     ...hosts,
     ...annotations.marks,
@@ -92,11 +90,7 @@ export function buildClusterFigure(
       .toReversed()
       .map((message) => groupAt(message.at, drawPlacedMessage(message), { opacity: message.opacity })),
   ];
-  return {
-    title: formatFigureTitle(texts.cluster.ring, { step, atUs, name, texts }),
-    ...size,
-    marks,
-  };
+  return { title: formatFigureTitle(texts.cluster.ring, { step, atUs, name, texts }), ...size, marks };
 }
 
 /** Returns the servers involved in an invariant violation at this step. */
@@ -109,14 +103,14 @@ export interface ProtocolMoment extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly layer?: RingLayer | undefined;
 }
 
-/** Adds the annotations of a small protocol or of the trail, and returns their lines. Passed in, to be loaded lazily. */
+/** Adds annotations, and returns the lines to draw below the hosts. It is passed in so that it can load lazily. */
 export type ClusterOverlay = (
   annotations: AnnotationLayout,
   moment: ProtocolMoment,
   context: ClusterDrawContext,
 ) => readonly FigureMark[];
 
-/** What a moment at rest adds to the ring: its subject and its trail. */
+/** What a paused picture adds to the ring: emphasis on what the headline describes, and marks of recent events. */
 export interface RingLayer extends Required<MessageEmphasis> {
   readonly addMarks: ClusterOverlay;
   readonly subjectStep: number | undefined;
@@ -128,7 +122,7 @@ export interface RingLayer extends Required<MessageEmphasis> {
 /** What to emphasize in addition to the cluster's state. */
 interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly addMarks?: ClusterOverlay | undefined;
-  readonly atFault: readonly Address[];
+  readonly violators: readonly Address[];
   readonly layer?: RingLayer | undefined;
   readonly selected?: Address | null;
   readonly majorities?: readonly LabelledMajority[];
@@ -136,7 +130,7 @@ interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly omitsConfigurations?: boolean;
 }
 
-/** Builds the lines below the hosts and the annotations beside them. */
+/** Builds the lines below the hosts and the annotations beside them. Those added first get the best positions. */
 export function buildClusterAnnotations(
   world: World,
   network: NetworkFigure,
@@ -148,15 +142,14 @@ export function buildClusterAnnotations(
   const { layer } = highlights;
   const annotations = new AnnotationLayout(layout, {
     ...getOccupiedAreas(world, network, context),
-    // In motion, labels that made way for each message would jump about.
+    // Labels avoid message arrows only while paused. During playback, they would jump with every message.
     arrows: layer === undefined ? [] : listArrowPoints(world, layer, context),
   });
   const servers = listServerHosts(world).map(({ up, state }) => ({ up, raft: state.raft }));
-
   const hosts = world.hosts.filter(({ address }) => layer?.asideClients.includes(address) !== true);
 
-  // Tags cannot leave their owners, so everything else gives way to them.
-  addTags(annotations, hosts, world, context);
+  // Votes and a client's status must stay next to their host, so they are placed first.
+  addAnchoredLabels(annotations, hosts, world, context);
 
   // Add permanent annotations next, so that they keep their position while others come and go.
   addLongNames(annotations, context);
@@ -167,25 +160,26 @@ export function buildClusterAnnotations(
         server: raft.id,
       });
   }
-  for (const server of layout.servers.filter((address) => highlights.atFault.includes(address)))
+  for (const server of layout.servers.filter((address) => highlights.violators.includes(address)))
     annotations.add(server, 'octagon', [VIOLATION_OCTAGON], { kind: 'violation', server });
   const { majorities = [] } = highlights;
   addMajorityLabels(annotations, majorities);
 
   for (const { raft } of servers.filter(({ up }) => up)) addTransferBadge(annotations, raft, context);
-  // An answer's own labels need the space and the attention.
+
+  // Timers are not labelled in a script, or while the picture shows the answer to a question.
   const labelsTimers = !isWithinScript(spec, world.step) && layer?.isAnswer !== true;
   for (const host of world.hosts) {
     if (labelsTimers || host.paused) addFrozenAnnotation(annotations, host, context);
     if (!isServerHost(host)) continue;
-    const forms = buildTextAnnotationVariants(buildHostFigure(host, context).beside, STRONG_TEXT);
-    annotations.add(host.address, 'role-word', forms, getServerMeaning(host.state.raft, host.up, context.hidden));
+    const variants = buildTextAnnotationVariants(buildHostFigure(host, context).beside, STRONG_TEXT);
+    annotations.add(host.address, 'role-word', variants, getServerMeaning(host.state.raft, host.up, context.hidden));
   }
-  const addedLines = [highlights.addMarks, layer?.addMarks].flatMap(
+
+  const overlayLines = [highlights.addMarks, layer?.addMarks].flatMap(
     (addMarks) => addMarks?.(annotations, { ...highlights, world }, context) ?? [],
   );
   if (detail.hasCaptions) addPartitionLabels(annotations, network, context);
-
   addStatusAnnotations(annotations, world, context);
 
   const lines = [
@@ -193,8 +187,9 @@ export function buildClusterAnnotations(
     ...annotations.backdrop,
     ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(layout)] : []),
     ...hosts.flatMap((host) => drawHostPointers(host, layout, host.address === highlights.selected)),
-    ...withMeaning({ kind: 'subject' }, addedLines),
+    ...withMeaning({ kind: 'subject' }, overlayLines),
   ];
+
   const isAboutMessages = (layer?.accented.length ?? 0) > 0;
   if (labelsTimers && detail.hasCaptions && !isAboutMessages)
     addTimeoutLabel(annotations, world, highlights.timeline, context);
@@ -214,7 +209,7 @@ function addLongNames(annotations: AnnotationLayout, { layout, name }: ClusterDr
   }
 }
 
-function addTags(
+function addAnchoredLabels(
   annotations: AnnotationLayout,
   hosts: readonly ClusterHost[],
   world: World,
@@ -241,13 +236,13 @@ function addStatusAnnotations(annotations: AnnotationLayout, world: World, conte
 
 /**
  * Returns the servers that show their configuration, while it is joint or they disagree about it. If all agree, or the
- * ring is crowded, those that agree with the newest leader leave it to that leader.
+ * ring is crowded, only the newest leader and the servers that differ from it show theirs.
  */
 function listServersWithBadge(
   hosts: readonly ServerState[],
   { showsAllConfigurations }: DetailLevel,
 ): readonly Server[] {
-  // A server that is removed and shut down never learns of it.
+  // Ask the other servers: one that was removed and shut down still lists itself as a member.
   const isMember = ({ id }: Server): boolean =>
     hosts.some(({ raft }) => raft.id !== id && isVoter(raft.configuration, id));
   const servers = hosts.filter(({ up, raft }) => up || isMember(raft)).map(({ raft }) => raft);
@@ -269,14 +264,14 @@ function addPartitionLabels(
   { cuts }: NetworkFigure,
   { layout, texts }: ClusterDrawContext,
 ): void {
-  const forms = buildTextAnnotationVariants(texts.marks.partition).slice(0, 1);
+  const variants = buildTextAnnotationVariants(texts.marks.partition).slice(0, 1);
   const getClearance = (point: Point): number =>
     Math.min(...[...layout.places.values()].map((host) => distance(host, point)));
   for (const { points, isCircle } of cuts) {
     const ends = points.filter((_, index) => (isCircle ? index % 6 === 0 : index === 0 || index === points.length - 1));
     ends
       .sort((a, b) => getClearance(b) - getClearance(a))
-      .some((end) => annotations.add(end, 'cut-word', forms, { kind: 'partition' }));
+      .some((end) => annotations.add(end, 'cut-word', variants, { kind: 'partition' }));
   }
 }
 
@@ -314,7 +309,7 @@ function getProcessMeaning(host: ClusterHost, leads: boolean): Meaning {
   return { kind: leads ? 'coordinator' : 'process', server };
 }
 
-/** Draws a small protocol process. Its state summary goes inside the disc if it fits, and is otherwise returned in `beside`. */
+/** Draws a process of a small protocol. A summary that does not fit inside the disc is returned in `beside`. */
 export function buildProcessFigure(host: ClusterHost, { layout, name, texts }: ClusterDrawContext): HostFigure {
   const { address, up, paused, state } = host;
   const { common, protocols } = texts;
@@ -326,9 +321,10 @@ export function buildProcessFigure(host: ClusterHost, { layout, name, texts }: C
 
   // In Paxos, the promised proposal number takes the role of the term.
   const paxosRole = phase === 'idle' ? 'follower' : 'candidate';
-  const following = promised === 0 ? 'plain' : paxosRole;
-  const disc = getDiscStyle(host, leads ? 'leader' : following);
+  const nonLeaderStyle = promised === 0 ? 'plain' : paxosRole;
+  const disc = getDiscStyle(host, leads ? 'leader' : nonLeaderStyle);
   const scale = isVacant(host) ? VACANT_SCALE : layout.ring.scale;
+
   const hasAttempt = up && promised > 0;
   const isInside = !hasAttempt && summary !== '' && fitsBelowServerName(summary, scale);
   const below: string[] = [];

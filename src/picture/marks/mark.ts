@@ -33,7 +33,7 @@ export interface SvgAttributes {
 
 /** Options that apply only when a mark is rendered in the page. Exported files omit them. */
 interface DomOptions {
-  /** What the mark means. A mark without one has that of its group. */
+  /** What the mark stands for, as shown in tips and the legend. Defaults to the meaning of its group. */
   readonly meaning?: MarkRole;
   /** Lets a stylesheet highlight or animate the mark. */
   readonly className?: string;
@@ -96,7 +96,7 @@ export interface GroupMark extends Point, DomOptions {
   readonly kind: 'group';
   readonly turn?: number;
   readonly scale?: number;
-  /** Only for the frames of a moving picture, so TikZ has no need of it. */
+  /** Used only in animations, so the TikZ export ignores it. */
   readonly opacity?: number;
   readonly marks: readonly FigureMark[];
 }
@@ -149,9 +149,7 @@ export function strokedPathMark(d: string, style: ShapeStyle = {}): PathMark {
 
 export type FigureTheme = 'light' | 'dark';
 
-/**
- * Resolves colours, patterns and the code font in an SVG: to CSS tokens on the page, and to literal values in a file.
- */
+/** Resolves colours, patterns and the code font: to CSS tokens on the page, and to literal values in a file. */
 export interface SvgPaintResolver {
   readonly colour: (ink: ColourToken) => string;
   readonly patternPrefix: string;
@@ -181,10 +179,10 @@ export function toSvgNodes(mark: FigureMark, paint: SvgPaintResolver): SvgNode[]
       return [{ tag: 'text', attributes: getTextAttributes(mark, paint), domOptions: mark, children: mark.text }];
     case 'group': {
       const { x, y, turn = 0, scale = 1, opacity = 1 } = mark;
-      const turned = turn === 0 ? '' : ` rotate(${roundToTenth(turn)})`;
-      const scaled = scale === 1 ? '' : ` scale(${Math.round(scale * 100) / 100})`;
+      const rotation = turn === 0 ? '' : ` rotate(${roundToTenth(turn)})`;
+      const scaling = scale === 1 ? '' : ` scale(${Math.round(scale * 100) / 100})`;
       const attributes = {
-        transform: `translate(${roundToTenth(x)} ${roundToTenth(y)})${turned}${scaled}`,
+        transform: `translate(${roundToTenth(x)} ${roundToTenth(y)})${rotation}${scaling}`,
         opacity: opacity === 1 ? undefined : roundToTenth(opacity),
       };
       return [
@@ -200,13 +198,10 @@ export function toSvgNodes(mark: FigureMark, paint: SvgPaintResolver): SvgNode[]
       };
       return toShapeNodes('rect', { ...box, rx: mark.radius && roundToTenth(mark.radius) }, mark, paint);
     }
-    case 'circle':
-      return toShapeNodes(
-        'circle',
-        { cx: roundToTenth(mark.x), cy: roundToTenth(mark.y), r: roundToTenth(mark.radius) },
-        mark,
-        paint,
-      );
+    case 'circle': {
+      const circle = { cx: roundToTenth(mark.x), cy: roundToTenth(mark.y), r: roundToTenth(mark.radius) };
+      return toShapeNodes('circle', circle, mark, paint);
+    }
     case 'line':
       return toShapeNodes('path', { d: buildPolylinePath(mark.points, mark.hasArrow === true) }, mark, paint);
     case 'path':
@@ -221,29 +216,24 @@ function toShapeNodes(
   { colour, patternPrefix }: SvgPaintResolver,
 ): SvgNode[] {
   const { fill, pattern, stroke, thickness = 1, dash, isRound } = style;
-  const ends = isRound === true ? 'round' : undefined;
-  const line = stroke !== undefined && {
+  const lineCap = isRound === true ? 'round' : undefined;
+  const outline = stroke !== undefined && {
     stroke: colour(stroke),
     strokeWidth: roundToTenth(thickness),
     strokeDasharray: dash?.map(roundToTenth).join(' '),
-    strokeLinecap: ends,
-    strokeLinejoin: ends,
+    strokeLinecap: lineCap,
+    strokeLinejoin: lineCap,
   };
 
   const body = {
     tag,
-    attributes: { ...geometry, fill: fill === undefined ? 'none' : colour(fill), ...line },
+    attributes: { ...geometry, fill: fill === undefined ? 'none' : colour(fill), ...outline },
     domOptions: style,
   };
   if (pattern === undefined) return [body];
-  return [
-    body,
-    {
-      tag,
-      attributes: { ...geometry, fill: `url(#${patternPrefix}${pattern})` },
-      domOptions: { meaning: 'decoration' },
-    },
-  ];
+
+  const attributes = { ...geometry, fill: `url(#${patternPrefix}${pattern})` };
+  return [body, { tag, attributes, domOptions: { meaning: 'decoration' } }];
 }
 
 export function buildPolylinePath(points: readonly Point[], hasArrow: boolean): string {
@@ -252,13 +242,14 @@ export function buildPolylinePath(points: readonly Point[], hasArrow: boolean): 
     .join('');
   const [before, end] = points.slice(-2);
   if (!hasArrow || before === undefined || end === undefined) return path;
+
   const length = Math.hypot(end.x - before.x, end.y - before.y);
   if (length < 8) return path;
-  const ux = (end.x - before.x) / length;
-  const uy = (end.y - before.y) / length;
-  const wing = (side: number) =>
-    `${roundToTenth(end.x - ux * 6 - uy * side * 2.8)} ${roundToTenth(end.y - uy * 6 + ux * side * 2.8)}`;
-  return `${path}M${wing(1)}L${roundToTenth(end.x)} ${roundToTenth(end.y)}L${wing(-1)}`;
+  const unitX = (end.x - before.x) / length;
+  const unitY = (end.y - before.y) / length;
+  const barb = (side: number) =>
+    `${roundToTenth(end.x - unitX * 6 - unitY * side * 2.8)} ${roundToTenth(end.y - unitY * 6 + unitX * side * 2.8)}`;
+  return `${path}M${barb(1)}L${roundToTenth(end.x)} ${roundToTenth(end.y)}L${barb(-1)}`;
 }
 
 function getTextAttributes(mark: TextMark, { colour, codeFont }: SvgPaintResolver): SvgAttributes {

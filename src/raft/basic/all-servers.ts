@@ -20,6 +20,7 @@ export function adoptNewerTerm(turn: Turn, message: Exclude<Message, PreVoteRequ
   if (message.term <= currentTerm && !turn.protocol.asksEveryRule) return;
   const decision = decideBy(turn, 'newerTermRule', { messageTerm: message.term, currentTerm });
   if (!decision.outcome) return;
+
   const next = replaceByCopy(turn, turn.server);
   next.currentTerm = message.term;
   next.votedFor = null;
@@ -27,18 +28,20 @@ export function adoptNewerTerm(turn: Turn, message: Exclude<Message, PreVoteRequ
   next.leaderId = null;
   next.heardLeaderUs = null;
   if (next.partial !== null) dropPartial(turn);
+
   note(turn, () => ({ type: 'TermChanged', from: currentTerm, to: message.term, decision }));
   becomeFollower(turn, 'discoversNewTerm', decision);
 }
 
 /**
  * The server becomes a follower in the current term, or stays one. A leader that steps down starts its election timer. A
- * candidate keeps the timer that runs: a newer term alone resets nothing.
+ * candidate keeps its running timer: a newer term alone resets nothing.
  */
 export function becomeFollower(turn: Turn, edge: RoleTransition, decision?: Decision): void {
   const { server } = turn;
   const { role } = server;
   if (role === 'follower') return;
+
   if (role === 'leader' && server.change !== null) abandonChange(turn, server.change);
   turn.server = new MutableFollower(server);
   if (role === 'leader') turn.effects.push({ type: 'Abandon' }, { type: 'ResetElectionTimer' });
@@ -83,6 +86,7 @@ export function commitTo(turn: Turn, index: number): void {
     const entry = server.log.entryAt(next);
     if (entry !== undefined) turn.effects.push({ type: 'Apply', index: next, entry });
   }
+
   const next = replaceByCopy(turn, server);
   next.commitIndex = index;
   next.lastApplied = Math.max(server.lastApplied, known);

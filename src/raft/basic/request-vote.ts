@@ -22,6 +22,7 @@ export function requestVotes(turn: Turn, candidate: Candidate): void {
     lastLogTerm: candidate.log.lastTerm,
     byTransfer: candidate.byTransfer,
   };
+
   const configuration = turn.protocol.configurationOf(candidate);
   for (const peer of peersOf({ id: candidate.id, configuration })) {
     const answered = candidate.votesGranted.includes(peer) || candidate.votesRefused.includes(peer);
@@ -41,15 +42,18 @@ export function requestVotes(turn: Turn, candidate: Candidate): void {
  */
 export function requestVoteReceived(turn: Turn, from: ServerId, request: RequestVoteRequest): void {
   if (turn.config.stickiness && ignoresCandidate(turn, request)) return;
+
   adoptNewerTerm(turn, request);
   if (isStaleRequest(turn, from, request.term) || withholdsVote(turn, request)) {
     answer(turn, from, false);
     return;
   }
+
   const { server } = turn;
   const decision = decideBy(turn, 'voteRule', voteValues(server, request));
   const granted = decision.outcome;
   note(turn, () => ({ type: 'VoteDecided', candidate: request.candidateId, granted, decision }));
+
   if (granted) {
     if (server.votedFor !== request.candidateId) replaceByCopy(turn, server).votedFor = request.candidateId;
     turn.effects.push({ type: 'ResetElectionTimer' });

@@ -23,8 +23,8 @@ export function describePremises(premises: Premises, context: TextContext): stri
   return sentences.filter((sentence) => sentence !== '').join(texts.betweenSentences);
 }
 
-export function describeCuts({ partition, cuts }: Premises, { texts, name }: TextContext): string {
-  const context = { name, texts };
+export function describeCuts({ partition, cuts }: Premises, context: TextContext): string {
+  const { texts, name } = context;
   if (partition.length > 0) return texts.premises.partition(formatPartitionGroups(partition, context));
   return cuts
     .map(({ from, to }) => texts.premises.cut(name(from), formatHostList(to, context)))

@@ -38,7 +38,7 @@ function findProblems({ timeline, name, texts }: FigureInput, atUs: number, size
     hidden: NOTHING_HIDDEN,
   };
   const network = buildNetworkFigure(world.links, context);
-  const { annotations } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
+  const { annotations } = buildClusterAnnotations(world, network, context, { timeline, step, violators: [] });
   const problems: string[] = [];
   const candidates = world.hosts.filter(({ up, state }) => up && state.kind === 'server' && getPoll(state.raft));
   const tallies = annotations.marks.filter(({ className }) => className?.endsWith('tally'));

@@ -37,7 +37,7 @@ function draw(scenario: Scenario, atMs: number, size: Size, isSubject: MessageMo
     hidden: NOTHING_HIDDEN,
   };
   const network = buildNetworkFigure(world.links, context);
-  const { annotations } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
+  const { annotations } = buildClusterAnnotations(world, network, context, { timeline, step, violators: [] });
   return {
     hosts: world.hosts.map((host) => listTexts(buildHostFigure(host, context).marks)),
     notes: listTexts(annotations.marks),
