@@ -2,10 +2,11 @@ import type { Topic } from '#story/moment/subject.ts';
 import { loadTexts } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
+import { lateBindings } from '../store/late-bindings.ts';
 import { isPictureMoving } from '../store/playback/drawn-moment.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { FIRST_MOMENT_US } from './first-run.ts';
 import { isAtSceneEnd } from './presenting.ts';
@@ -14,7 +15,7 @@ import { getDisplayedQuestion } from './quiz.ts';
 /** Until this has loaded, the headline describes the cluster's state, and the automatic pace is constant. */
 export const narrator = lazyModule(async () => {
   const [module] = await Promise.all([import('./narrator.ts'), loadTexts('en')]);
-  appStore.playhead.getAutomaticPace = module.getAutomaticPace;
+  lateBindings.getAutomaticPace = module.getAutomaticPace;
   const { describeCurrentFact, describeRunEvent, describeViolationDetails } = module;
   const { countSceneTallyColumns, getRingLayer, getTableLayers } = module;
   return {

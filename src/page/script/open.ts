@@ -2,9 +2,9 @@ import type { Scenario } from '#scenario/types.ts';
 import type { ExampleName } from '#script/writing/examples.ts';
 import { loadTexts } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
+import { lateBindings } from '../store/late-bindings.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
-import { setScriptStopSource } from '../store/scene/scene-stops.ts';
 import { closeScriptEditor, isEditorShown } from '../store/script/script.ts';
 import { appStore, isPresentationMode, seekToCursor } from '../store/store.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
@@ -16,7 +16,7 @@ export const scriptRuntime = lazyModule(async () => {
   // Knip cannot follow an import that is an element of `Promise.all`, and would call its exports unused.
   const chunk = import('./runtime.ts');
   const [runtime] = await Promise.all([chunk, loadTexts('en')]);
-  setScriptStopSource(runtime.getScriptStops);
+  lateBindings.getScriptStops = runtime.getScriptStops;
   return runtime;
 });
 

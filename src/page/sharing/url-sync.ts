@@ -12,9 +12,10 @@ import { getPlaylistLinkView } from '../scene/playlist.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../store/breakpoints/debug-queries.ts';
 import { isShownToOthers } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
+import { lateBindings } from '../store/late-bindings.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { getStorageKey } from '../store/persisted.ts';
-import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../store/resource-loading.ts';
+import { loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
 import { appStore, currentTimeline, isEmbedded, isRunLong } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
@@ -127,7 +128,8 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   addEventListener('pagehide', (event) => {
     if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(getUnloadState(), event);
   });
-  onBeforeReload(() => entry.opening === null && writeHistoryEntry(false, getUnloadState(), location.href));
+  lateBindings.saveBeforeReload = () =>
+    entry.opening === null && writeHistoryEntry(false, getUnloadState(), location.href);
   // Show the linked run as soon as it is there, since seeking to its moment can take long.
   const stopWaiting = appStore.subscribe(({ branches }, before) => {
     if (branches === before.branches) return;

@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { whileBusy } from '#scheduler/busy.ts';
 import type { Texts } from '#texts/texts.ts';
+import { lateBindings } from './late-bindings.ts';
 
 /** The kinds of resource for which the page can report a load failure. */
 export type LoadableResource = keyof Texts['missing']['things'];
@@ -84,16 +85,9 @@ async function isPageReachable(): Promise<boolean> {
   }
 }
 
-/** Saves the state that a reload would lose. Registered by the URL sync. */
-let saveBeforeReload = (): void => undefined;
-
-export function onBeforeReload(save: () => void): void {
-  saveBeforeReload = save;
-}
-
 /** Saves the session and reloads the page, which then resumes at the same moment. */
 export function reloadPage(): void {
-  saveBeforeReload();
+  lateBindings.saveBeforeReload?.();
   location.reload();
 }
 

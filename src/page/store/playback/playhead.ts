@@ -9,6 +9,7 @@ import type { Pace } from '#timeline/playback/speed-limits.ts';
 import { toCursor } from '#timeline/stop-finder.ts';
 import type { SimulationLimit, Timeline } from '#timeline/timeline.ts';
 import { getCurrentRun, hasStops } from '../current-run.ts';
+import { lateBindings } from '../late-bindings.ts';
 import { getStopFinder } from '../scene/scene-stops.ts';
 import type { AppState, AppStore, FrameMotion, RunCursor } from '../types.ts';
 import { notifyFrameListeners } from './frame.ts';
@@ -93,8 +94,6 @@ export class Playhead {
   /** Wall-clock time in ms at which playback last stopped automatically. */
   stoppedMs = -Infinity;
   reducedMotion: () => boolean = () => false;
-  /** Replaced once the story has loaded (scene/narration.ts). */
-  getAutomaticPace: (timeline: Timeline, position: RunCursor) => Pace = () => toConstantPace(DEFAULT_SPEED);
   /** What playback has advanced beyond `atUs`, less than a microsecond. A slow pace covers no whole one in a frame. */
   private remainderUs = 0;
 
@@ -338,7 +337,8 @@ export class Playhead {
 
   private getPace(): Pace {
     const speed = getFixedSpeed(this.api.getState());
-    return speed === null ? this.getAutomaticPace(this.timeline(), this.position()) : toConstantPace(speed);
+    if (speed !== null) return toConstantPace(speed);
+    return lateBindings.getAutomaticPace?.(this.timeline(), this.position()) ?? toConstantPace(DEFAULT_SPEED);
   }
 
   private getFrameGoalUs(ms: number): number {

@@ -1,28 +1,20 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
-import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
-import { getStops, type Scenario, type StopJson, type TriggerJson } from '#scenario/types.ts';
-import type { Language } from '#texts/index.ts';
+import { getStops, type StopJson, type TriggerJson } from '#scenario/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getSnapshotBranch, hasStops } from '../current-run.ts';
+import { lateBindings } from '../late-bindings.ts';
 import type { AppState } from '../types.ts';
-
-type ScriptStopSource = (scenario: Scenario, spec: ClusterSpec, language: Language) => readonly RunStop[];
-
-/** Replaced once the code that compiles scripts has loaded. */
-let getScriptStops: ScriptStopSource = getStops;
-
-export function setScriptStopSource(source: ScriptStopSource): void {
-  getScriptStops = source;
-}
 
 /** Returns the stops of the current run: the stored ones, and the lines of its script. */
 export function getRunStops(state: AppState): readonly RunStop[] {
   const { scenario, language } = state;
   if (scenario.script === undefined || !hasStops(state)) return getStops(scenario);
-  return getScriptStops(scenario, getSnapshotBranch(state).timeline.spec, language);
+  return (
+    lateBindings.getScriptStops?.(scenario, getSnapshotBranch(state).timeline.spec, language) ?? getStops(scenario)
+  );
 }
 
 /** Creates a cached getter for a finder that locates one position per stop in the current run. */

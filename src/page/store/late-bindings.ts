@@ -1,0 +1,20 @@
+import type { RunStop } from '#analysis/questions/answer.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { Scenario } from '#scenario/types.ts';
+import type { Language } from '#texts/index.ts';
+import type { Pace } from '#timeline/playback/speed-limits.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import type { RunCursor } from './types.ts';
+
+/**
+ * The functions that the store calls but cannot import, because they are in a higher layer and a later chunk. Each is
+ * absent until its chunk has loaded. The test for import cycles cannot see these calls, so prefer an import.
+ */
+export const lateBindings: {
+  /** Set by scene/narration.ts. */
+  getAutomaticPace?: (timeline: Timeline, position: RunCursor) => Pace;
+  /** Set by script/open.ts. */
+  getScriptStops?: (scenario: Scenario, spec: ClusterSpec, language: Language) => readonly RunStop[];
+  /** Set by sharing/url-sync.ts. */
+  saveBeforeReload?: () => void;
+} = {};
