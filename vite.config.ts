@@ -67,12 +67,14 @@ const served = {
       chunkGroup('source-lines', 6, 'script/source-lines.ts'),
       chunkGroup('parser', 5, 'page/sharing/open-script.ts', 'page/store/script/open-script.ts'),
       chunkGroup('diagram', 4, 'picture/space-time/diagram.ts'),
-      chunkGroup('menus', 3, 'page/menus/context-menu.tsx', 'features/why-not/view/repair-suggestions.tsx'),
+      chunkGroup('menus', 3, 'page/menus/context-menu.tsx'),
       // A route page needs these styles, and must not wait for the panels that also import them.
       chunkGroup('forms', 2, 'page/styles/controls.css', 'page/styles/dialogs.css'),
       // Nor must a search in the library wait for them.
       chunkGroup('search-index', 2, 'page/search/search-index.ts'),
       chunkGroup('scene-list', 2, 'page/search/use-search.ts', 'page/search/scene-entries.ts'),
+      // Nor must a comparison of what-ifs.
+      chunkGroup('debugger-texts', 2, 'features/debugger/texts/index.ts'),
       chunkGroup(
         'panels',
         1,

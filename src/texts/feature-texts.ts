@@ -1,25 +1,33 @@
 import { assert } from '#base/assert.ts';
 import { weakMemoize } from '#base/memoize.ts';
-import { getTexts, type Language } from './index.ts';
-import type { Texts } from './texts.ts';
-
-/** The result of an eager `import.meta.glob` over a feature's language folders, keyed by paths such as `./en/index.ts`. */
-type LanguageModules<T> = Readonly<Record<string, T>>;
+import { getTexts, type Language, translationLoaders } from './index.ts';
+import { mergeTexts, type Texts } from './texts.ts';
 
 /**
- * Returns a function that picks a language's module, or the English one if the feature is not translated. A feature's chunk
- * has its texts in all languages, so switching the language never waits for a feature and cannot fail because of one.
+ * Returns a function that picks a language's module from an eager `import.meta.glob`, or else the English one. This is for
+ * the few labels that menus need before a feature has loaded.
  */
-export function selectByLanguage<T>(modules: LanguageModules<T>): (language: Language) => T {
+export function selectByLanguage<T>(modules: Readonly<Record<string, T>>): (language: Language) => T {
   const byFolder = new Map(Object.entries(modules).map(([path, module]) => [path.split('/')[1], module]));
   const english = byFolder.get('en');
   assert(english !== undefined, 'every feature must have English texts');
   return (language) => byFolder.get(language) ?? english;
 }
 
-/** Like `selectByLanguage`, but adds the page's messages. The result keeps its identity, so React can memoize on it. */
-export function extendTexts<T extends object>(modules: LanguageModules<T>): (language: Language) => Texts & T {
-  const select = selectByLanguage(modules);
-  const merge = weakMemoize((own: T) => weakMemoize((texts: Texts) => ({ ...texts, ...own })));
-  return (language) => merge(select(language))(getTexts(language));
+/**
+ * Returns a getter for the texts of a feature and the core, whose result keeps its identity so that React can memoize on it.
+ * `translations` is a lazy `import.meta.glob`, which `loadTexts` and `withTranslations` load from.
+ */
+export function extendTexts<T extends object>(
+  english: T,
+  translations: Readonly<Record<string, () => Promise<unknown>>>,
+): (language: Language) => Texts & T {
+  const loaded: Record<string, { readonly messages: T } | undefined> = {};
+  translationLoaders.push(async (language) => {
+    const [, load] = Object.entries(translations).find(([path]) => path.startsWith(`./${language}/`)) ?? [];
+    loaded[language] ??= (await load?.()) as (typeof loaded)[string];
+  });
+
+  const merge = weakMemoize((own: T) => weakMemoize((core: Texts) => mergeTexts(core, own)));
+  return (language) => merge(loaded[language]?.messages ?? english)(getTexts(language));
 }

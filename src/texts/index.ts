@@ -8,12 +8,15 @@ export { type Language, listLanguages, matchLanguageTag } from './languages.ts';
 /** The tables loaded so far. English is the fallback, so the part for the first screen is always there. */
 const tables: { en: Texts; [language: string]: Texts } = { en: firstScreenTexts };
 
+/** Has a loader for each feature whose code has loaded (feature-texts.ts). */
+export const translationLoaders: ((language: string) => Promise<void>)[] = [];
+
 /** Returns a language's table, or the English one until it has loaded. */
 export function getTexts(language: Language): Texts {
   return tables[language] ?? tables.en;
 }
 
-/** Loads a language's whole table. Await this before switching to the language. */
+/** Loads a language's texts for the core and the loaded features. Await this before switching to the language. */
 export async function loadTexts(language: Language): Promise<void> {
   if (language === 'en') {
     // Completed in place, because components that have rendered hold on to the table.
@@ -28,4 +31,17 @@ export async function loadTexts(language: Language): Promise<void> {
   // Merge the scene translations only on the first call.
   if (tables[language] !== texts) Object.assign(texts.sayings, translations?.scenes);
   tables[language] = texts;
+  await loadTranslations(language);
+}
+
+/** A feature whose translation fails to load stays in English, and the next call tries again. */
+function loadTranslations(language: string): Promise<unknown> {
+  return Promise.allSettled(translationLoaders.map((load) => load(language)));
+}
+
+/** Waits for the import of a feature's code, and then for its texts in the languages that are in use. */
+export async function withTranslations<Module>(importing: Promise<Module>): Promise<Module> {
+  const module = await importing;
+  await Promise.all(Object.keys(tables).map(loadTranslations));
+  return module;
 }

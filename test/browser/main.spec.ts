@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { en } from '#texts/en/index.ts';
 import { getOutcomeLabel } from '../decision-outcome.ts';
+import { en } from '../english.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';

@@ -5,7 +5,7 @@ import { labels as learnLabels } from '#features/learn/texts/en/labels.ts';
 import { messages as practiseTexts } from '#features/practise/texts/en/index.ts';
 import { messages as rulesTexts } from '#features/rules/texts/en/index.ts';
 import type { RouteName } from '#page/store/view/view-types.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../english.ts';
 import { sampleCases } from '../level.ts';
 import { patternOf } from '../text-patterns.ts';
 import { findAxeViolations, findAxeViolationsInBothThemes } from './axe.ts';

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { describeClaimVerdict } from '#texts/describe/problems.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../english.ts';
 import { findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';

@@ -1,9 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { parseLink } from '#scenario/links/link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { getOutcomeLabel } from '../decision-outcome.ts';
+import { en } from '../english.ts';
 import { ANY, patternOf, startingWith } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { openPage } from './raftlight.ts';

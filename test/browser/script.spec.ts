@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../english.ts';
 import { sampleCases } from '../level.ts';
 import { ANY, inOrder, patternOf, startingWith } from '../text-patterns.ts';
 import { findAxeViolationsInBothThemes } from './axe.ts';
@@ -183,7 +183,7 @@ test('the route for drawn logs opens the editor, which judges a leader too', { t
   await openPage(page, '#/practise/logs');
   await click(page, labels.logs.show);
   await expect(getEditor(page)).toContainText('S1 becomes leader in term 1');
-  await click(page, labels.logs.back);
+  await click(page, en.scriptEditor.backToLogs);
   await expect(getLines(page).first()).toContainText('S1: ');
   await getEditor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText('A: -\nB: 1 2\nC: 1 3\nleader: A in term 4');

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { en } from '#texts/en/index.ts';
+import { en } from '../english.ts';
 import { sampleCases } from '../level.ts';
 import { testWithInputMethod } from './each-input-method.ts';
 import { expect, test } from './fixture.ts';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { encodeRunLink } from '#scenario/links/link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../english.ts';
 import { atLevel } from '../level.ts';
 import { demonstrate } from '../story/demonstration.ts';
 import { expect, test } from './fixture.ts';

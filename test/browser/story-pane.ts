@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { en } from '#texts/en/index.ts';
+import { en } from '../english.ts';
 
 /** Locators for the debugger's story. */
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { formatSceneLink } from '#scenario/links/scene-link.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../english.ts';
 import { ANY, patternOf } from '../text-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import type { Scenario } from '#scenario/types.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { getOutcomeLabel } from '../decision-outcome.ts';
+import { en } from '../english.ts';
 import { ANY, patternOf, startingWith } from '../text-patterns.ts';
 import { findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';

@@ -11,9 +11,8 @@ import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
 import { drawLanes } from '#picture/space-time/lanes.ts';
 import { createSpaceTimeFrame } from '#picture/space-time/layout.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { getTexts } from '#texts/index.ts';
+import { en } from '../english.ts';
 import { app, getRaftState, seekStep, timeline } from './page.tsx';
 
 const LOAD = { at: 500, every: 1, until: 9000, do: 'submit', client: 'C1', command: 'set k 1' } as const;
@@ -71,7 +70,7 @@ it('gives each of the thousands of events in which a server catches up the cause
 it('searches the text of such a step in several slices, and finds each event once', () => {
   const applied = catchUp().filter(isApplied);
   const step = applied[0]?.step ?? 0;
-  const { search } = parseEventSearch(`#${step} applied`, timeline(), getTexts('en'), getHostNamer(app().scenario));
+  const { search } = parseEventSearch(`#${step} applied`, timeline(), en, getHostNamer(app().scenario));
   if (search === null) throw new Error('nothing is searched');
   while (!search.scan.scanTo(step - 1, 64));
   expect([search.scan.scanTo(step), search.scan.step, search.scan.hits]).toEqual([false, step - 1, []]);

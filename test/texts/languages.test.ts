@@ -83,7 +83,11 @@ const hasBadTypography = (text: string): boolean =>
   MISSING_SPACE.test(text) || HALF_WIDTH.test(text) || EXTRA_SPACE.test(text);
 
 const FEATURE_MODULES = import.meta.glob<Table>(
-  ['../../src/features/*/texts/*/{index,labels}.ts', '../../plugins/*/src/texts/*/{index,labels}.ts'],
+  [
+    '../../src/features/*/texts/*/{index,labels}.ts',
+    '../../plugins/*/src/texts/*/{index,labels}.ts',
+    '../../src/texts/*/summary.ts',
+  ],
   { eager: true },
 );
 const listFeatureFiles = (language: Language): readonly string[] =>
@@ -108,9 +112,13 @@ function flattenLanguage(language: Language): ReadonlyMap<string, string> {
 const english = flattenLanguage('en');
 const TRANSLATIONS = listLanguages().filter((language) => language !== 'en');
 
-it('no feature shadows a message table of the page', () => {
-  const names = listFeatureFiles('en').flatMap((path) => Object.keys(FEATURE_MODULES[path]?.['messages'] ?? {}));
-  expect(names.filter((name) => name in en)).toEqual([]);
+it('no feature shadows a text of the core', () => {
+  const core = flattenTexts(en);
+  const tables = listFeatureFiles('en').map((path) => (FEATURE_MODULES[path]?.['messages'] ?? {}) as Table);
+  const members = tables.flatMap((table) => [...flattenTexts(table).keys()]);
+  const toMember = (path: string) => path.split('.', 2).join('.');
+  const taken = new Set([...core.keys()].map(toMember));
+  expect(members.filter((path) => taken.has(toMember(path)))).toEqual([]);
 });
 
 describe.each(TRANSLATIONS)('the texts in %s', (language) => {

@@ -1,5 +1,5 @@
-import { en as page } from '#texts/en/index.ts';
 import { texts as chinesePage } from '#texts/zh-Hans/index.ts';
+import { en as page } from '../../../test/english.ts';
 import { messages } from '../src/texts/en/index.ts';
 import { messages as chinese } from '../src/texts/zh-Hans/index.ts';
 

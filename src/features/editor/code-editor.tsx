@@ -18,19 +18,19 @@ import { findChange, saveScript } from '#page/script/saved-scripts.ts';
 import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '#page/script/typing.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
-import { useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { normalizeLineBreaks } from '#script/source-lines.ts';
 import { searchRuleLines } from '#texts/describe/script/rule-search.ts';
-import type { Texts } from '#texts/texts.ts';
 import { type Annotations, annotate, annotationField, hasAnnotations } from './decorations.ts';
 import { listCompletions } from './model/completion.ts';
+import { type EditorTexts, getEditorTexts } from './texts/index.ts';
 
 /** Receives the line that is being typed, or null once the caret has left it. */
 type TypingListener = (line: number | null) => void;
 
 const getCaretLine = ({ doc, selection }: EditorState): number => doc.lineAt(selection.main.head).number;
 
-function complete({ state, pos, explicit }: CompletionContext, texts: Texts): CompletionResult | null {
+function complete({ state, pos, explicit }: CompletionContext, texts: EditorTexts): CompletionResult | null {
   const { text, number, to } = state.doc.lineAt(pos);
   const typed = text.trimStart();
   if (pos < to || (typed === '' && !explicit)) return null;
@@ -43,7 +43,7 @@ function complete({ state, pos, explicit }: CompletionContext, texts: Texts): Co
 }
 
 /** After `break:`, the user may type what the rule does. */
-function completeRule(typed: string, texts: Texts): Completion[] {
+function completeRule(typed: string, texts: EditorTexts): Completion[] {
   const words = /^(?:br|bre|brea|break(?::(.*))?)$/i.exec(typed);
   if (words === null) return [];
 
@@ -126,7 +126,7 @@ function getNoteMargin(view: EditorView): { readonly bottom: number } {
   return { bottom: clamp(view.scrollDOM.clientHeight - 1.5 * view.defaultLineHeight, 0, noteHeight) };
 }
 
-function createExtensions(texts: Texts, onTyping: TypingListener): Extension {
+function createExtensions(texts: EditorTexts, onTyping: TypingListener): Extension {
   const { actionBar, scriptEditor } = texts;
   return [
     lineNumbers(),
@@ -199,7 +199,7 @@ interface Props extends Annotations {
 
 /** CodeMirror, connected to the store. */
 export function CodeEditor({ text, onTyping, ...annotations }: Props) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getEditorTexts);
   const [box, { height }] = useElementSize<HTMLDivElement>();
   const editor = useRef<EditorView>(null);
 

@@ -19,7 +19,7 @@ import { hasStops } from '#page/store/current-run.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { buildVerdictTable } from '#picture/logs/verdict-table.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
@@ -37,6 +37,7 @@ import {
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
+import { getEditorTexts } from './texts/index.ts';
 
 /** Work that takes longer than this is sliced, and the table appears when it is done. */
 const WORK_OPTIONS = { renderSliceMs: 20, isUrgent: true };
@@ -76,7 +77,7 @@ interface LogAnswerProps {
 
 /** The answer to typed logs: who can win, and what becomes of each entry. */
 export default function LogAnswer({ note }: LogAnswerProps) {
-  const { mistake } = useTexts().scriptEditor.logs;
+  const { mistake } = useFeatureTexts(getEditorTexts).scriptEditor.logs;
   if (!useAppState(hasUnreadLogs)) return <Table note={note} />;
 
   return (
@@ -87,7 +88,7 @@ export default function LogAnswer({ note }: LogAnswerProps) {
 }
 
 function Table({ note }: LogAnswerProps) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getEditorTexts);
   const name = useHostNamer();
   const { isEnlarged, hasHeadline } = useLayout();
   const timeline = useCurrentTimeline();
@@ -149,7 +150,7 @@ interface BelowTableProps {
 }
 
 function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getEditorTexts);
   const { isEnlarged } = useLayout();
   const isHidden = useAppState(isLogAnswerHidden);
   const isScene = useAppState(hasStops);
@@ -173,7 +174,7 @@ function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
 
 /** Without a table, it asks the question. */
 function Summary({ table }: { readonly table: LogTable | null }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getEditorTexts);
   const context = { name: useHostNamer(), texts };
   const isUnreachable = useAppState((state) => getRunScript(state)?.reachability?.possible === false);
   if (table === null)
@@ -199,12 +200,12 @@ function Summary({ table }: { readonly table: LogTable | null }) {
 }
 
 function Hint({ table }: { readonly table: LogTable | null }) {
-  const { chooseEntry } = useTexts().scriptEditor.logs;
+  const { chooseEntry } = useFeatureTexts(getEditorTexts).scriptEditor.logs;
   return hasVerdict(table, 'open') && <p>{chooseEntry}</p>;
 }
 
 function SpokenTable({ table, isHidden }: { readonly table: LogTable; readonly isHidden: boolean }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getEditorTexts);
   const name = useHostNamer();
   const { logs } = texts.scriptTexts;
 
@@ -243,7 +244,7 @@ function listNewCommands({ kept, lost }: EntryEndings, name: HostNamer, script: 
 
 /** On a small screen the endings are below the fold, so they scroll into view once the user has chosen an entry. */
 function Endings({ index, term, scrolls }: EntryId & { readonly scrolls: boolean }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getEditorTexts);
   const name = useHostNamer();
   const timeline = useCurrentTimeline();
   const step = useAppState(({ cursor }) => cursor.step);

@@ -17,7 +17,7 @@ import { waitForPaint } from '#page/script/typing.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { closeScriptEditor, getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
-import { useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { whileBusy } from '#scheduler/busy.ts';
@@ -26,6 +26,7 @@ import { EMPTY_SCRIPT, EXAMPLE_SCRIPTS, type ExampleName } from '#script/writing
 import { listPossibleLines } from '#script/writing/next-lines.ts';
 import { CodeEditor } from './code-editor.tsx';
 import { listLineExamples } from './model/completion.ts';
+import { getEditorTexts } from './texts/index.ts';
 import { useNotes } from './use-notes.ts';
 
 const SHEETS = ['examples', 'help'] as const;
@@ -63,7 +64,7 @@ export default function ScriptPane({ text }: { readonly text: string }) {
 
 /** The script editor, beside the run. */
 function CompiledPane({ text }: { readonly text: string }) {
-  const { actionBar, shell, scriptEditor: labels } = useTexts();
+  const { actionBar, shell, scriptEditor: labels } = useFeatureTexts(getEditorTexts);
   const isPresenting = useAppState(isPresentationMode);
   const currentLine = useAppState(getScriptLine);
   const lastRevealed = useAppState(getLastRevealedLine);
@@ -139,7 +140,7 @@ function CompiledPane({ text }: { readonly text: string }) {
 }
 
 function Examples({ onChosen }: { readonly onChosen: () => void }) {
-  const { actionBar, scriptEditor: labels } = useTexts();
+  const { actionBar, scriptEditor: labels } = useFeatureTexts(getEditorTexts);
   const logs = writeStartingLogs(getWorldAtCursor(appStore.getState()));
   const saved = savedScripts.get();
 
@@ -170,7 +171,7 @@ function Examples({ onChosen }: { readonly onChosen: () => void }) {
 }
 
 function LineHelp({ names }: { readonly names: readonly string[] }) {
-  const { help, aboutLines, meanings } = useTexts().scriptEditor;
+  const { help, aboutLines, meanings } = useFeatureTexts(getEditorTexts).scriptEditor;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
     <section className="script-sheet" aria-label={help} tabIndex={0}>
@@ -212,7 +213,7 @@ function usePossibleLines(text: string, position: number, isUrgent: boolean): re
 }
 
 function PossibleLines({ text, currentLine }: { readonly text: string; readonly currentLine: number }) {
-  const labels = useTexts().scriptEditor;
+  const labels = useFeatureTexts(getEditorTexts).scriptEditor;
   const insertion = findInsertion(text, currentLine);
   // After a click the next one may follow at once, and the line must not change under the pointer.
   const [textAfterClick, setTextAfterClick] = useState<string | null>(null);

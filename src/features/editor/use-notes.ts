@@ -7,7 +7,7 @@ import { useAppState, useAppStateShallow, useCurrentTimeline } from '#page/store
 import { withProgressBar } from '#page/store/resource-loading.ts';
 import { getDraft } from '#page/store/script/script-drafts.ts';
 import { currentTimeline } from '#page/store/store.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { whileBusy } from '#scheduler/busy.ts';
 import { delay, runWork } from '#scheduler/run-work.ts';
 import { splitLines } from '#script/source-lines.ts';
@@ -15,15 +15,15 @@ import { writeTermPlans } from '#script/writing/from-plan.ts';
 import { type DescribedLine, type DescribedScript, VERDICT_MARKS } from '#texts/describe/script/script.ts';
 import { describeLineViolations } from '#texts/describe/script/script-draft.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { LineNote, NoteAction } from './decorations.ts';
 import { type ChangedScript, findAllowingRule, findForcedLine } from './model/allow-line.ts';
+import { type EditorTexts, getEditorTexts } from './texts/index.ts';
 
 /** Returns what stands at the lines of a text: mistakes, and the verdicts of the lines that the picture is running. */
 export function useNotes(text: string, onOutcomeAsked: OutcomeListener): readonly LineNote[] {
   const departedLine = useAppState((state) => findFirstDepartedLine(text, state));
   const outdatedLine = useAppState(findOutdatedLine);
-  const texts = useTexts();
+  const texts = useFeatureTexts(getEditorTexts);
   const { script } = getDraft(text);
   const overrides = useOverrides(text);
   const logNotes = useLogNotes(text, script);
@@ -52,7 +52,7 @@ export function useNotes(text: string, onOutcomeAsked: OutcomeListener): readonl
 type OutcomeListener = (text: string) => void;
 
 /** The first mistake also says why the lines below it have no verdict. */
-function listMistakeNotes(text: string, { scriptEditor }: Texts): LineNote[] {
+function listMistakeNotes(text: string, { scriptEditor }: EditorTexts): LineNote[] {
   const { script, problems } = getDraft(text);
   const isRefused = script?.lines.at(-1)?.status === 'refused';
   const lastLine = text.trimEnd().split('\n').length;
@@ -83,7 +83,7 @@ function listCorrectActions(text: string, line: number, label: string): NoteActi
 }
 
 /** The missing line goes before the first step or narration, so a title and a code fence stay above it. */
-function listSetupActions(text: string, line: number, labels: Texts['scriptEditor']): NoteAction[] {
+function listSetupActions(text: string, line: number, labels: EditorTexts['scriptEditor']): NoteAction[] {
   const setup = getDraft(text).missingSetup.get(line);
   if (setup === undefined) return [];
 
@@ -100,7 +100,7 @@ function listSetupActions(text: string, line: number, labels: Texts['scriptEdito
 function toVerdictNote(
   played: DescribedLine,
   overrides: readonly Override[],
-  { scriptEditor }: Texts,
+  { scriptEditor }: EditorTexts,
   onOutcomeAsked: OutcomeListener,
 ): LineNote {
   const { line, status, verdict } = played;
@@ -163,7 +163,7 @@ function useOverrides(text: string): readonly Override[] {
 
 /** Tells of the first violation in each line, or of a stale read that the settings allow. */
 function useViolationNotes(): LineNote[] {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getEditorTexts);
   const name = useHostNamer();
   const { spec } = useCurrentTimeline();
   const violations = useAppStateShallow((state) => {
@@ -177,7 +177,7 @@ function useViolationNotes(): LineNote[] {
 
 /** Says below the set-up whether a run of Raft leads to the starting logs. */
 function useLogNotes(text: string, script: DescribedScript | null): LineNote[] {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getEditorTexts);
   const [longer, setLonger] = useState<{ readonly key: string; readonly result: ReachabilityResult } | null>(null);
   const hasLogMistake = script?.lines.length === 0 && getDraft(text).problems.length > 0;
   if (script === null || script.compiled.reachability === null || hasLogMistake) return [];
@@ -207,7 +207,7 @@ function useLogNotes(text: string, script: DescribedScript | null): LineNote[] {
 /** Logs that contradict each other are mistakes in the text, and do not get here. */
 function describeUnreachable(
   { why }: Extract<ReachabilityResult, { possible: false }>,
-  { scriptEditor: { logs } }: Texts,
+  { scriptEditor: { logs } }: EditorTexts,
 ): string {
   if (why.because === 'noMajority') return fillTemplate(logs.noMajority, why);
   return why.because === 'committedIsLost' || why.because === 'leaderCannotWin' ? logs[why.because] : '';

@@ -5,6 +5,7 @@ import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
+import { withTranslations } from '#texts/index.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 import { ScriptSearchSlot } from './view/script-search-slot.tsx';
@@ -51,7 +52,7 @@ export const findRunFeature: Feature = {
   ],
   openLink: async (_, request) =>
     request?.kind === 'search'
-      ? (await import('./state/from-link.ts')).openSearchLink(request.find, request.hasCluster)
+      ? (await withTranslations(import('./state/from-link.ts'))).openSearchLink(request.find, request.hasCluster)
       : null,
 };
 

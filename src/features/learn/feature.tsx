@@ -4,6 +4,7 @@ import { createCommand, createRouteCommand } from '#page/store/command.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { openRoute } from '#page/store/view/route.ts';
+import { withTranslations } from '#texts/index.ts';
 import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
 import { getLearnLabels } from './texts/labels.ts';
 
@@ -20,7 +21,8 @@ export const learnFeature: Feature = {
   headline: getCourseHeadline,
   followUp: getCourseFollowUp,
   openLink: markArticlePartRead,
-  loadSearchEntries: async (language) => (await import('./causes/search-entries.ts')).listCauseEntries(language),
+  loadSearchEntries: async (language) =>
+    (await withTranslations(import('./causes/search-entries.ts'))).listCauseEntries(language),
   commands: ({ kind }, { store, texts }) => {
     if (kind !== 'cluster') return [];
     return [

@@ -8,6 +8,7 @@ import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { COURSE_PARTS, type CoursePart } from '#scenario/library/course.ts';
+import { getSummaryTexts } from '#texts/summary.ts';
 import { findNextOpenStep, getBaseKind, isStepDone, listCourseSteps, openCourseStep } from './course.ts';
 import { askAgain, listMissedQuestions } from './missed-questions.ts';
 import { RECAP_MOMENTS, type RecapMoment, type RecapMoments } from './recap-moments.ts';
@@ -88,7 +89,8 @@ function PartScore({ part }: { readonly part: CoursePart }) {
 }
 
 function RecapRules({ moments }: { readonly moments: RecapMoments }) {
-  const { learn, summary } = useFeatureTexts(getLearnTexts);
+  const { summary } = useFeatureTexts(getSummaryTexts);
+  const { learn } = useFeatureTexts(getLearnTexts);
   const rules = Object.entries(moments) as [ClauseId, RecapMoment][];
   const boxes = [...new Set(rules.map(([id]) => CLAUSES[id].box))];
 
@@ -112,7 +114,7 @@ function RecapRules({ moments }: { readonly moments: RecapMoments }) {
 }
 
 function RecapRule({ id, moment }: { readonly id: ClauseId; readonly moment: RecapMoment }) {
-  const { summary } = useFeatureTexts(getLearnTexts);
+  const { summary } = useFeatureTexts(getSummaryTexts);
   const getTitle = useSceneTitle();
   const [sceneId, stop, variant = null] = moment;
   const scene = { id: sceneId, variant };

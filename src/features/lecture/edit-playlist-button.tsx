@@ -1,11 +1,10 @@
 import { Button } from '#page/controls/button.tsx';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
-import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { findUnsavedEdit } from './unsaved-edits.ts';
-import { withEditor } from './with-editor.ts';
+import { loadEditing, withEditor } from './with-editor.ts';
 
 export default function EditPlaylistButton({ list, index }: FeatureSlotProps['ownPlaylist']) {
   const labels = useFeatureTexts(getLectureLabels);
@@ -18,8 +17,7 @@ export default function EditPlaylistButton({ list, index }: FeatureSlotProps['ow
       </Button>
     );
 
-  const edit = (): void =>
-    void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.editPlaylistScene(list, index));
+  const edit = (): void => void loadEditing().then((editing) => editing.editPlaylistScene(list, index));
   const hasUnsavedEdit = findUnsavedEdit(scene) !== null;
   const getName = hasUnsavedEdit ? labels.editUnsavedScene : labels.editScene;
   return (

@@ -10,14 +10,13 @@ import { replayBlockedReason } from '#page/store/command.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { appStore, isEmbedded, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts, useTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { isSelfStudyPlaylist } from '#scenario/library/playlist.ts';
 import type * as Editing from './editing.ts';
 import { getLectureLabels } from './texts/labels.ts';
-import { withEditor } from './with-editor.ts';
+import { loadEditing, withEditor } from './with-editor.ts';
 
 const SceneEditorPane = lazyComponent(() => import('./scene-editor-pane.tsx'));
 
@@ -94,7 +93,7 @@ function AddScriptButton() {
   if (!isOffered || isSaved || (isPhone && !isEdited)) return null;
 
   const save = (mode: Editing.SaveMode): void =>
-    void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.saveScriptToPlaylist(mode));
+    void loadEditing().then((editing) => editing.saveScriptToPlaylist(mode));
   // The text may be a correction of the saved scene or the author's next example, so the author says which.
   return (
     <div className="live-buttons">
@@ -111,8 +110,7 @@ function AddScriptButton() {
 }
 
 function AddCounterexampleButton({ className, getScenario }: FeatureSlotProps['counterexample']) {
-  const add = (): void =>
-    void loadWithRetry('rest', () => import('./editing.ts')).then((editing) => editing.addToPlaylist(getScenario()));
+  const add = (): void => void loadEditing().then((editing) => editing.addToPlaylist(getScenario()));
   return (
     <Button className={className} onClick={add}>
       {useFeatureTexts(getLectureLabels).addScript}

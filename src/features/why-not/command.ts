@@ -26,9 +26,9 @@ import { describeEntryFate } from '#texts/describe/script/entry-fate.ts';
 import { describeRemark } from '#texts/describe/script/script.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
 import { describeCondition } from '#texts/describe/why-not.ts';
-import { en as texts } from '#texts/en/index.ts';
-import { whyNot as words } from '#texts/en/questions.ts';
+import { en } from '#texts/en/index.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
+import { mergeTexts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { CommitHistory } from '#timeline/commitments.ts';
 import { describeWhyNotDetails } from './describe/outlook.ts';
@@ -43,6 +43,10 @@ import {
 import { createFinding, type WhyNotFinding } from './model/finding.ts';
 import { WhyNotForecast } from './model/forecast.ts';
 import { answerWhyNotQuestion, createQuestionForLogIndex } from './model/why-not.ts';
+import { messages } from './texts/en/index.ts';
+
+const texts = mergeTexts(en, messages);
+const words = texts.whyNot;
 
 interface WhyArguments {
   readonly moment: RunLimit;

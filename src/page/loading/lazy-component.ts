@@ -1,6 +1,6 @@
 import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
 import { whenIdle } from '#scheduler/busy.ts';
-import { loadTexts } from '#texts/index.ts';
+import { loadTexts, withTranslations } from '#texts/index.ts';
 import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../store/resource-loading.ts';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder } from './error-boundary.tsx';
 
@@ -18,7 +18,7 @@ export function lazyComponent<P extends object>(
   let Loaded: ComponentType<P> | null = null;
   let loading: Promise<void> | null = null;
   const loadAll = async (): Promise<void> => {
-    const [loaded] = await Promise.all([load(), loadTexts('en')]);
+    const [loaded] = await Promise.all([withTranslations(load()), loadTexts('en')]);
     Loaded = loaded.default;
   };
 

@@ -1,4 +1,5 @@
 import { whileBusy } from '#scheduler/busy.ts';
+import { withTranslations } from '#texts/index.ts';
 import { refreshViews } from '../store/view/page-actions.ts';
 
 interface LazyModule<Module> {
@@ -13,7 +14,7 @@ export function lazyModule<Module>(importModule: () => Promise<Module>): LazyMod
   return {
     load: async () => {
       if (loaded === null) {
-        loaded = await whileBusy(importModule());
+        loaded = await whileBusy(withTranslations(importModule()));
         refreshViews();
       }
       return loaded;

@@ -31,8 +31,8 @@ export function getExample(name: ExampleName): string {
 export function openStepsToLogs(text: string): void {
   const logs = appStore.getState().scriptDraft ?? '';
   openText(text);
-  const { replaced, back } = getTexts(appStore.getState().language).scriptEditor.logs;
-  offerWayBack(replaced, { label: back, run: () => openText(logs) });
+  const { replacedLogs, backToLogs } = getTexts(appStore.getState().language).scriptEditor;
+  offerWayBack(replacedLogs, { label: backToLogs, run: () => openText(logs) });
 }
 
 /** The offer ends with the next change. */

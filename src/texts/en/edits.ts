@@ -22,25 +22,7 @@ export const editTexts = {
 
 /** Labels of the form for editing a value, in the Details panel and in the dialog. */
 export const edits = {
-  title: (who: string) => `Edit ${who}’s state`,
-  about: 'A server would never do this on its own, so what follows is not Raft. The safety rules are still checked.',
-  field: 'Value',
-  /** The label for a value of the state machine. All other fields use their names from the Raft paper. */
-  contents: 'key',
-  edit: (field: string, value: string) => `Edit ${field}: ${value}`,
-  of: 'For',
-  index: 'Index',
-  term: 'Term',
-  command: 'Command',
-  commandHint: 'set x 3, or no-op',
-  key: 'Key',
-  keyValue: 'Value (leave empty to remove)',
-  remove: 'Remove this and all later entries',
-  apply: 'Apply',
   customRule: (name: string) => `custom rule “${name}”`,
   byHand: 'edited by hand',
   forced: 'a server was forced to break a rule',
-  wrongNumber: 'Enter a whole number. A term must be at least 1.',
-  wrongKey: 'A key must start with a letter, such as x or k1.',
-  wrongValue: 'Expected a whole number or a word.',
 };

@@ -66,35 +66,8 @@ export const palette = {
   } as Readonly<Record<string, string>>,
 };
 
-/** Previews of a manually scheduled step, for events whose consequences matter more than the event itself. */
-export const choiceTexts = {
-  nothing: 'Nothing happens.',
-  nothingFollows: 'It has no effect',
-  sends: '{who} sends {a message} to {receivers}',
-  onlyReceived: '{who} receives it and does nothing else',
-  receiverCrashed: '{who} has crashed and does not receive it',
-  lost: 'It is lost',
-  waits: 'It waits until {who} resumes',
-  onDisk: 'It is on disk',
-  onDiskAndSends: 'It is on disk, and {sending}',
-} as const;
-
 /** Texts for the panel in which the user chooses the next event. */
 export const choices = {
-  region: 'Choose the next event',
-  title: 'What happens next?',
-  about: (ms: string) => `The run is paused at ${ms} ms. Anything you do not choose now happens later.`,
-  keys: 'Choose with 1 to 9, or with ↑ ↓ and Enter. Backspace undoes the last choice.',
   leave: 'Resume the run',
-  takeBack: 'Undo the last choice',
-  nothing: 'Nothing can happen on its own: no messages are in flight and no timers are running.',
-  election: 'Election timer',
-  heartbeat: 'Heartbeat timer',
-  timeout: 'Timeout',
-  write: 'Disk write',
-  due: (ms: string) => `${ms} ms`,
-  overdue: 'overdue',
-  held: 'held',
-  frozen: 'frozen',
   command: 'Send a command…',
 };

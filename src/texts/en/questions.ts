@@ -221,40 +221,6 @@ export const whyNotTexts = {
 
 /** Texts for the "why not?" questions and their answer panel. */
 export const whyNot = {
-  title: 'Why not?',
-  region: 'Why it has not happened',
-  close: 'Close the answer',
-  holds: 'holds:',
-  missing: 'missing:',
-  notYet: 'not yet:',
-  conditions: 'What has to be true',
-  count: (holding: number, all: number) => `${holding} of ${all} hold`,
-  nothingMissing: 'You do not have to do anything: it will happen once the pending messages and writes complete.',
-  since: 'since',
-  start: 'the start of the run',
-  searching: 'looking back…',
-  next: 'What would make it happen',
-  enough: (servers: string) => `${servers} would be enough.`,
-  arrives: (ms: string) => `arrives at ${ms} ms`,
-  durable: (ms: string) => `Skip to ${ms} ms, when it is on disk`,
-  fires: (ms: string) => `Skip to ${ms} ms, when it happens on its own`,
-  waits: (ms: string) => `Skip to ${ms} ms, assuming no leader makes contact first`,
-  isHeld: 'is held',
-  isDoomed: 'will be lost',
-  /** Texts for the forecast and the suggested repairs, which come from simulating ahead. */
-  outlook: {
-    goThere: (ms: string) => `Wait until ${ms} ms`,
-    playing: 'Checking what happens if you just wait…',
-    searching: (trials: number) => `Looking for the cause: ${trials} trial runs so far`,
-  },
-  acts: {
-    timeOut: (who: string) => `Time out ${who} now`,
-    heartbeat: (who: string) => `Send ${who}’s heartbeat now`,
-    askAgain: (who: string) => `Have ${who} retry`,
-    keepLeading: (who: string) => `Keep ${who} as the leader`,
-    deliver: (message: string) => `Deliver the ${message} now`,
-    command: 'Send a command…',
-  },
   questions: {
     commit: 'Why is it not committed?',
     lose: 'Can this entry still be lost?',

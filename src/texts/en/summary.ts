@@ -134,5 +134,6 @@ export const summary = {
   later: 'Later',
   toInspector: 'Show details',
   closePlaces: 'Close the list',
-  ruleOnPage: 'Show in the rule summary',
 };
+
+export const messages = { summary };

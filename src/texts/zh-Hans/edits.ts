@@ -22,24 +22,7 @@ export const editTexts = {
 
 /** The fields by which a value is set, in the inspector and in a window. */
 export const edits: Texts['edits'] = {
-  title: (who) => `手动设置 ${who} 的值`,
-  about: '没有服务器会自己这样做：此后不是 Raft。各项保证仍会检查。',
-  field: '值',
-  contents: '键',
-  edit: (field, value) => `编辑 ${field}：${value}`,
-  of: '针对',
-  index: '索引',
-  term: '任期',
-  command: '命令',
-  commandHint: 'set x 3，或 no-op',
-  key: '键',
-  keyValue: '值，留空则移除',
-  remove: '移除它及其后的一切',
-  apply: '设置',
   customRule: (name) => `自定义规则“${name}”`,
   byHand: '手动改动',
   forced: '有服务器违反规则做了决定',
-  wrongNumber: '应为整数；任期至少为 1。',
-  wrongKey: '键以字母开头：x，或 k1。',
-  wrongValue: '应为整数或单词。',
 };

@@ -1,4 +1,3 @@
-import { normalizeCjkSpacing } from '../template.ts';
 import type { Texts } from '../texts.ts';
 import { leadership } from './leadership.ts';
 
@@ -213,39 +212,6 @@ export const whyNotTexts = {
 
 /** Why something has not happened: the questions, and the panel with the answer. */
 export const whyNot: Texts['whyNot'] = {
-  title: '为什么没有？',
-  region: '为什么没有发生',
-  close: '关闭答案',
-  holds: '成立：',
-  missing: '缺少：',
-  notYet: '尚未：',
-  conditions: '所需条件',
-  count: (holding, all) => `${all} 项中 ${holding} 项成立`,
-  nothingMissing: '没有什么可做的：正在进行的事会使它发生。',
-  since: '自',
-  start: '运行开始',
-  searching: '正在回溯…',
-  next: '怎样能使它发生',
-  enough: (servers) => `有 ${servers} 就够了。`,
-  arrives: (ms) => `${ms} ms 时到达`,
-  durable: (ms) => `推进到 ${ms} ms，届时落盘`,
-  fires: (ms) => `推进到 ${ms} ms，届时自行发生`,
-  waits: (ms) => `推进到 ${ms} ms，若届时仍没有听到领导者`,
-  isHeld: '被扣住',
-  isDoomed: '会在途中丢失',
-  outlook: {
-    goThere: (ms) => `等到 ${ms} ms`,
-    playing: '正在检查只是等待会发生什么…',
-    searching: (trials) => `正在寻找原因：已试运行 ${trials} 次`,
-  },
-  acts: {
-    timeOut: (who) => `让 ${who} 立即超时`,
-    heartbeat: (who) => `让 ${who} 立即发心跳`,
-    askAgain: (who) => `让 ${who} 再请求一次`,
-    keepLeading: (who) => `让 ${who} 继续领导`,
-    deliver: (message) => normalizeCjkSpacing(`立即投递${message}`),
-    command: '发送命令…',
-  },
   questions: {
     commit: '为什么没有提交？',
     lose: '这个条目还会丢失吗？',

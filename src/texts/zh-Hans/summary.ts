@@ -1,5 +1,5 @@
 import type { ClauseBoxId, ClauseId } from '#engine/cluster/clauses.ts';
-import type { Texts } from '../texts.ts';
+import type { summary as english } from '../en/summary.ts';
 
 const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: string] } = {
   state: ['状态', '任期、选票、日志：在磁盘上'],
@@ -103,7 +103,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 };
 
 /** Raft on one page. */
-export const summary: Texts['summary'] = {
+const summary: typeof english = {
   about: '此事件用到的规则会突出显示。每条规则旁边是它在本次运行中用到的次数。',
   counting: (percent) => `统计中，已到运行的 ${percent}%`,
   boxes,
@@ -121,5 +121,6 @@ export const summary: Texts['summary'] = {
   later: '更晚',
   toInspector: '显示详情',
   closePlaces: '关闭列表',
-  ruleOnPage: '在全部规则的页面上显示',
 };
+
+export const messages = { summary };

@@ -7,12 +7,12 @@ import { messages as practiseTexts } from '#features/practise/texts/en/index.ts'
 import { messages as ruleTexts } from '#features/rules/texts/en/index.ts';
 import { labels as ruleLabels } from '#features/rules/texts/en/labels.ts';
 import { COURSE_PARTS, COURSE_STEP_KINDS } from '#scenario/library/course.ts';
-import { en } from '#texts/en/index.ts';
 import { ClassServerProcess } from '../../../plugins/class/test/class-harness.ts';
 import { en as classTexts } from '../../../plugins/class/test/texts.ts';
 import { createSampleTrace } from '../../../plugins/diagnose/test/own-raft/samples.ts';
 import { toJsonLines } from '../../../plugins/diagnose/test/own-raft/trace-writer.ts';
 import { experiments } from '../../../plugins/experiment/src/texts/en/experiments.ts';
+import { en } from '../../english.ts';
 import { expect } from '../fixture.ts';
 import { pressUntil } from '../idle.ts';
 import { createInputMethod } from '../input-methods.ts';

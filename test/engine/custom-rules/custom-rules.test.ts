@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { parseRule } from '#scenario/conditions/rule.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../english.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

@@ -4,8 +4,8 @@ import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { listStepChoices } from '#engine/simulation/choice.ts';
 import StoryPane from '#features/debugger/story/story-pane.tsx';
 import { startManualScheduling, stopManualScheduling } from '#page/layout/panes.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../english.ts';
 import { app, openDefaultRun, select, timeline } from '../../page/page.tsx';
 import { ANY, consecutive, inOrder, patternOf } from '../../text-patterns.ts';
 

@@ -3,9 +3,9 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import { formatComparedValues, formatComparison } from '#features/debugger/event/compared-values.ts';
 import { listHandlerLines } from '#features/debugger/event/handler-steps.ts';
 import { explainComparisons } from '#raft/rules/explain.ts';
-import { en } from '#texts/en/index.ts';
 import { listDecisionsAt } from '#timeline/decisions.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
+import { en } from '../../english.ts';
 
 const SCENES = ['repairing-logs', 'snapshot', 'joint-consensus', 'one-at-a-time', 'split-vote', 'lease', 'transfer'];
 

@@ -1,7 +1,7 @@
 import { render, screen, within } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../english.ts';
 import { drawFrame, openSceneAt, seekToMs, select } from '../../page/page.tsx';
 
 async function open(id: string, variant: string | null, atMs: number, server: number): Promise<void> {

@@ -5,7 +5,7 @@ import Inspector from '#features/debugger/inspector/inspector.tsx';
 import { DialogHost } from '#page/shell/dialog-host.tsx';
 import { NotRaftWarning } from '#page/shell/not-raft.tsx';
 import { openDialog } from '#page/store/view/open-dialog.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../english.ts';
 import { app, applyActions, currentLeaderId, getRaftState, openDefaultRun, select } from '../../page/page.tsx';
 import { ANY, anyOf, patternOf, startingWith } from '../../text-patterns.ts';
 

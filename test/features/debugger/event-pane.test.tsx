@@ -7,10 +7,10 @@ import { toggleDebugger } from '#page/layout/panes.ts';
 import { type Feature, getFeatures, registerFeatures } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
 import { withoutIdleMessages } from '#picture/space-time/idle-messages.ts';
-import { en } from '#texts/en/index.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { getOutcomeLabel } from '../../decision-outcome.ts';
+import { en } from '../../english.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent, select, timeline } from '../../page/page.tsx';
 import { ANY, anyOf, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
 

@@ -6,8 +6,8 @@ import Inspector from '#features/debugger/inspector/inspector.tsx';
 import { describeMenuTarget } from '#page/commands/commands.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getElectionTimerRemainingUs } from '#picture/cluster/hosts.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../english.ts';
 import { app, applyActions, openDefaultRun, seekToFirstEvent, seekToMs, select, world } from '../../page/page.tsx';
 import { ANY, anyOf, consecutive, exactly, inOrder, patternOf } from '../../text-patterns.ts';
 

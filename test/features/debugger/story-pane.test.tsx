@@ -6,9 +6,9 @@ import { showStoryAbout } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { appStore, currentBranch } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { getOutcomeLabel } from '../../decision-outcome.ts';
+import { en } from '../../english.ts';
 import {
   app,
   factTypesAtCursor,

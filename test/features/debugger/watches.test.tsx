@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import WatchesPane from '#features/debugger/breakpoints/watches-pane.tsx';
 import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../english.ts';
 import { app, openDefaultRun, seekStep } from '../../page/page.tsx';
 import { ANY, exactly } from '../../text-patterns.ts';
 

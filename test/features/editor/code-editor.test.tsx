@@ -3,8 +3,8 @@ import { act, render } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
 import { CodeEditor, EDITING_KEYS } from '#features/editor/code-editor.tsx';
 import { appStore } from '#page/store/store.ts';
-import { en } from '#texts/en/index.ts';
 import { loadTexts } from '#texts/index.ts';
+import { en } from '../../english.ts';
 
 it('leaves Control-K to the palette on macOS', () => {
   const macKeys = EDITING_KEYS.map(({ key, mac = key }) => mac);

@@ -1,7 +1,7 @@
 import { messages } from '#features/find-run/texts/en/index.ts';
 import { messages as chinese } from '#features/find-run/texts/zh-Hans/index.ts';
-import { en as page } from '#texts/en/index.ts';
 import { texts as chinesePage } from '#texts/zh-Hans/index.ts';
+import { en as page } from '../../english.ts';
 
 /** The texts of the page and the feature. Imported by path, because Playwright has no `import.meta.glob`. */
 export const en = { ...page, ...messages };

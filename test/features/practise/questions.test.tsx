@@ -4,8 +4,8 @@ import { beforeEach, expect, it } from 'vitest';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
 import WatchesPane from '#features/debugger/breakpoints/watches-pane.tsx';
 import { setClaims } from '#page/store/breakpoints/debug-queries.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../english.ts';
 import { app, factTypesAt, openDefaultRun, replaceFieldText, seekStep, timeline } from '../../page/page.tsx';
 import { ANY, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
 

@@ -10,8 +10,8 @@ import { closeWhyNotPanel } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { createCommandContext } from '#page/store/command.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../english.ts';
 import {
   app,
   applyActions,

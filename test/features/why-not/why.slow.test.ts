@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../english.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { anyOf, patternOf } from '../../text-patterns.ts';
 

@@ -7,6 +7,7 @@ import { describeExperiment } from '#features/why-not/describe/repairs.ts';
 import { describeWhyNotAnswer } from '#features/why-not/describe/why-answer.ts';
 import { diagnoseWhyNotAt } from '#features/why-not/model/finding.ts';
 import { WhyNotForecast } from '#features/why-not/model/forecast.ts';
+import { getWhyNotTexts } from '#features/why-not/texts/index.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { buildSpaceTimeFigure } from '#picture/space-time/diagram.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -17,7 +18,7 @@ import { describeScript } from '#texts/describe/script/script.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { describeCondition } from '#texts/describe/why-not.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
-import { getTexts, loadTexts } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { isScaffoldingStep } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
@@ -53,7 +54,7 @@ function writeScript(seed: number): string {
 test.each(sampleSeeds([1, 2], 24))('every view of random script %i speaks its language', async (seed) => {
   const language = seed % 4 === 0 ? 'zh-Hans' : 'en';
   await loadTexts(language);
-  const texts = getTexts(language);
+  const texts = getWhyNotTexts(language);
   const text = writeScript(seed);
   const compiled = compileScript(text);
   assert(compiled.ok);

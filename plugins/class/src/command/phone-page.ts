@@ -3,12 +3,13 @@ import type { ColourToken, FigureTheme } from '#picture/marks/mark.ts';
 import { resolveColour, TERM_COLOURS } from '#picture/svg/svg.ts';
 import { type Language, listLanguages } from '#texts/index.ts';
 import { JOIN_CODE_DIGITS, PHONE_POLL_INTERVAL_MS } from '../model/protocol.ts';
-import { getClassTexts } from '../texts/index.ts';
+import { messages } from '../texts/en/index.ts';
 import { PhoneClient, PhonePage, type PhonePageSettings } from './phone.ts';
 
 /** The phone page is one small file without fonts or libraries, because a whole lecture hall loads it at once. */
 
-const getPhoneTexts = (language: Language) => getClassTexts(language).theClass.phone;
+const TABLES = import.meta.glob<typeof messages>('../texts/*/index.ts', { eager: true, import: 'messages' });
+const getPhoneTexts = (language: Language) => (TABLES[`../texts/${language}/index.ts`] ?? messages).theClass.phone;
 
 const SETTINGS: PhonePageSettings = {
   words: { en: getPhoneTexts('en'), ...Object.fromEntries(listLanguages().map((tag) => [tag, getPhoneTexts(tag)])) },

@@ -9,20 +9,21 @@ import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { formatStepPosition, useHostNamer, useTexts } from '#page/store/texts.ts';
+import { formatStepPosition, useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { Breakpoint } from '#page/store/types.ts';
 import { listServerNames } from '#scenario/conditions/server-names.ts';
 import { getHitScan, type QueryHit } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { parseBreakpoint } from '../model/breakpoint.ts';
 import { getPrincipalEvents } from '../story/principal-events.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
 import { QueryList } from './query-list.tsx';
 
 const MAX_HIT_COUNT = 999_999;
 
 /** Edits breakpoints, runs to their next or previous hit, and lists all hits so far. */
 export default function BreakpointsPane() {
-  const labels = useTexts().dialogs.breakpoints;
+  const labels = useFeatureTexts(getDebuggerTexts).dialogs.breakpoints;
   const breakpoints = useAppState((state) => state.breakpoints);
   const currentStep = useAppState((state) => state.cursor.step);
   const timeline = useCurrentTimeline();
@@ -100,7 +101,7 @@ function Examples() {
 
   return (
     <div className="text-buttons query-examples">
-      <span>{useTexts().dialogs.breakpoints.examples}</span>
+      <span>{useFeatureTexts(getDebuggerTexts).dialogs.breakpoints.examples}</span>
       {examples.map((example) => (
         <Button key={example} onClick={() => add(example)}>
           <code>{example}</code>
@@ -123,7 +124,7 @@ function HitCountField(props: { readonly breakpoint: Breakpoint; readonly onChan
   const { breakpoint, onChange } = props;
   // Kept as text, because the field can be empty while the user is typing.
   const [draft, setDraft] = useState(String(breakpoint.fromHit));
-  const labels = useTexts().dialogs.breakpoints;
+  const labels = useFeatureTexts(getDebuggerTexts).dialogs.breakpoints;
 
   return (
     <label>
@@ -155,7 +156,7 @@ interface Props {
 
 /** Lists all hits of the enabled breakpoints in the run so far. Each row seeks to its step. */
 function BreakpointHits({ timeline, breakpoints, hits }: Props) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const labels = texts.dialogs.breakpoints;
 

@@ -6,10 +6,11 @@ import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { setClaims, setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { parseClaim, parseQuery, type Query } from '#scenario/conditions/compile.ts';
 import { claimToSearchGoal } from '#scenario/conditions/goal.ts';
 import { getWatchScan, type WatchReading } from '#timeline/query-scan.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
 import { buildStepPlotPath, timeToPlotX } from './plot.ts';
 import { QueryList } from './query-list.tsx';
 
@@ -17,7 +18,7 @@ const PLOT_SIZE = { width: 240, height: 28 };
 
 /** Edits the watches, each with its value over time, and the properties of the run, each with its verdict so far. */
 export default function WatchesPane() {
-  const { watches, claims } = useTexts();
+  const { watches, claims } = useFeatureTexts(getDebuggerTexts);
   return (
     <>
       <div className="watches">
@@ -56,7 +57,7 @@ export default function WatchesPane() {
 
 function WatchRow({ query }: { readonly query: Query }) {
   const { timeline, step } = useDisplayedStep();
-  const labels = useTexts().watches;
+  const labels = useFeatureTexts(getDebuggerTexts).watches;
   const watch = getWatchScan(timeline, query);
   const scanning = useScans([watch], timeline.steps);
 

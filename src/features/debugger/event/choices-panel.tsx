@@ -12,20 +12,20 @@ import { hoverHighlightProps } from '#page/input/pointing.ts';
 import { stopManualScheduling } from '#page/layout/panes.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, isSameSelection } from '#page/store/store.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import type { Selection } from '#page/store/view/view-types.ts';
 import { getMessageAppearance, getMessageName, withoutLabel } from '#picture/messages/message-appearance.ts';
 import { drawMessageGlyph } from '#picture/messages/message-glyph.ts';
 import { SvgMarks } from '#picture/svg/drawing.tsx';
-import type { Texts } from '#texts/texts.ts';
 import { previewActionEvents } from '#timeline/editing/edit.ts';
+import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import { describeStepPreview } from './describe-choices.ts';
 import { chooseNextEvent, undoLastChoice } from './scheduling.ts';
 
 /** Lists all possible next events, grouped by host, each with a preview of its effect. */
 export default function ChoicesPanel() {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const labels = texts.choices;
   const name = useHostNamer();
   const { timeline, step } = useDisplayedStep();
@@ -100,7 +100,7 @@ function getChoiceHost(choice: StepChoice): Address {
 
 /** Button that opens the command dialog. New client commands are not pending events, so they are not listed. */
 function SendCommandItem({ client }: { readonly client: Address }) {
-  const { choices: labels } = useTexts();
+  const { choices: labels } = useFeatureTexts(getDebuggerTexts);
   return (
     <li>
       <Button className="choice choice-ask" onClick={() => openDialog({ kind: 'command', client, server: null })}>
@@ -167,7 +167,7 @@ interface Props {
 
 /** One possible next event. Hovering over it or focusing it highlights its message or host in all views. */
 function ChoiceItem({ choice, index, world, preview, onTake }: Props) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const labels = texts.choices;
   const name = useHostNamer();
   const target = toSelection(choice);
@@ -213,13 +213,13 @@ function toSelection(choice: StepChoice): Selection {
 }
 
 /** Returns the label of a local event (a timer or a disk write), as opposed to a message delivery. */
-function describeLocalEvent(choice: StepChoice, labels: Texts['choices']): string {
+function describeLocalEvent(choice: StepChoice, labels: DebuggerTexts['choices']): string {
   if (choice.do !== 'takeTimer') return labels.write;
   if (isClient(choice.server)) return labels.timeout;
   return choice.timer === ELECTION_TIMER ? labels.election : labels.heartbeat;
 }
 
-function describeDueTime(choice: StepChoice, world: World, labels: Texts['choices']): string {
+function describeDueTime(choice: StepChoice, world: World, labels: DebuggerTexts['choices']): string {
   const dueUs = getDueTime(choice, world);
   if (typeof dueUs === 'string') return labels[dueUs];
   return dueUs < world.nowUs ? labels.overdue : labels.due(formatMs(dueUs));

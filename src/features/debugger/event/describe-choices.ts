@@ -4,11 +4,11 @@ import { describeEvent } from '#texts/describe/events/events.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
+import type { DebuggerTextContext, DebuggerTexts } from '../texts/index.ts';
 
 /** Briefly describes the outcome of a step that was simulated as a preview. */
-export function describeStepPreview(events: readonly TraceEvent[], name: HostNamer, texts: Texts): string {
+export function describeStepPreview(events: readonly TraceEvent[], name: HostNamer, texts: DebuggerTexts): string {
   const principal = pickPrincipalEvent(events);
   if (principal === null) return texts.choiceTexts.nothing;
   const { server } = principal;
@@ -20,7 +20,10 @@ export function describeStepPreview(events: readonly TraceEvent[], name: HostNam
 }
 
 /** Describes the messages sent in a step, such as `S1 sends a heartbeat to S2 and S3`. Null if there are none. */
-function describeSentMessages(events: readonly TraceEvent[], context: EventTextContext): string | null {
+function describeSentMessages(
+  events: readonly TraceEvent[],
+  context: EventTextContext & DebuggerTextContext,
+): string | null {
   const sent = events.flatMap(({ fact }) => (fact.type === 'MessageSent' ? [fact.envelope] : []));
   const [first] = sent;
   if (first === undefined) return null;
@@ -35,7 +38,7 @@ function describeSentMessages(events: readonly TraceEvent[], context: EventTextC
 /** Describes an event by its consequences if they matter more than the event itself. Null for all other events. */
 function describeByConsequence(
   { fact }: TraceEvent,
-  { who, texts }: EventTextContext,
+  { who, texts }: EventTextContext & DebuggerTextContext,
   sending: string | null,
 ): string | null {
   const { choiceTexts } = texts;

@@ -10,14 +10,14 @@ import { useLayout } from '#page/layout/use-layout.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { useTextContext } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
 import { getMessageName } from '#picture/messages/message-appearance.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
-import type { TextContext } from '#texts/types.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { ConsistencyViolationNote } from '../inspector/client-panel.tsx';
+import { type DebuggerTextContext, getDebuggerTexts } from '../texts/index.ts';
 import { HandlerView } from './handler-view.tsx';
 
 /** Returns the selected event, or else the step's principal one. The start of a run has none. */
@@ -26,14 +26,15 @@ function findShownEvent(events: readonly TraceEvent[], step: number, i: number |
   return step === 0 ? null : (pickPrincipalEvent(events) ?? null);
 }
 
-function getEventTitle(step: number, { texts, name }: TextContext): string {
+function getEventTitle(step: number, { texts, name }: DebuggerTextContext): string {
   const line = name.script?.findLine(step) ?? null;
   return line === null ? texts.workbench.event(step) : texts.workbench.lineEvent(line, step);
 }
 
 /** The event pane: a walk through the handler of a step. `i` selects one of the step's events. */
 export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: number | null }) {
-  const { texts, name } = useTextContext();
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
   const { workbench, inspector } = texts;
   const { hasHeadline } = useLayout();
   const hidden = useAppState(getHiddenValues);
@@ -74,7 +75,7 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
       )}
       <div className="text-buttons">
         {rule !== null && (
-          <Button title={texts.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
+          <Button title={texts.workbench.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
             {texts.ruleAndSource(rule)}
           </Button>
         )}

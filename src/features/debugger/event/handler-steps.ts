@@ -5,10 +5,10 @@ import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import { findStoryStep, listStoryRows } from '#story/rows.ts';
 import { describeFact } from '#texts/describe/story/facts.ts';
 import { describeNotes, describeViolations } from '#texts/describe/story/notes.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { isAgainstRaft, isRoutineDecision, listDecisionsAt, type StepDecision } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import type { DebuggerTexts } from '../texts/index.ts';
 import { diffDisks, diffLogs, diffOtherVariables, diffStateMachines, diffVariables } from './server-diff.ts';
 
 /** A line of the handler: a check with the changes that it made, or changes that needed no check. */
@@ -26,7 +26,12 @@ function getMember(timeline: Timeline, step: number, id: number | null): ServerM
  * Lists what a server did in a step. What changed between a yes and the next check is the effect of that yes. The other
  * variables share one line, where the last of them changed, so that a long handler fits the pane.
  */
-export function listHandlerLines(timeline: Timeline, step: number, texts: Texts, name: HostNamer): HandlerLine[] {
+export function listHandlerLines(
+  timeline: Timeline,
+  step: number,
+  texts: DebuggerTexts,
+  name: HostNamer,
+): HandlerLine[] {
   const checks = listDecisionsAt(timeline, step);
   const id = checks[0]?.server ?? timeline.index.server(step);
   const first = getMember(timeline, step - 1, id);
@@ -73,7 +78,7 @@ export function listFaults(
   timeline: Timeline,
   step: number,
   lines: readonly HandlerLine[],
-  texts: Texts,
+  texts: DebuggerTexts,
   name: HostNamer,
 ): string[] {
   const isShown =
@@ -87,7 +92,12 @@ export function listFaults(
 }
 
 /** Says what comes of a late, stale or duplicated message. Empty for any other step. */
-export function describeUnusualArrival(timeline: Timeline, step: number, texts: Texts, name: HostNamer): string {
+export function describeUnusualArrival(
+  timeline: Timeline,
+  step: number,
+  texts: DebuggerTexts,
+  name: HostNamer,
+): string {
   const arrival = findStoryStep(timeline, step);
   const facts = arrival === undefined ? [] : listUnusualArrivalFacts(arrival, timeline);
   return facts.map((fact) => describeFact(fact, { timeline, name, texts })).join(texts.betweenSentences);

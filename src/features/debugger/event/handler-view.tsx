@@ -12,12 +12,12 @@ import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getMessageName } from '#picture/messages/message-appearance.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { isAgainstRaft, isRoutineDecision, type StepDecision } from '#timeline/decisions.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
+import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import { formatComparedValues } from './compared-values.ts';
 import { describeUnusualArrival, type HandlerLine, listFaults, listHandlerLines } from './handler-steps.ts';
 
@@ -29,7 +29,7 @@ interface Props extends TimelineStep {
 
 /** Shows a step as a walk through its handler: the message, each check with its effect, and what was sent. */
 export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Props) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const hidesAnswer = useAppState(isAwaitingAnswer);
   const [showsRoutine, setShowsRoutine] = useState(false);
@@ -96,7 +96,7 @@ const ADDED_FIELDS: { readonly [T in WireMessage['type']]?: { figure: number; fi
 };
 
 function MessageFields({ envelope: { message } }: { readonly envelope: ClusterEnvelope }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const fields = listMessageFields(message, texts, useHostNamer(), useAppState(getHiddenValues));
   if (fields.length === 0) return null;
 
@@ -120,7 +120,7 @@ function MessageFields({ envelope: { message } }: { readonly envelope: ClusterEn
 }
 
 function Line({ timeline, step, line }: TimelineStep & { readonly line: HandlerLine }) {
-  const { workbench } = useTexts();
+  const { workbench } = useFeatureTexts(getDebuggerTexts);
   const changes = (
     <span className="handler-changes">
       {line.changes.map((change, index) => (
@@ -155,7 +155,7 @@ const REJECTING_RULES: ReadonlySet<StepDecision['decision']['rule']> = new Set([
 
 function Check(props: TimelineStep & { readonly check: StepDecision; readonly changes: ReactNode }) {
   const { timeline, step, check, changes } = props;
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
 
   const { workbench, common } = texts;
@@ -181,7 +181,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
           <Button
             className="handler-source"
             aria-label={texts.ruleAndSource(rule)}
-            title={texts.summary.ruleOnPage}
+            title={texts.workbench.ruleOnPage}
             onClick={() => showRuleInSummary(rule)}
           >
             {/\d/.test(source) ? source : workbench.asIn(source)}
@@ -208,7 +208,7 @@ function setsElectionTimer({ server, fact }: TraceEvent): boolean {
   return fact.type === 'TimerSet' && fact.timer === ELECTION_TIMER && server !== null && !isClient(server);
 }
 
-function describeSentMessages(events: readonly TraceEvent[], texts: Texts, name: HostNamer): string {
+function describeSentMessages(events: readonly TraceEvent[], texts: DebuggerTexts, name: HostNamer): string {
   const receivers = new Map<string, Set<string>>();
   for (const { fact } of events) {
     if (fact.type !== 'MessageSent') continue;

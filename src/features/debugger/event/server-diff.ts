@@ -4,8 +4,8 @@ import type { Configuration, ServerId } from '#raft/configuration.ts';
 import { flowOf } from '#raft/extensions/state.ts';
 import type { Log } from '#raft/log.ts';
 import { type Candidate, followersOf, type Leader, type PreCandidate, type Server } from '#raft/server.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
+import type { DebuggerTexts } from '../texts/index.ts';
 
 /** Describes how a server's state differs between two moments, for the event pane. */
 
@@ -13,22 +13,22 @@ import type { HostNamer } from '#texts/types.ts';
 type Variables = Readonly<Record<string, string | number | undefined>>;
 
 type Field = keyof Leader | keyof Candidate | keyof PreCandidate;
-type FieldReader = (server: Server, texts: Texts, name: HostNamer) => Variables;
+type FieldReader = (server: Server, texts: DebuggerTexts, name: HostNamer) => Variables;
 
-function formatServers(servers: readonly ServerId[], { common }: Texts, name: HostNamer): string {
+function formatServers(servers: readonly ServerId[], { common }: DebuggerTexts, name: HostNamer): string {
   return servers.length === 0 ? common.none : servers.map(name).join(' ');
 }
 
-function formatServer(server: ServerId | null, texts: Texts, name: HostNamer): string {
+function formatServer(server: ServerId | null, texts: DebuggerTexts, name: HostNamer): string {
   return formatServers(server === null ? [] : [server], texts, name);
 }
 
-function formatConfiguration({ voters, old }: Configuration, texts: Texts, name: HostNamer): string {
+function formatConfiguration({ voters, old }: Configuration, texts: DebuggerTexts, name: HostNamer): string {
   const names = formatServers(voters, texts, name);
   return old === null ? names : texts.workbench.joint(formatServers(old, texts, name), names);
 }
 
-function readLeader(read: (leader: Leader, texts: Texts, name: HostNamer) => Variables): FieldReader {
+function readLeader(read: (leader: Leader, texts: DebuggerTexts, name: HostNamer) => Variables): FieldReader {
   return (server, texts, name) => (server.role === 'leader' ? read(server, texts, name) : {});
 }
 
@@ -96,7 +96,7 @@ const FIELD_READERS: Readonly<Record<Field, FieldReader | null>> = {
   obeysBelow: null,
 };
 
-function readVariables(server: Server, texts: Texts, name: HostNamer): Variables {
+function readVariables(server: Server, texts: DebuggerTexts, name: HostNamer): Variables {
   const readers = Object.values(FIELD_READERS).filter((read) => read !== null);
   return Object.fromEntries(readers.flatMap((read) => Object.entries(read(server, texts, name))));
 }
@@ -114,7 +114,7 @@ function diff(before: Variables, after: Variables, none: string, listsRemoved: b
 }
 
 /** Lists every variable that differs. Those that end with a role, such as a leader's `nextIndex`, go without saying. */
-export function diffVariables(before: Server, after: Server, texts: Texts, name: HostNamer): string[] {
+export function diffVariables(before: Server, after: Server, texts: DebuggerTexts, name: HostNamer): string[] {
   const isSameRole = before.role === after.role;
   return diff(readVariables(before, texts, name), readVariables(after, texts, name), texts.common.none, isSameRole);
 }
@@ -124,7 +124,7 @@ export function diffOtherVariables(
   first: Server,
   last: Server,
   explained: readonly (readonly [before: Server, after: Server])[],
-  texts: Texts,
+  texts: DebuggerTexts,
   name: HostNamer,
 ): string[] {
   const known = { ...readVariables(first, texts, name) };
@@ -138,12 +138,12 @@ export function diffOtherVariables(
 }
 
 /** Lists how much of the log has reached the disk, unless the disk has kept up with the log anyway. */
-export function diffDisks(before: Server, after: Server, { common }: Texts): string[] {
+export function diffDisks(before: Server, after: Server, { common }: DebuggerTexts): string[] {
   if ([before, after].every(({ durableIndex, log }) => durableIndex === log.lastIndex)) return [];
   return diff({ durableIndex: before.durableIndex }, { durableIndex: after.durableIndex }, common.none, true);
 }
 
-export function diffStateMachines(before: StateMachine, after: StateMachine, { common }: Texts): string[] {
+export function diffStateMachines(before: StateMachine, after: StateMachine, { common }: DebuggerTexts): string[] {
   if (before === after) return [];
   const read = ({ contents }: StateMachine): Variables => Object.fromEntries(contents);
   const readSessions = ({ sessions }: StateMachine): Variables => ({ sessions: sessions.size });
@@ -159,7 +159,7 @@ const MAX_NAMED_ENTRIES = 3;
 export function diffLogs(
   before: Server,
   after: Server,
-  texts: Texts,
+  texts: DebuggerTexts,
   name: HostNamer,
 ): Record<'removed' | 'added', string[]> {
   const { log: old } = before;

@@ -8,16 +8,17 @@ import type { Violation } from '#engine/safety/invariants.ts';
 import { InspectorHeader, InspectorSection, useShowMoreList } from '#page/controls/inspector/inspector-components.tsx';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import { currentTimeline } from '#page/store/store.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { layOutOperationHistory, type OperationHistoryLayout } from '../breakpoints/plot.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
 
 const MAX_LISTED_OPERATIONS = 20;
 
 /** Details panel for a client: its pending operations and the outcomes of its finished ones. */
 export function ClientPanel({ client }: { readonly client: ClientMember }) {
-  const { inspector } = useTexts();
+  const { inspector } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const finished = listRecentOperations(client);
   const [waiting, more] = useShowMoreList([...client.pending, ...client.queued]);
@@ -69,7 +70,7 @@ function listRecentOperations(client: ClientMember): FinishedOperation[] {
 }
 
 function PendingItem({ operation }: { readonly operation: PendingOperation | QueuedOperation }) {
-  const { inspector } = useTexts();
+  const { inspector } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   if ('order' in operation)
     return (
@@ -87,7 +88,7 @@ function PendingItem({ operation }: { readonly operation: PendingOperation | Que
 }
 
 function FinishedItem({ operation }: { readonly operation: FinishedOperation }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const { inspector, common } = texts;
   const { outcome, result, index, term, read, startedAtUs, finishedAtUs } = operation;
   const logPosition = read === undefined ? inspector.at(index, term) : inspector.readAt(index, read);
@@ -116,7 +117,7 @@ const LABEL_WIDTH = 26;
 function HistorySection() {
   const { world } = useWorldAtCursor();
   const { violations, staleReads } = useAppState(currentTimeline);
-  const { inspector } = useTexts();
+  const { inspector } = useFeatureTexts(getDebuggerTexts);
   const clients = listClients(world.hosts);
   if (clients.every(({ finished, pending }) => finished.length + pending.size === 0)) return null;
   const broken = violations.findLast(
@@ -135,7 +136,7 @@ function HistorySection() {
 
 /** Describes a response that contradicts another one, and the setting that permits this, if any. */
 export function ConsistencyViolationNote({ found }: { readonly found: Violation }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const { allowances } = texts;
   const name = useHostNamer();
   const { allowedBy } = found;
@@ -173,7 +174,7 @@ const History = memo(
 );
 
 function Strip({ strip }: { readonly strip: OperationHistoryLayout }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const { inspector } = texts;
   const name = useHostNamer();
   const { clients, spans } = strip;

@@ -10,14 +10,14 @@ import { CheckboxField, SelectField, TextField } from '#page/controls/fields.tsx
 import { ModalDialog, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
 import type { DialogRequest } from '#page/store/view/view-types.ts';
 import { votersOf } from '#raft/configuration.ts';
 import { followersOf, type Role, type Server } from '#raft/server.ts';
 import { describeEditProblem } from '#texts/describe/edits.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
+import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 
 interface Editor {
   /** Renders a value as a button that opens the edit form, or as plain text if it cannot be edited. */
@@ -28,7 +28,7 @@ interface Editor {
 
 /** Provides inline editing for one section of the server panel. Only a running server can be edited. */
 export function useServerStateEditor(host: ClusterHost): Editor {
-  const { edits } = useTexts();
+  const { edits } = useFeatureTexts(getDebuggerTexts);
   const [target, setTarget] = useState<EditTarget | null>(null);
   const opener = useRef<HTMLElement | null>(null);
   const { state: member } = host;
@@ -69,7 +69,7 @@ const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leade
 
 /** Form for editing one server value. Enter applies and Esc cancels; invalid input shows an error and is kept. */
 function EditForm({ member, target, onDone }: Props) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const form = useRef<HTMLFormElement>(null);
   const [draft, setDraft] = useState(() => createDraft(member, target));
@@ -137,7 +137,7 @@ interface FieldsProps {
 
 /** Renders the inputs that the edited field needs. */
 function Fields({ member, target, draft, onChange }: FieldsProps) {
-  const { edits, editTexts, common } = useTexts();
+  const { edits, editTexts, common } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const { field, of } = target;
@@ -221,7 +221,7 @@ const FIELDS: readonly ServerEdit['field'][] = [
 export default function EditServerDialog(props: {
   readonly request: Extract<DialogRequest, { readonly kind: 'edit' }>;
 }) {
-  const { edits } = useTexts();
+  const { edits } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const [field, setField] = useState<ServerEdit['field']>('currentTerm');
@@ -320,7 +320,7 @@ function validateDraft(
   member: ServerMember,
   { field, of = 0 }: EditTarget,
   draft: EditDraft,
-  texts: Texts,
+  texts: DebuggerTexts,
   name: HostNamer,
 ): { readonly edit: ServerEdit } | { readonly problem: string } {
   const read = parseEdit(field, of, draft, texts);
@@ -330,7 +330,12 @@ function validateDraft(
   return { problem: describeEditProblem(read, problem, { who: name(member.raft.id), name, texts }) };
 }
 
-function parseEdit(field: ServerEdit['field'], of: number, draft: EditDraft, { edits }: Texts): ServerEdit | string {
+function parseEdit(
+  field: ServerEdit['field'],
+  of: number,
+  draft: EditDraft,
+  { edits }: DebuggerTexts,
+): ServerEdit | string {
   const { value } = draft;
   switch (field) {
     case 'role':

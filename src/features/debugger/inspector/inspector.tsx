@@ -14,11 +14,11 @@ import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore, findVisibleStep } from '#page/store/store.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { Selection } from '#page/store/view/view-types.ts';
-import type { Texts } from '#texts/texts.ts';
 import { EventPanel } from '../event/event-panel.tsx';
 import { FollowBar } from '../story/follow-bar.tsx';
+import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import { ClientPanel } from './client-panel.tsx';
 import { LinkPanel, MessagePanel } from './message-panel.tsx';
 import { ProcessPanel, ServerPanel } from './server-panel.tsx';
@@ -27,7 +27,7 @@ const WhyNotPanel = lazyComponent(() => import('#features/why-not/view/why-not-p
 
 /** The Details panel. Shows, in order of priority: an open "why not?" question, the selection, or the current event. */
 export default function Inspector() {
-  const { inspector } = useTexts();
+  const { inspector } = useFeatureTexts(getDebuggerTexts);
   const selection = useDeferredIfRunIsLong(useAppState((state) => state.selection));
   const question = useAppState((state) => state.whyNot);
   const box = useRef<HTMLElement>(null);
@@ -94,7 +94,7 @@ function Selected({ selection }: { readonly selection: Selection }) {
 
 /** Details panel for a log entry: its command, which servers store it, and whether it is committed. */
 function EntryPanel({ index, term }: { readonly index: number; readonly term: number }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const { inspector } = texts;
@@ -136,7 +136,7 @@ function entryAt({ state }: ClusterHost, index: number) {
   return state.kind === 'server' ? state.raft.log.entryAt(index) : undefined;
 }
 
-function describeEntryStatus(host: ClusterHost, index: number, term: number, { inspector }: Texts): string {
+function describeEntryStatus(host: ClusterHost, index: number, term: number, { inspector }: DebuggerTexts): string {
   if (host.state.kind !== 'server') return '';
   const { raft } = host.state;
   const own = raft.log.termAt(index);

@@ -8,14 +8,14 @@ import { findLink } from '#page/commands/topology.ts';
 import { InspectorHeader, NameValueSection } from '#page/controls/inspector/inspector-components.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
+import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 
 /** Details panel for a message: its RPC fields and its delivery status. */
 export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const hidden = useAppState(getHiddenValues);
@@ -44,7 +44,12 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
   );
 }
 
-function listDeliveryFields(envelope: ClusterEnvelope, world: World, texts: Texts, name: HostNamer): readonly Field[] {
+function listDeliveryFields(
+  envelope: ClusterEnvelope,
+  world: World,
+  texts: DebuggerTexts,
+  name: HostNamer,
+): readonly Field[] {
   const { inspector } = texts;
   const waiting = world.hosts.some((host) => host.inbox.some((item) => item === envelope));
   const fate = waiting ? 'waiting' : getTransitFate(envelope, world);
@@ -75,7 +80,7 @@ function getTransitFate(envelope: ClusterEnvelope, world: World): 'held' | 'work
 
 /** Details panel for both directions of a network link. */
 export function LinkPanel({ from, to }: { readonly from: Address; readonly to: Address }) {
-  const { inspector } = useTexts();
+  const { inspector } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   return (
     <>
@@ -87,7 +92,7 @@ export function LinkPanel({ from, to }: { readonly from: Address; readonly to: A
 }
 
 function Direction({ from, to }: { readonly from: Address; readonly to: Address }) {
-  const { inspector, dialogs } = useTexts();
+  const { inspector, dialogs } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
 

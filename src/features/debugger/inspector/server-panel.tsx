@@ -23,7 +23,7 @@ import {
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '#page/store/hooks.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getTimerRemainingUs } from '#picture/cluster/hosts.ts';
 import { getReplicationFlow } from '#picture/logs/log-facts.ts';
 import { getWriteProgress } from '#picture/marks/annotations.ts';
@@ -35,15 +35,15 @@ import { type Durable, followersOf, peersOf, type Server } from '#raft/server.ts
 import { formatCommandResult } from '#texts/describe/events/message.ts';
 import { describeClockRate, getMessageNoun } from '#texts/describe/phrases.ts';
 import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
+import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import { formatPersistentState, formatSnapshotState, formatVolatileState } from './changes.ts';
 import { SINGLE_VALUE_SERVER_FIELDS, useServerStateEditor } from './edit-form.tsx';
 
 /** Details panel for a server: its persistent and volatile state, its view of its peers and its state machine. */
 export function ServerPanel({ host }: { readonly host: ClusterHost }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const { inspector, common } = texts;
@@ -96,7 +96,7 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
 }
 
 /** Returns no rows for a clock that has never drifted or jumped. */
-function clockRows(clock: HostClock, nowUs: number, texts: Texts): (readonly [string, string])[] {
+function clockRows(clock: HostClock, nowUs: number, texts: DebuggerTexts): (readonly [string, string])[] {
   const { inspector } = texts;
   if (clock === null) return [];
   return [
@@ -107,7 +107,7 @@ function clockRows(clock: HostClock, nowUs: number, texts: Texts): (readonly [st
   ];
 }
 
-function timerRows(world: World, host: ClusterHost, { role }: Server, { inspector }: Texts): NameValueRow[] {
+function timerRows(world: World, host: ClusterHost, { role }: Server, { inspector }: DebuggerTexts): NameValueRow[] {
   const rows: NameValueRow[] = [
     [inspector.electionTimer, <TimerValue key="e" world={world} host={host} timer={ELECTION_TIMER} />],
   ];
@@ -118,7 +118,7 @@ function timerRows(world: World, host: ClusterHost, { role }: Server, { inspecto
   return rows;
 }
 
-function withSnapshot(durable: Durable, texts: Texts, name: HostNamer): ServerValueTable {
+function withSnapshot(durable: Durable, texts: DebuggerTexts, name: HostNamer): ServerValueTable {
   return new Map([...formatPersistentState(durable, texts, name), ...formatSnapshotState(durable, texts)]);
 }
 
@@ -131,7 +131,7 @@ function TimerValue({
   readonly host: ClusterHost;
   readonly timer: number;
 }) {
-  const { inspector } = useTexts();
+  const { inspector } = useFeatureTexts(getDebuggerTexts);
   const atUs = useAppState(({ playing, cursor }) =>
     playing || cursor.step !== world.step ? world.nowUs : cursor.atUs,
   );
@@ -146,7 +146,7 @@ const FOLLOWER_VALUES = ['matchIndex', 'nextIndex'] as const;
 
 /** Shows a leader's matchIndex and nextIndex for each follower, or the votes that a candidate has received. */
 function PeersSection({ host, server }: { readonly host: ClusterHost; readonly server: Server }): ReactNode {
-  const { inspector, common } = useTexts();
+  const { inspector, common } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const editor = useServerStateEditor(host);
   const others = server.role === 'leader' ? followersOf(server) : peersOf(server);
@@ -194,7 +194,7 @@ function KeyValueSection(props: {
   readonly contents: ReadonlyMap<string, number | string>;
 }) {
   const { host, contents } = props;
-  const { inspector, edits } = useTexts();
+  const { inspector, edits } = useFeatureTexts(getDebuggerTexts);
   const editor = useServerStateEditor(host);
   const [shown, more] = useShowMoreList([...contents]);
 
@@ -218,7 +218,7 @@ function KeyValueSection(props: {
 
 /** Details panel for a process of a small protocol: its local state. */
 export function ProcessPanel({ host, process }: { readonly host: ClusterHost; readonly process: ProcessMember }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const { inspector, protocols } = texts;
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
@@ -252,7 +252,7 @@ export function ProcessPanel({ host, process }: { readonly host: ClusterHost; re
 
 /** Shows a server's cluster configuration, whether it is committed, and the progress of a membership change. */
 function ClusterConfigurationSection({ server }: { readonly server: Server }) {
-  const { inspector, common } = useTexts();
+  const { inspector, common } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const isOn = useAppState((state) => (state.scenario.raft?.membership ?? 'off') !== 'off');
   const { timeline, world } = useDisplayedStep();
@@ -283,7 +283,7 @@ function ClusterConfigurationSection({ server }: { readonly server: Server }) {
 function changeRows(
   view: ClusterView,
   leader: Leader,
-  labels: Texts['inspector'],
+  labels: DebuggerTexts['inspector'],
   name: (id: number) => string,
 ): NameValueRow[] {
   const { change, log } = leader;
@@ -306,7 +306,7 @@ function changeRows(
 
 /** Shows the progress of a leadership transfer. Renders nothing if none is in progress. */
 function LeadershipTransferSection({ server }: { readonly server: Server }) {
-  const { inspector } = useTexts();
+  const { inspector } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   if (server.role !== 'leader' || server.transfer === null) return null;
 
@@ -333,7 +333,7 @@ function LeadershipTransferSection({ server }: { readonly server: Server }) {
  * Shows a leader's lease and read confirmation rounds, and a server's pending reads. Renders nothing if there are none.
  */
 function PendingReadsSection({ server, localUs }: { readonly server: Server; readonly localUs: number }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const usesLease = useAppState((state) => state.scenario.raft?.reads === 'lease');
   const { inspector } = texts;
@@ -355,7 +355,7 @@ function PendingReadsSection({ server, localUs }: { readonly server: Server; rea
   );
 }
 
-function leaseText(leader: Leader, localUs: number, { inspector }: Texts): string {
+function leaseText(leader: Leader, localUs: number, { inspector }: DebuggerTexts): string {
   const { leaseUntilUs } = leader.rounds;
   if (leaseUntilUs === 0) return inspector.leaseNone;
   if (leaseUntilUs <= localUs) return inspector.leaseOver;
@@ -367,7 +367,7 @@ function describeRequester({ asker, tag }: WaitingRead, name: HostNamer): string
   return asker.type === 'server' ? `${of} (${name(asker.id)})` : `${formatCommandLabel(asker.command)} (${of})`;
 }
 
-function describeReadStatus(read: WaitingRead, server: Server, { inspector }: Texts, name: HostNamer): string {
+function describeReadStatus(read: WaitingRead, server: Server, { inspector }: DebuggerTexts, name: HostNamer): string {
   const { readWaits } = inspector;
   const { readIndex, round, leader, confirmed, asker } = read;
   if (confirmed) return readWaits.apply(Math.max(readIndex ?? 0, asker.type === 'client' ? asker.minIndex : 0));
@@ -377,7 +377,7 @@ function describeReadStatus(read: WaitingRead, server: Server, { inspector }: Te
 
 /** Shows the contents of a server's snapshot, snapshot transfers in progress, and the distance to the next snapshot. */
 function SnapshotSection({ server }: { readonly server: Server }) {
-  const { inspector } = useTexts();
+  const { inspector } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const raft = useAppState((state) => state.scenario.raft);
   const { snapshot, partial } = server;
@@ -418,7 +418,7 @@ function SnapshotSection({ server }: { readonly server: Server }) {
 
 /** Shows the leader's flow-control state and window usage for each follower. Renders nothing without `pipelining`. */
 function FlowControlSection({ server }: { readonly server: Server }) {
-  const { inspector, common } = useTexts();
+  const { inspector, common } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const { raft } = useCurrentTimeline().spec;
   if (server.role !== 'leader') return null;
@@ -431,7 +431,7 @@ function FlowControlSection({ server }: { readonly server: Server }) {
 
 /** Lists the client sessions in a server's state machine, with their cached responses. Renders nothing if empty. */
 function ClientSessionTable({ sessions }: { readonly sessions: Sessions }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const { inspector, common } = texts;
   if (sessions.size === 0) return null;
   return (
@@ -456,7 +456,7 @@ type Write = ClusterHost['writes'][number];
 
 /** Lists pending disk writes in order, with their progress and the messages held back until each is durable. */
 function PendingWritesSection({ host }: { readonly host: ClusterHost }) {
-  const { inspector } = useTexts();
+  const { inspector } = useFeatureTexts(getDebuggerTexts);
   const [writes, more] = useShowMoreList(host.writes);
   if (!host.up || host.writes.length === 0) return null;
   return (
@@ -472,7 +472,7 @@ function PendingWritesSection({ host }: { readonly host: ClusterHost }) {
 }
 
 function WriteItem({ write }: { readonly write: Write }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const { inspector } = texts;
   const { disk, ordinal, dueAtUs, sends } = write;
@@ -506,5 +506,5 @@ function WriteProgressBar({ write }: { readonly write: Write }) {
       }),
     [write],
   );
-  return <progress ref={bar} aria-label={useTexts().inspector.write(write.ordinal)} />;
+  return <progress ref={bar} aria-label={useFeatureTexts(getDebuggerTexts).inspector.write(write.ordinal)} />;
 }

@@ -7,7 +7,7 @@ import { useWork } from '#page/hooks/use-work.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useTextContext, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { clearFocusRequest } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { parseCondition, type Query } from '#scenario/conditions/compile.ts';
@@ -17,11 +17,11 @@ import type { QueryServers } from '#scenario/conditions/server-names.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeQueryError } from '#texts/describe/problems.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { getHitScan, IncrementalScan } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { SamplingSearch } from '../model/sampling-search.ts';
+import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import type { ListedEvent } from './story-sheet.ts';
 
 const MAX_COMPLETIONS = 12;
@@ -43,7 +43,8 @@ interface SearchState {
 
 /** Searches all events of a run for words or a condition. */
 export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: number): SearchState {
-  const { texts, name } = useTextContext();
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
   const [value, onChange] = useState('');
   const { search, problem } = useMemo(
     () => parseEventSearch(value, timeline, texts, name),
@@ -87,7 +88,7 @@ export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: 
 
 export function EventSearchField({ search }: { readonly search: SearchState }) {
   const { value, onChange, problem, servers, count, scanning, go } = search;
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const { events } = texts;
   const input = useRef<HTMLInputElement>(null);
   const [caret, setCaret] = useState(0);
@@ -178,7 +179,7 @@ const CONDITION_SYNTAX = /==|!=|<|>|&&|\|\||^\s*!|\b(?:leader|any|all|broken)\(/
 export function parseEventSearch(
   value: string,
   timeline: Timeline,
-  texts: Texts,
+  texts: DebuggerTexts,
   name: HostNamer,
 ): { readonly search: EventSearch | null; readonly problem: QueryProblem | null } {
   const words = value.toLowerCase().split(/\s+/).filter(Boolean);
@@ -207,7 +208,7 @@ function createSearch(scan: EventSearch['scan'], glance: SamplingSearch): EventS
   return { scan, glance, toListed: ({ step, i }) => ({ step, i: scan.query.usesEvents ? i : -1 }) };
 }
 
-function getSearchText(event: TraceEvent, texts: Texts, name: HostNamer): string {
+function getSearchText(event: TraceEvent, texts: DebuggerTexts, name: HostNamer): string {
   const { title, sentence } = describeEvent(event, name, texts, null);
   return `#${event.step} ${event.fact.type} ${title} ${sentence}`.toLowerCase();
 }

@@ -2,13 +2,14 @@ import { isClient } from '#engine/simulation/types.ts';
 import { Button } from '#page/controls/button.tsx';
 import { playNextEvent, playPreviousEvent } from '#page/scene/played-step.ts';
 import { getWorldAtCursor, useAppState, useAppStateShallow } from '#page/store/hooks.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { followServers } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
+import { getDebuggerTexts } from '../texts/index.ts';
 
 /** Steps through single events, and chooses the servers whose events those are. */
 export function FollowBar() {
-  const { workbench } = useTexts();
+  const { workbench } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const followed = useAppState((state) => state.followedServers);
   const servers = useAppStateShallow((state) =>

@@ -8,7 +8,7 @@ import { playStep } from '#page/scene/played-step.ts';
 import { createCommandContext, hasKey, isEnabled } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore, pointAtStep } from '#page/store/store.ts';
-import { useTextContext, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { findMarkAt } from '#picture/marks/drawn-marks.ts';
@@ -17,6 +17,7 @@ import { listRowsOf } from '#story/story.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { StepMark } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
 import { getPrincipalEvents } from './principal-events.ts';
 import { findClickedLogStep, isVisible, toSheetPoint, type VisibleRange } from './story-canvas.tsx';
 import { type EventLine, findStepAbove, MIN_UNWRAPPED_WIDTH, type StorySheet } from './story-sheet.ts';
@@ -75,7 +76,7 @@ interface MarkProps extends ComponentProps<typeof Button>, Pick<Props, 'onPress'
 
 /** A mark opens its event's menu, and most can be dragged and deleted. */
 function Mark({ timeline, step, onPress, ...props }: MarkProps) {
-  const { markHelp, fixedMarkHelp } = useTexts().workbench;
+  const { markHelp, fixedMarkHelp } = useFeatureTexts(getDebuggerTexts).workbench;
   // Finding out costs a replay, so it waits for the pointer.
   const [isFixed, setFixed] = useState(false);
   const showMenu = (click: MouseEvent<HTMLElement>): void => showEventMenu(timeline, step, click);
@@ -97,7 +98,8 @@ function Mark({ timeline, step, onPress, ...props }: MarkProps) {
 
 /** A click on a lane opens its server's menu at that height. By keyboard, it acts at the cursor. */
 export function Lanes({ sheet, step }: Pick<Props, 'sheet' | 'step'>) {
-  const { texts, name } = useTextContext();
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
   const { layout, drawing } = sheet;
 
   const act = (server: number, click: MouseEvent<HTMLElement>): void => {
@@ -134,7 +136,8 @@ export function Lanes({ sheet, step }: Pick<Props, 'sheet' | 'step'>) {
 
 /** The ticks, diamonds and tags. Only those of the current row are tab stops. */
 export function Handles({ sheet, current, visible, onPress }: Props) {
-  const { texts, name } = useTextContext();
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
   const shown = [...sheet.drawing.items.entries()]
     .filter(([, item]) => isVisible(item, visible) && listRowsOf(item.item).length > 0)
     .flatMap(([position, { handles }]) =>
@@ -165,7 +168,7 @@ export function Handles({ sheet, current, visible, onPress }: Props) {
 
 /** The listed events in the visible range. */
 export function EventLines({ sheet, step: cursorStep, visible, onPress }: Props) {
-  const { shell } = useTexts();
+  const { shell } = useFeatureTexts(getDebuggerTexts);
   const { timeline } = sheet.story;
   const lines = sheet.lines.filter((line) => isVisible(line, visible));
   const steps = lines.map(({ step }) => step).sort((a, b) => a - b);
@@ -201,7 +204,8 @@ interface LineProps extends EventLine, Pick<Props, 'onPress'> {
  * events that come into range.
  */
 const Line = memo(function Line({ timeline, step, i, top, bottom, event, isCurrent, onPress }: LineProps) {
-  const { texts, name } = useTextContext();
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
   const { title = '', sentence = '' } = event === null ? {} : describeEvent(event, name, texts, null);
   const isViolation = (timeline.index.marks(step) & StepMark.violation) !== 0;
 

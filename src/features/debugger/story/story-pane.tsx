@@ -11,11 +11,12 @@ import { compareWith } from '#page/store/branches/comparison.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { getSteppedLine } from '#page/store/script/script.ts';
 import { currentBranch, findVisibleStep, showsEveryEvent } from '#page/store/store.ts';
-import { useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { clearStorySubject, showEveryEvent } from '#page/store/view/view-actions.ts';
 import { createItemLocator } from '#story/navigation.ts';
 import { buildStory, listStepNumbers, type Story, type StoryItem } from '#story/story.ts';
 import { isScaffoldingStep } from '#timeline/source-map.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
 import { OmittedActions } from '../what-ifs/omitted-actions.tsx';
 import { EventSearchField, useEventSearch } from './event-search.tsx';
 import type { ListedEvent } from './story-sheet.ts';
@@ -26,7 +27,7 @@ const ChoicesPanel = lazyComponent(() => import('../event/choices-panel.tsx'));
 
 /** The story of the current run. Any of its rows might answer a question that hides something in the picture. */
 export default function StoryPane() {
-  const { hidden } = useTexts().workbench;
+  const { hidden } = useFeatureTexts(getDebuggerTexts).workbench;
   const values = useAppState(getHiddenValues);
   return values.commitment || hidesServerState(values) ? <p className="story-hidden">{hidden}</p> : <OpenStory />;
 }
@@ -41,7 +42,7 @@ function toggle(keys: ReadonlySet<number>, key: number): ReadonlySet<number> {
 }
 
 function OpenStory() {
-  const { workbench } = useTexts();
+  const { workbench } = useFeatureTexts(getDebuggerTexts);
   const { hasPaneControls } = useLayout();
   const displayed = useDisplayedStep();
   const { timeline } = displayed;
@@ -150,7 +151,7 @@ function PageButton({ label, onClick }: { readonly label: string; readonly onCli
 
 /** Names the story's subject and the what-if, each with the way out of it. */
 function StoryContext({ subjectStep }: { readonly subjectStep: number | null }) {
-  const { workbench, branches } = useTexts();
+  const { workbench, branches } = useFeatureTexts(getDebuggerTexts);
   const { name, parent } = useAppState(currentBranch);
   const version = useAppState(findOtherVersion);
 

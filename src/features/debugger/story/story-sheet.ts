@@ -1,11 +1,12 @@
 import { useMemo } from 'react';
 import { US_PER_MS } from '#base/time.ts';
-import { useTextContext } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { StoryLayout } from '#picture/story/layout.ts';
 import { type DrawnItem, paintStory, type StoryDrawing } from '#picture/story/painter.ts';
 import { createItemLocator, getEndStep, getTimeJustBefore, listTargetSteps } from '#story/navigation.ts';
 import { listStepNumbers, type Story } from '#story/story.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
 
 /** An event that is listed in a story. `i` is its index in the step, or -1 for the step's principal event. */
 export interface ListedEvent {
@@ -41,7 +42,8 @@ const NO_EVENTS: readonly ListedEvent[] = [];
 
 /** `events` must be in ascending order. */
 export function useStorySheet(story: Story, layout: StoryLayout, events = NO_EVENTS): StorySheet {
-  const { texts, name } = useTextContext();
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
   return useMemo(() => {
     const locate = createItemLocator(story);
     const groups = Array.from({ length: story.items.length + 1 }, (): ListedEvent[] => []);

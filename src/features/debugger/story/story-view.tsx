@@ -7,11 +7,12 @@ import { playStep } from '#page/scene/played-step.ts';
 import { goToAdjacentRow } from '#page/scene/row-stepping.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { findMovableLine } from '#page/store/script/script.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { computeStoryLayout, MARGIN } from '#picture/story/layout.ts';
 import { drawStickyHeader } from '#picture/story/painter.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { listStepNumbers, type Story, type StoryItem, sliceStory } from '#story/story.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
 import { StoryCanvas, type VisibleRange } from './story-canvas.tsx';
 import { EventLines, goToStep, Handles, Lanes } from './story-controls.tsx';
 import { findCurrentPosition, LINE_HEIGHT, type ListedEvent, type StorySheet, useStorySheet } from './story-sheet.ts';
@@ -36,7 +37,7 @@ const MIN_WIDTH = 280;
 
 /** A story that scrolls with the cursor, and in which the run is edited. */
 export function StoryView({ story, step, events, onOpen, isOpen, before, after }: Props) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDebuggerTexts);
   const { hasPaneControls } = useLayout();
   const [scroller, size] = useElementSize<HTMLElement>();
   const layout = useMemo(() => computeStoryLayout([story], Math.max(MIN_WIDTH, size.width)), [story, size.width]);

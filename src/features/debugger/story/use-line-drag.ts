@@ -2,14 +2,15 @@ import { type PointerEvent, useCallback, useRef, useState } from 'react';
 import { moveScriptLine } from '#page/commands/edit-commands.ts';
 import { findMovableLine } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
-import { useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
 import { toSheetPoint } from './story-canvas.tsx';
 import { findDropLine, type StorySheet } from './story-sheet.ts';
 import { DRAG_THRESHOLD, type StoryDragging } from './use-story-drag.ts';
 
 /** Moves a line of a script with the pointer. The text changes on release. */
 export function useLineDrag(sheet: StorySheet): StoryDragging {
-  const { moveToLine } = useTexts().workbench;
+  const { moveToLine } = useFeatureTexts(getDebuggerTexts).workbench;
   const press = useRef<{ readonly line: number; readonly clientY: number } | null>(null);
   const [drop, setDrop] = useState<{ readonly y: number; readonly from: number; readonly to: number } | null>(null);
 

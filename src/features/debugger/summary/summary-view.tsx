@@ -1,4 +1,5 @@
 import { useWork } from '#page/hooks/use-work.ts';
+import { getSummaryTexts } from '#texts/summary.ts';
 import './summary.css';
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { clamp } from '#base/clamp.ts';
@@ -20,7 +21,7 @@ import { openPane } from '#page/layout/panes.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import { getVisibleBrokenRules } from '#scenario/types.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
@@ -32,7 +33,7 @@ import { ClauseTally } from '../model/clause-tally.ts';
  * One-page summary of Raft's rules. Highlights the clauses applied in the current step and lists where each applied.
  */
 export default function RaftSummaryView() {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getSummaryTexts);
   const { summary: labels } = texts;
   const { timeline, step } = useDisplayedStep();
   const tally = useTally();
@@ -134,7 +135,7 @@ function useTally(): ClauseTally {
 }
 
 function Box({ box, children }: { readonly box: ClauseBox; readonly children: (id: ClauseId) => ReactNode }) {
-  const [title, note] = useTexts().summary.boxes[box.id];
+  const [title, note] = useFeatureTexts(getSummaryTexts).summary.boxes[box.id];
   return (
     <section className="summary-box" aria-label={title}>
       <h3>
@@ -203,7 +204,7 @@ function ClauseItem({ id, state, count, isComplete, onToggle }: ItemProps) {
     ruleSource,
     ruleTitle,
     common: { signs },
-  } = useTexts();
+  } = useFeatureTexts(getSummaryTexts);
   const { isLit, isFirst, isChosen, isOpen, brokenRule } = state;
   const className = [isLit && 'lit', isFirst && 'first', isChosen && 'chosen', isOpen && 'open'].filter(Boolean);
 
@@ -237,7 +238,7 @@ const PAGE_SIZE = 24;
 
 /** Paginated list of the events in which a clause applied, starting around the cursor. */
 function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProps) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getSummaryTexts);
   const { summary: labels } = texts;
   const broken = useAppState(({ scenario }) =>
     getVisibleBrokenRules(scenario).find((name) =>

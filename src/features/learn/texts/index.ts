@@ -1,7 +1,4 @@
 import { extendTexts } from '#texts/feature-texts.ts';
-import type { messages } from './en/index.ts';
+import { messages } from './en/index.ts';
 
-/** Returns the feature's texts together with those of the page. */
-export const getLearnTexts = extendTexts(
-  import.meta.glob<typeof messages>('./*/index.ts', { eager: true, import: 'messages' }),
-);
+export const getLearnTexts = extendTexts(messages, import.meta.glob(['./*/index.ts', '!./en/*']));

@@ -7,11 +7,11 @@ import { describeStallCause } from '#texts/describe/leadership.ts';
 import { describeClockRate, formatSwitches, getTimerLabel } from '#texts/describe/phrases.ts';
 import { formatDurationMs, formatDurationRange, toTemplateValues } from '#texts/describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
-import type { TextContext } from '#texts/types.ts';
 import type { OutageCause } from '../model/causes.ts';
 import type { ServerPair } from '../model/run-observation.ts';
+import type { WhyNotTextContext } from '../texts/index.ts';
 
-export function describeCause(cause: OutageCause, context: TextContext): string {
+export function describeCause(cause: OutageCause, context: WhyNotTextContext): string {
   const { name, texts } = context;
   const { causes } = texts.outages;
   const values = { ...toTemplateValues(cause, name), ...formatAffected(cause, context) };
@@ -78,7 +78,7 @@ function getLatencyKey({ slowestUs, electionTimeoutUs, pairs }: Extract<OutageCa
 }
 
 /** Describes a factor that no cause puts into words of its own. */
-function describeFactor(factor: PlainFactor, context: TextContext): string {
+function describeFactor(factor: PlainFactor, context: WhyNotTextContext): string {
   const { name, texts } = context;
   const { factors, facts } = texts.outages;
   const { causes } = texts.leadership;
@@ -121,14 +121,14 @@ type PlainFactor = Extract<OutageCause, { readonly key: 'factor' }>['factor'];
 
 const formatPercent = (ppm: number): string => `${ppmToPercent(ppm)}%`;
 
-export function quoteAll(labels: readonly string[], { texts }: TextContext): string {
+export function quoteAll(labels: readonly string[], { texts }: WhyNotTextContext): string {
   return formatListWithAnd(
     labels.map((label) => `“${label}”`),
     texts,
   );
 }
 
-export function quoteActions(actions: readonly ClusterAction[], context: TextContext): string {
+export function quoteActions(actions: readonly ClusterAction[], context: WhyNotTextContext): string {
   return quoteAll(
     actions.map((action) => describeUserAction(action, context.name, context.texts)),
     context,
@@ -138,7 +138,7 @@ export function quoteActions(actions: readonly ClusterAction[], context: TextCon
 /** Above this many links, only their number is given. */
 const MAX_NAMED_LINKS = 12;
 
-export function formatConnections(pairs: readonly ServerPair[], { name, texts }: TextContext): string {
+export function formatConnections(pairs: readonly ServerPair[], { name, texts }: WhyNotTextContext): string {
   const { causes } = texts.outages;
   if (pairs.length > MAX_NAMED_LINKS) return fillTemplate(causes.manyConnections, { count: pairs.length });
   const named = pairs.map(([a, b]) => ({ one: name(a), other: name(b) }));
@@ -149,7 +149,7 @@ export function formatConnections(pairs: readonly ServerPair[], { name, texts }:
 }
 
 /** Returns the template values for the connections and the servers that a cause affects. */
-function formatAffected(cause: OutageCause, context: TextContext) {
+function formatAffected(cause: OutageCause, context: WhyNotTextContext) {
   const values: { connections?: string; names?: string; count?: number } = {};
   if ('pairs' in cause && cause.pairs !== null) {
     values.connections = formatConnections(cause.pairs, context);

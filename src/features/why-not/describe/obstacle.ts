@@ -4,13 +4,13 @@ import { getTallyValues } from '#texts/describe/tally.ts';
 import { formatDurationMs, toTemplateValues } from '#texts/describe/template-values.ts';
 import { describeCondition } from '#texts/describe/why-not.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
-import type { TextContext } from '#texts/types.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import type { Obstacle } from '../model/obstacle.ts';
 import type { MissingQuorum } from '../model/quorum.ts';
+import type { WhyNotTextContext } from '../texts/index.ts';
 
 /** Says in one sentence which rule holds things up, and with which values. */
-export function describeObstacle(obstacle: Obstacle, finding: WhyNotFinding, context: TextContext): string {
+export function describeObstacle(obstacle: Obstacle, finding: WhyNotFinding, context: WhyNotTextContext): string {
   if (obstacle.kind === 'quorum') return describeQuorum(obstacle.quorum, finding, context);
   if (obstacle.kind === 'leaderDisk') return describeLeaderDisk(obstacle.server, finding, context);
 
@@ -20,7 +20,7 @@ export function describeObstacle(obstacle: Obstacle, finding: WhyNotFinding, con
   return fillTemplateUnchecked(rule, toTemplateValues(condition.claim, context.name));
 }
 
-function describeQuorum(missing: MissingQuorum, { question }: WhyNotFinding, context: TextContext): string {
+function describeQuorum(missing: MissingQuorum, { question }: WhyNotFinding, context: WhyNotTextContext): string {
   const { tally, index = 0, absences } = missing;
   const { quorum } = context.texts.whyAnswers;
   const server = context.name(tally.server);
@@ -42,7 +42,7 @@ function describeQuorum(missing: MissingQuorum, { question }: WhyNotFinding, con
   });
 }
 
-function describeLeaderDisk(id: number, { outlook }: WhyNotFinding, { name, texts }: TextContext): string {
+function describeLeaderDisk(id: number, { outlook }: WhyNotFinding, { name, texts }: WhyNotTextContext): string {
   const { rules } = texts.whyAnswers;
   const server = name(id);
   const silentSinceUs = outlook?.leaderSilentSinceUs ?? null;
@@ -51,7 +51,7 @@ function describeLeaderDisk(id: number, { outlook }: WhyNotFinding, { name, text
 }
 
 /** Returns null where the condition's own sentence says enough. */
-function chooseRule({ claim }: WhyNotCondition, finding: WhyNotFinding, { texts }: TextContext): string | null {
+function chooseRule({ claim }: WhyNotCondition, finding: WhyNotFinding, { texts }: WhyNotTextContext): string | null {
   const { rules } = texts.whyAnswers;
   const { question, facts, command } = finding;
 

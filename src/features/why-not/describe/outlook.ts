@@ -3,11 +3,11 @@ import { describeLeaders, describeUnavailable } from '#texts/describe/leadership
 import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from '#texts/describe/template-values.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
-import type { TextContext } from '#texts/types.ts';
 import type { ClusterFacts } from '../model/facts.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import type { PredictedOutcome, WhyNotForecast } from '../model/forecast.ts';
 import type { EndedLeadership } from '../model/history.ts';
+import type { WhyNotTextContext } from '../texts/index.ts';
 import { describeCause, quoteActions } from './causes.ts';
 
 /**
@@ -17,7 +17,7 @@ import { describeCause, quoteActions } from './causes.ts';
 export function describeWhyNotDetails(
   finding: WhyNotFinding,
   answer: readonly string[],
-  context: TextContext,
+  context: WhyNotTextContext,
 ): string[] {
   const { question, happened, outlook } = finding;
   const { outages, betweenSentences } = context.texts;
@@ -43,7 +43,7 @@ export function describeWhyNotDetails(
 }
 
 /** Says who leads, who is down, who is behind, and what clients have got. */
-function describeFacts({ facts, question, outlook }: WhyNotFinding, context: TextContext): string[] {
+function describeFacts({ facts, question, outlook }: WhyNotFinding, context: WhyNotTextContext): string[] {
   if (question.kind === 'vote' || question.kind === 'stand') return [];
   const { name, texts } = context;
   const labels = texts.outages.facts;
@@ -71,7 +71,10 @@ function describeFacts({ facts, question, outlook }: WhyNotFinding, context: Tex
   ];
 }
 
-export function describeStuckFollowers({ stuckFollowers }: WhyNotFinding, { name, texts }: TextContext): string[] {
+export function describeStuckFollowers(
+  { stuckFollowers }: WhyNotFinding,
+  { name, texts }: WhyNotTextContext,
+): string[] {
   return stuckFollowers.map(({ server, leader, matchIndex }) =>
     fillTemplate(texts.outages.facts.stuck, { server: name(server), leader: name(leader), index: matchIndex }),
   );
@@ -81,7 +84,7 @@ function sortTroubledFirst(leaders: ClusterFacts['leaders']): ClusterFacts['lead
   return leaders.toSorted((a, b) => Number(a.state === 'followed') - Number(b.state === 'followed'));
 }
 
-function describeEndedLeadership(ended: EndedLeadership, context: TextContext): string {
+function describeEndedLeadership(ended: EndedLeadership, context: WhyNotTextContext): string {
   return fillTemplateUnchecked(context.texts.outages.facts.ledUntil[ended.by], {
     ...toTemplateValues(ended, context.name),
     line: formatLineOf(ended.step, context.name),
@@ -91,7 +94,7 @@ function describeEndedLeadership(ended: EndedLeadership, context: TextContext): 
 
 export function describeClientResults(
   { sinceUs, ended, failures }: NonNullable<ClusterFacts['clients']>,
-  { name, texts }: TextContext,
+  { name, texts }: WhyNotTextContext,
 ): string {
   const { clients, reasons } = texts.outages.facts;
   return fillTemplate(clients, {
@@ -107,12 +110,12 @@ export function describeClientResults(
 }
 
 /** Says in one sentence what waiting brings. Null if there is nothing to wait for. */
-export function describeWaiting(finding: WhyNotFinding, context: TextContext): string | null {
+export function describeWaiting(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   if (finding.outlook === null) return null;
   return describeFuture(finding, finding.outlook, context).find((sentence) => sentence !== '') ?? null;
 }
 
-function describeFuture(finding: WhyNotFinding, outlook: WhyNotForecast, context: TextContext): string[] {
+function describeFuture(finding: WhyNotFinding, outlook: WhyNotForecast, context: WhyNotTextContext): string[] {
   const { futures } = context.texts.outages;
   const { waiting, horizonUs, isPrevented, outage, experiment } = outlook;
   const never = horizonUs === null ? [] : [isPrevented ? futures.prevented : futures.never];
@@ -129,7 +132,7 @@ function describeFuture(finding: WhyNotFinding, outlook: WhyNotForecast, context
 }
 
 /** Describes what will happen without intervention, and when. */
-function describeOutcome(waiting: PredictedOutcome, finding: WhyNotFinding, context: TextContext): string[] {
+function describeOutcome(waiting: PredictedOutcome, finding: WhyNotFinding, context: WhyNotTextContext): string[] {
   const { question, conditions } = finding;
   const { futures } = context.texts.outages;
   const timedGiven = waiting.isPlanned ? futures.planned : futures.unplanned;
@@ -156,7 +159,7 @@ function describeOutcome(waiting: PredictedOutcome, finding: WhyNotFinding, cont
 
 function describeEnd(
   { server, untilUs, leftAtIndex, successor }: PredictedOutcome,
-  { name, texts }: TextContext,
+  { name, texts }: WhyNotTextContext,
 ): string[] {
   if (untilUs === undefined) return [];
   const { futures } = texts.outages;

@@ -4,10 +4,10 @@ import { formatHostList, formatListWithAnd } from '#texts/describe/events/event-
 import { getTimerLabel } from '#texts/describe/phrases.ts';
 import { formatDurationMs, toTemplateValues } from '#texts/describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
-import type { TextContext } from '#texts/types.ts';
 import type { Experiment, HelpingSet } from '../model/experiment.ts';
 import type { Intervention } from '../model/factors.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
+import type { WhyNotTextContext } from '../texts/index.ts';
 import { formatConnections, quoteActions, quoteAll } from './causes.ts';
 
 interface DescribedRepair {
@@ -29,7 +29,7 @@ export interface ExperimentReport {
 /** Describes what an experiment has found so far. Null while there is nothing to report. */
 export function describeExperiment(
   { question, happened, outlook }: WhyNotFinding,
-  context: TextContext,
+  context: WhyNotTextContext,
 ): ExperimentReport | null {
   const experiment = outlook?.experiment ?? null;
   if (outlook === null || experiment === null || (happened && question.kind !== 'anyLeader')) return null;
@@ -54,7 +54,7 @@ export function describeExperiment(
 function describeResult(
   { sets, largeSet, onsetUs }: Experiment,
   isAboutEvent: boolean,
-  { texts }: TextContext,
+  { texts }: WhyNotTextContext,
 ): string {
   const { goal, service, large, earlier } = texts.outages.trials;
   if (sets.length === 0 && largeSet.length > 0) return fillTemplate(large, { count: largeSet.length });
@@ -62,7 +62,7 @@ function describeResult(
   return isAboutEvent ? goal : service;
 }
 
-export function describeHelpingSets(sets: readonly HelpingSet[], context: TextContext): DescribedRepair[] {
+export function describeHelpingSets(sets: readonly HelpingSet[], context: WhyNotTextContext): DescribedRepair[] {
   const { outages } = context.texts;
   return sets.map(({ members, from }) => {
     const [first = '', ...others] = members.map((member) => getInterventionLabel(member, context));
@@ -80,7 +80,7 @@ export function toClause(label: string): string {
   return label.charAt(0).toLowerCase() + label.slice(1);
 }
 
-function getInterventionLabel({ factor, actions }: Intervention, context: TextContext): string {
+function getInterventionLabel({ factor, actions }: Intervention, context: WhyNotTextContext): string {
   const { name, texts } = context;
   const { repairs } = texts.outages;
   const fill = (template: string, more = {}): string =>
@@ -121,7 +121,7 @@ function getInterventionLabel({ factor, actions }: Intervention, context: TextCo
 }
 
 /** Returns the label of one action, or of the two that restore both directions of a link. */
-export function getActionsLabel(actions: readonly ClusterAction[], context: TextContext): string {
+export function getActionsLabel(actions: readonly ClusterAction[], context: WhyNotTextContext): string {
   const { name, texts } = context;
   const [first, second] = actions;
   if (first?.do === 'heal' && second?.do === 'heal' && first.from === second.to && first.to === second.from)
@@ -129,7 +129,7 @@ export function getActionsLabel(actions: readonly ClusterAction[], context: Text
   return actions.map((action) => getActionLabel(action, context)).join(texts.betweenNames);
 }
 
-function getActionLabel(action: ClusterAction, { name, texts }: TextContext): string {
+function getActionLabel(action: ClusterAction, { name, texts }: WhyNotTextContext): string {
   switch (action.do) {
     case 'restart':
     case 'resume':

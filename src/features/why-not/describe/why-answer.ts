@@ -5,11 +5,11 @@ import { toTemplateValues } from '#texts/describe/template-values.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
 import { describeWhyNotSubject } from '#texts/describe/why-not.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
-import type { TextContext } from '#texts/types.ts';
 import type { OutageCause } from '../model/causes.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import { hasAbsence } from '../model/obstacle.ts';
 import type { PastOutage } from '../model/past-outage.ts';
+import type { WhyNotTextContext } from '../texts/index.ts';
 import { describeCause, quoteActions, quoteAll } from './causes.ts';
 import { describeObstacle } from './obstacle.ts';
 import { describeClientResults, describeStuckFollowers, describeWaiting } from './outlook.ts';
@@ -19,7 +19,7 @@ const MAX_SENTENCES = 3;
 const MAX_NAMED_REPAIRS = 3;
 
 /** Says what is the case, which rule holds things up, and what would help. The trouble comes first. */
-export function describeWhyNotAnswer(finding: WhyNotFinding, context: TextContext): string[] {
+export function describeWhyNotAnswer(finding: WhyNotFinding, context: WhyNotTextContext): string[] {
   const { question, facts, command } = finding;
   const situation = describeSituation(finding, context);
   const reasons = describeReasons(finding, context);
@@ -31,7 +31,7 @@ export function describeWhyNotAnswer(finding: WhyNotFinding, context: TextContex
   return sentences.filter((sentence) => sentence !== null).slice(0, MAX_SENTENCES);
 }
 
-function describeSituation(finding: WhyNotFinding, context: TextContext): string {
+function describeSituation(finding: WhyNotFinding, context: WhyNotTextContext): string {
   const { question, happened, entry, isCommitted, facts, command } = finding;
   const { name, texts } = context;
 
@@ -54,7 +54,7 @@ function describeSituation(finding: WhyNotFinding, context: TextContext): string
   });
 }
 
-function describeReasons(finding: WhyNotFinding, context: TextContext): (string | null)[] {
+function describeReasons(finding: WhyNotFinding, context: WhyNotTextContext): (string | null)[] {
   const { question, happened, outlook, facts, entry } = finding;
   if ((happened && question.kind !== 'anyLeader') || entry?.holders.length === 0) return [];
 
@@ -77,7 +77,7 @@ const RESTATING_CAUSES: readonly OutageCause['key'][] = ['tooFewRun', 'split', '
 const BARE_CAUSES: readonly OutageCause['key'][] = ['factor', 'stops', 'cuts', 'unexplained'];
 
 /** An obstacle that would pass but keeps coming back, such as one election after another, is explained by its cause. */
-function describeMechanism(finding: WhyNotFinding, context: TextContext): string | null {
+function describeMechanism(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { obstacle, outlook, facts } = finding;
   if (obstacle?.isLasting === true) return describeObstacle(obstacle, finding, context);
 
@@ -97,7 +97,7 @@ function describeMechanism(finding: WhyNotFinding, context: TextContext): string
   return cause === undefined ? null : describeCause(cause, context);
 }
 
-function describeHelp(finding: WhyNotFinding, context: TextContext): string | null {
+function describeHelp(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { question, obstacle } = finding;
   const { help } = context.texts.whyAnswers;
   if (question.kind === 'lead' || question.kind === 'stand' || question.kind === 'vote') {
@@ -114,7 +114,7 @@ function describeHelp(finding: WhyNotFinding, context: TextContext): string | nu
 /** No repair helps a client that waits for a leader which has been replaced. */
 function describeClientHelp(
   { question, command, obstacle, facts }: WhyNotFinding,
-  { name, texts }: TextContext,
+  { name, texts }: WhyNotTextContext,
 ): string | null {
   if (question.kind !== 'answer' && command === undefined) return null;
 
@@ -126,7 +126,7 @@ function describeClientHelp(
 }
 
 /** Says what has helped when the run was played on. */
-function describeTriedHelp(finding: WhyNotFinding, context: TextContext): string | null {
+function describeTriedHelp(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { outlook } = finding;
   if (outlook?.isKnown !== true) return null;
 
@@ -143,7 +143,7 @@ function describeTriedHelp(finding: WhyNotFinding, context: TextContext): string
   return describeRepairs(finding, context) ?? waiting;
 }
 
-function describeRepairs(finding: WhyNotFinding, context: TextContext): string | null {
+function describeRepairs(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { outlook } = finding;
   const helping = describeExperiment(finding, context)?.helping ?? [];
   if (outlook?.isKnown !== true || helping.length === 0) return null;
@@ -160,7 +160,7 @@ function describeRepairs(finding: WhyNotFinding, context: TextContext): string |
 }
 
 /** Trial runs look for any leader, so advice for one candidate comes from its conditions. */
-function describeCandidateHelp({ obstacle, facts }: WhyNotFinding, context: TextContext): string | null {
+function describeCandidateHelp({ obstacle, facts }: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { help } = context.texts.whyAnswers;
   if (obstacle?.kind === 'quorum' && obstacle.isLasting && hasAbsence(obstacle, 'newerLog')) return help.catchUp;
   if (obstacle?.kind !== 'condition') return null;
@@ -172,7 +172,7 @@ function describeCandidateHelp({ obstacle, facts }: WhyNotFinding, context: Text
   return fillTemplate(help.firstStep, { repair: toClause(getActionsLabel(step.actions, context)) });
 }
 
-function describePastOutage(outage: PastOutage, context: TextContext): string[] {
+function describePastOutage(outage: PastOutage, context: WhyNotTextContext): string[] {
   const { name, texts } = context;
   const { past } = texts.whyAnswers;
   const { shortage, beganWith, endedWith, leader } = outage;

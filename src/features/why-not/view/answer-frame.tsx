@@ -1,7 +1,8 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { closeWhyNotPanel } from '#page/layout/panes.ts';
-import { useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { getWhyNotTexts } from '../texts/index.ts';
 
 interface Props {
   readonly title: string;
@@ -12,7 +13,7 @@ interface Props {
 
 /** Shows a short answer above whatever supports it. */
 export function AnswerFrame({ title, sentences, isBusy, children }: Props) {
-  const { whyNot, betweenSentences } = useTexts();
+  const { whyNot, betweenSentences } = useFeatureTexts(getWhyNotTexts);
   const heading = useRef<HTMLHeadingElement>(null);
 
   // Focus the heading, so that screen readers read the answer from the start.

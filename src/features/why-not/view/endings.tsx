@@ -6,16 +6,17 @@ import { observeMoment } from '#analysis/logs/observed-moment.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useWork } from '#page/hooks/use-work.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeEntryFate } from '#texts/describe/script/entry-fate.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
 import { createEndingTimeline } from '../model/ending-timeline.ts';
+import { getWhyNotTexts } from '../texts/index.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 import { EndingCards } from './ending-cards.tsx';
 
 /** Says whether an entry can still be lost, and shows how it can end. */
 export function FateAnswer({ entry }: { readonly entry: EntryId }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getWhyNotTexts);
   const context = { name: useHostNamer(), texts };
   const { timeline, step } = useDisplayedStep();
   const violation = timeline.violations.find((one) => one.step <= step);
@@ -37,7 +38,7 @@ export function FateAnswer({ entry }: { readonly entry: EntryId }) {
 
 /** Shows the two endings, each with a button that opens it as a what-if. */
 export function PlayableEndings({ endings }: { readonly endings: EntryEndings }) {
-  const { show } = useTexts().whyAnswers.fate;
+  const { show } = useFeatureTexts(getWhyNotTexts).whyAnswers.fate;
   const { timeline, step } = useDisplayedStep();
 
   const open = (ending: Ending, title: string): void => {

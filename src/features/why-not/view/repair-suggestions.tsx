@@ -4,8 +4,9 @@ import { performActions } from '#page/commands/action-command.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeHelpingSets } from '../describe/repairs.ts';
+import { getWhyNotTexts } from '../texts/index.ts';
 import { useWhyNotForecast } from './use-why-not-forecast.ts';
 
 const ANY_LEADER = { kind: 'anyLeader' } as const;
@@ -13,7 +14,7 @@ const MAX_SUGGESTED_REPAIRS = 3;
 
 /** Suggests repairs that end the outage in a trial run. Renders nothing if waiting is enough. */
 export default function RepairSuggestions() {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getWhyNotTexts);
   const name = useHostNamer();
   const [step] = useState(() => appStore.getState().cursor.step);
   const outlook = useWhyNotForecast(useCurrentTimeline(), step, ANY_LEADER);

@@ -15,12 +15,11 @@ import { InspectorSection } from '#page/controls/inspector/inspector-components.
 import { useWork } from '#page/hooks/use-work.ts';
 import { useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
-import { formatStepPosition, useHostNamer, useTexts } from '#page/store/texts.ts';
+import { formatStepPosition, useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
 import { describeCondition } from '#texts/describe/why-not.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getActionsLabel } from '../describe/repairs.ts';
@@ -35,6 +34,7 @@ import {
 } from '../model/display.ts';
 import type { WhyNotForecast } from '../model/forecast.ts';
 import type { WhyNotAnswer } from '../model/why-not.ts';
+import { getWhyNotTexts, type WhyNotTexts } from '../texts/index.ts';
 
 interface ConditionListProps {
   readonly answer: WhyNotAnswer;
@@ -45,7 +45,7 @@ interface ConditionListProps {
 
 /** Lists what has to be true, with what is missing first. */
 export function ConditionList({ answer, outlook, timeline, step }: ConditionListProps) {
-  const { whyNot } = useTexts();
+  const { whyNot } = useFeatureTexts(getWhyNotTexts);
   const isScripted = useHostNamer().script !== undefined;
   const since = useSinceSteps(timeline, step, answer);
   const { conditions } = answer;
@@ -138,7 +138,7 @@ function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
 
 /** Shows a condition's text, the servers that would suffice, and the rule that requires it. */
 function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getWhyNotTexts);
   const { whyNot, ruleAndSource } = texts;
   const name = useHostNamer();
   const { rule } = condition;
@@ -154,7 +154,7 @@ function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
 }
 
 function SinceLine({ step, timeline }: { readonly step: number | null; readonly timeline: Timeline }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getWhyNotTexts);
   const name = useHostNamer();
   const { whyNot, inspector } = texts;
   if (step === null) return <span className="whynot-since insp-note">{whyNot.searching}</span>;
@@ -184,7 +184,7 @@ function StatusIcon({ state }: { readonly state: ConditionDisplayState }) {
 
 /** Lists ways to satisfy a condition: an action to take, or the time at which it happens by itself. */
 function NextSteps({ steps }: { readonly steps: readonly ConditionRemedy[] }) {
-  const { whyNot } = useTexts();
+  const { whyNot } = useFeatureTexts(getWhyNotTexts);
   if (steps.length === 0) return null;
   return (
     <ul className="whynot-next" aria-label={whyNot.next}>
@@ -198,7 +198,7 @@ function NextSteps({ steps }: { readonly steps: readonly ConditionRemedy[] }) {
 }
 
 function NextStep({ step }: { readonly step: ConditionRemedy }) {
-  const { whyNot } = useTexts();
+  const { whyNot } = useFeatureTexts(getWhyNotTexts);
   switch (step.kind) {
     case 'act':
       return <ActionButton actions={step.actions} />;
@@ -227,7 +227,7 @@ export function TimeButton({ text, atUs }: { readonly text: string; readonly atU
 }
 
 function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind: 'message' }> }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getWhyNotTexts);
   const { world } = useWorldAtCursor();
   const { whyNot } = texts;
 
@@ -253,7 +253,7 @@ function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind:
 
 /** Button that applies the actions to the cluster. */
 function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getWhyNotTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const label = actions.map((action) => getSpecialActionLabel(action, texts, name, world));
@@ -265,7 +265,7 @@ function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] 
 /** Returns the label of an action that only conditions suggest (firing a timer, aborting a transfer), else null. */
 function getSpecialActionLabel(
   action: ClusterAction,
-  { whyNot: { acts } }: Texts,
+  { whyNot: { acts } }: WhyNotTexts,
   name: HostNamer,
   { hosts }: World,
 ): string | null {

@@ -4,12 +4,13 @@ import { formatMs } from '#base/time.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeWhyNotDetails } from '../describe/outlook.ts';
 import { describeExperiment, type ExperimentReport } from '../describe/repairs.ts';
 import { describeWhyNotAnswer } from '../describe/why-answer.ts';
 import { diagnoseWhyNotAt, type WhyNotFinding } from '../model/finding.ts';
 import type { WhyNotForecast } from '../model/forecast.ts';
+import { getWhyNotTexts } from '../texts/index.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 import { FateAnswer, PlayableEndings } from './endings.tsx';
 import { useWhyNotForecast } from './use-why-not-forecast.ts';
@@ -25,7 +26,7 @@ export default function WhyNotPanel({ question }: { readonly question: PanelQues
 
 /** Explains why something has not happened: the short answer at once, what helps as it is found, and the conditions. */
 function Explanation({ question }: { readonly question: WhyNotQuestion }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getWhyNotTexts);
   const { whyNot } = texts;
   const context = { name: useHostNamer(), texts };
   const { timeline, step } = useDisplayedStep();
@@ -63,7 +64,7 @@ interface SearchProgressProps {
 }
 
 function SearchProgress({ outlook, isStopped, onToggle }: SearchProgressProps) {
-  const { whyNot, dialogs } = useTexts();
+  const { whyNot, dialogs } = useFeatureTexts(getWhyNotTexts);
   return (
     <p className="looking">
       <progress value={outlook.experiment?.spent ?? 0} aria-label={whyNot.outlook.playing} />{' '}
@@ -85,7 +86,7 @@ interface RemediesProps {
 
 /** Offers to wait until the event happens by itself, and the changes that have helped in trial runs. */
 function Remedies({ finding, report, nowUs }: RemediesProps) {
-  const { whyNot } = useTexts();
+  const { whyNot } = useFeatureTexts(getWhyNotTexts);
   // In a script, nothing happens by waiting.
   const waiting = useHostNamer().script === undefined ? (finding.outlook?.waiting ?? null) : null;
   const isAwaited = !finding.happened || finding.question.kind === 'anyLeader';

@@ -3,13 +3,14 @@ import { explainDefeat, explainWhoCanWin } from '#analysis/driver/procedures/win
 import type { Remark } from '#analysis/driver/remarks.ts';
 import { startDriver } from '#analysis/driver/start.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeRemark } from '#texts/describe/script/script.ts';
+import { getWhyNotTexts } from '../texts/index.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 
 /** Says who can win an election, and why each other running server cannot, as a script would at this moment. */
 export function WinnersAnswer() {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getWhyNotTexts);
   const name = useHostNamer();
   const { timeline, step } = useDisplayedStep();
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { describeStepPreview } from '#features/debugger/event/describe-choices.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../../english.ts';
 import { COVERAGE_STEP_EVENTS } from '../../../every-step.ts';
 
 it('describes the outcome of every step that occurs without a user action', () => {

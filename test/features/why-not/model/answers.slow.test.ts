@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../../english.ts';
 import { runCliInMemory } from '../../../package/cli/memory-io.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 import { anyOf, patternOf, startingWith } from '../../../text-patterns.ts';

@@ -12,8 +12,8 @@ import { getVisibleSubconditions } from '#features/why-not/model/display.ts';
 import { diagnoseWhyNotAt } from '#features/why-not/model/finding.ts';
 import { WhyNotForecast } from '#features/why-not/model/forecast.ts';
 import { describeCondition } from '#texts/describe/why-not.ts';
-import { en as texts } from '#texts/en/index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { en as texts } from '../../../english.ts';
 import { anyOf } from '../../../text-patterns.ts';
 import { withoutViolationFinding } from '../../../texts/describe/truth/answers/obstacle-facts.ts';
 import {

@@ -1,8 +1,8 @@
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { Server } from '#raft/server.ts';
-import { en } from '#texts/en/index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { en } from '../../../english.ts';
 import { anyOf, patternOf } from '../../../text-patterns.ts';
 import { ANSWER_FACTS, checkAnswer } from '../../../texts/describe/truth/answers/check-answer.ts';
 import { OBSTACLE_FACTS } from '../../../texts/describe/truth/answers/obstacle-facts.ts';

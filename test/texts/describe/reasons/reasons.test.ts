@@ -4,7 +4,7 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import { listFaults } from '#features/debugger/event/handler-steps.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../../english.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 import { anyOf, patternOf } from '../../../text-patterns.ts';
 

@@ -1,5 +1,5 @@
 import { messages } from '#features/rules/texts/en/index.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../../english.ts';
 import { placeholder } from '../../../text-patterns.ts';
 
 /** The only messages that may go unchecked, because they state no fact about a run. */

@@ -1,4 +1,4 @@
-import { en } from '#texts/en/index.ts';
+import { en } from '../../../english.ts';
 import { listRunningLeaders, type RunMoment } from '../../../features/why-not/model/observed.ts';
 import { checkFacts, type FactCheck, fact, factAboutEach, type MessageFact } from './facts.ts';
 import { Moment } from './moment.ts';

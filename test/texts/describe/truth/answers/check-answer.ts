@@ -1,6 +1,6 @@
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import type { Server } from '#raft/server.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../../../english.ts';
 import type { RunMoment } from '../../../../features/why-not/model/observed.ts';
 import { exactly, patternOf } from '../../../../text-patterns.ts';
 import { checkFacts, type FactCheck, type MessageFact, mergeChecks, splitStatements } from '../facts.ts';

@@ -1,6 +1,6 @@
 import { readClockAt } from '#engine/simulation/clock.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../../../english.ts';
 import { isMajorityOfVoters } from '../../../../features/why-not/model/observed.ts';
 import { fact, type MessageFact } from '../facts.ts';
 import { parseHosts } from '../reading.ts';

@@ -1,5 +1,5 @@
 import type { Leader, Server } from '#raft/server.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../../../english.ts';
 import { isMajorityOfVoters, listRunningLeaders } from '../../../../features/why-not/model/observed.ts';
 import { fact, type MessageFact } from '../facts.ts';
 import { History, listEntries } from '../history.ts';

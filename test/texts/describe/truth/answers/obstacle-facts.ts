@@ -1,8 +1,8 @@
 import { at as getItem } from '#base/assert.ts';
 import { toClause } from '#features/why-not/describe/repairs.ts';
 import type { Leader, Server } from '#raft/server.ts';
-import { en } from '#texts/en/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
+import { en } from '../../../../english.ts';
 import { patternOf, placeholder } from '../../../../text-patterns.ts';
 import { fact, factAboutEach, type MessageFact } from '../facts.ts';
 import type { Moment } from '../moment.ts';

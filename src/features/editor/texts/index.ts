@@ -1,0 +1,7 @@
+import { extendTexts } from '#texts/feature-texts.ts';
+import type { Texts } from '#texts/texts.ts';
+import { messages } from './en/index.ts';
+
+export type EditorTexts = Texts & typeof messages;
+
+export const getEditorTexts = extendTexts(messages, import.meta.glob(['./*/index.ts', '!./en/*']));
