@@ -3,7 +3,13 @@ import { SCENE_TRANSLATIONS } from 'virtual:scene-translations';
 import { getTexts, type Language } from '#texts/index.ts';
 import { openSceneByRef } from '../scene/playlist.ts';
 import type { QueryRating, SearchEntry } from '../store/search-entry.ts';
-import { OTHER_PROTOCOL_NAMES } from './vocabulary.ts';
+
+/** The names of the library's other protocols, and of their topics. English ones match the start of a word. */
+const OTHER_PROTOCOL_NAMES: readonly string[] =
+  `paxos, proposer, acceptor, flp, chord, dht, hash, finger, successor, ring, bully, coordinator, mutex, mutual, lamport,
+  chandy, global state, happens before, causal, vector, clock, ntp, berkeley, napster, gnutella, bittorrent, flooding,
+  tracker, p2p, peer to peer, super peer, state transfer, primary backup, 提议者, 接受者, 哈希, 指针表, 后继, 环上, 环形,
+  霸道, 协调者, 互斥, 全局状态, 先于, 因果, 向量, 时钟, 中央索引, 泛洪, 超级节点, 状态转移, 主备`.split(/,\s+/);
 
 /** The scenes of the lecture are the best introductions to their topics. */
 const LECTURE_BOOST = 1.1;

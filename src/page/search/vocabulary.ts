@@ -151,13 +151,6 @@ export const SYNONYMS: Readonly<Record<string, string>> = {
   five: '5, 五个, 五台',
 };
 
-/** The names of the library's other protocols, and of their topics. English ones match the start of a word. */
-export const OTHER_PROTOCOL_NAMES: readonly string[] =
-  `paxos, proposer, acceptor, flp, chord, dht, hash, finger, successor, ring, bully, coordinator, mutex, mutual, lamport,
-  chandy, global state, happens before, causal, vector, clock, ntp, berkeley, napster, gnutella, bittorrent, flooding,
-  tracker, p2p, peer to peer, super peer, state transfer, primary backup, 提议者, 接受者, 哈希, 指针表, 后继, 环上, 环形,
-  霸道, 协调者, 互斥, 全局状态, 先于, 因果, 向量, 时钟, 中央索引, 泛洪, 超级节点, 状态转移, 主备`.split(/,\s+/);
-
 /** Words that say nothing about a topic: grammar, and the filler of questions and of slide titles. */
 export const STOP_WORDS: ReadonlySet<string> = new Set(
   `a an the of in to and from for with if is are be been being am was were do does did can cannot could must may might
