@@ -4,7 +4,7 @@ import { classCliCommand } from '../../plugins/class/src/command.ts';
 import { logsCliCommand } from '../../plugins/diagnose/src/command.ts';
 import { experimentCliCommand } from '../../plugins/experiment/src/command.ts';
 import { pictureCliCommand } from './export/command.ts';
-import { searchCliCommand } from './find-run/command.ts';
+import { searchCliCommand } from './find-run/command-line/search.ts';
 import { practiseTaskLoader } from './practise/command.ts';
 import { whySubcommand } from './why-not/command.ts';
 

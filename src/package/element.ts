@@ -36,7 +36,7 @@ type Listening<Options> = <Name extends keyof RaftLightEvents>(
   options?: boolean | Options,
 ) => void;
 
-/** A command for the page in the frame (src/page/sharing/embed-host.ts). */
+/** A command for the page in the frame (src/page/shell/embedding/embed-host.ts). */
 interface FrameMessage {
   readonly raftlight: string;
   readonly text?: string;

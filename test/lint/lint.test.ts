@@ -19,7 +19,7 @@ const forbiddenImports: readonly (readonly [file: string, imported: string])[] =
   ['src/timeline/to-tool.ts', '#features/find-run/a.ts'],
   ['src/features/find-run/to-other.ts', '../learn/a.ts'],
   ['src/features/find-run/to-list.ts', '../list.ts'],
-  ['src/features/find-run/command.ts', '#page/api/a.ts'],
+  ['src/features/find-run/command-line/search.ts', '#page/api/a.ts'],
   ['plugins/class/src/to-feature.ts', '#features/learn/a.ts'],
   ['src/raft/unnamed-layer.ts', '../base/a.ts'],
   ['src/features/find-run/to-plugin.ts', '../../../plugins/class/src/a.ts'],

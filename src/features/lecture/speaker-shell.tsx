@@ -12,7 +12,7 @@ import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '#page
 import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { exitPresentationMode, findStopAtOrBeforeCursor, seekToStop } from '#page/scene/presenting.ts';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
-import { PresentationPicture } from '#page/shell/presentation-view.tsx';
+import { PresentationPicture } from '#page/shell/presentation/presentation-view.tsx';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';

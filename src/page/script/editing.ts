@@ -11,13 +11,13 @@ import { getSourceSceneRef } from '../scene/playlist.ts';
 import { withCurrentBranch } from '../store/branches/branching.ts';
 import { getCurrentRun, listLineage } from '../store/current-run.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
+import { saveScript } from '../store/script/saved-scripts.ts';
 import { showScriptDraft } from '../store/script/script.ts';
 import { getDraft } from '../store/script/script-drafts.ts';
 import { appStore, createInitialSnapshot, currentTimeline } from '../store/store.ts';
 import type { AppState, ScenarioOrigin, UndoSnapshot } from '../store/types.ts';
 import { closeRoute } from '../store/view/route.ts';
 import { findOutdatedLine } from './outdated.ts';
-import { saveScript } from './saved-scripts.ts';
 import { goToLine, playLines } from './stepping.ts';
 import { withScriptVersion } from './versions.ts';
 

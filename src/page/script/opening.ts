@@ -7,13 +7,13 @@ import { describeRunDifferences } from '#texts/describe/script/written-run.ts';
 import { getTexts } from '#texts/index.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
+import { savedScripts } from '../store/script/saved-scripts.ts';
 import { showScriptDraft } from '../store/script/script.ts';
 import { prepareDraft } from '../store/script/script-drafts.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { closeRoute } from '../store/view/route.ts';
 import { getExample, offerWayBack, openEditorWithLogs, openText } from './editing.ts';
-import { savedScripts } from './saved-scripts.ts';
 
 /** Decides which text the editor opens with. */
 

@@ -9,10 +9,10 @@ import { reloadStoredView, showInLanguage } from '../store/view/page-actions.ts'
 /** The code that is loaded as one chunk after the first render. */
 
 export { installKeyboardShortcuts } from '../commands/keyboard-shortcuts.ts';
-export { listenToEmbeddingPage } from '../sharing/embed-host.ts';
 export { registerServiceWorker } from '../sharing/offline.ts';
 export { startUrlSync } from '../sharing/url-sync.ts';
 export { installConsoleApi } from './console.ts';
+export { listenToEmbeddingPage } from './embedding/embed-host.ts';
 
 /**
  * Shows a notice for unhandled load failures. A user action may need a scene, a language or a small protocol that is

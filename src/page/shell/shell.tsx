@@ -27,8 +27,8 @@ const ContextMenu = lazyComponent(
 const Dialogs = lazyComponent(async () => ({ default: (await import('./dialog-host.tsx')).DialogHost }), 'dialog');
 const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
 const Legend = lazyComponent(() => import('../legend/legend.tsx'));
-const EmbedBar = lazyComponent(() => import('./embed-bar.tsx'));
-const PresentationView = lazyComponent(() => import('./presentation-view.tsx'));
+const EmbedBar = lazyComponent(() => import('./embedding/embed-bar.tsx'));
+const PresentationView = lazyComponent(() => import('./presentation/presentation-view.tsx'));
 
 /** Root component. Shows the picture in desktop, presentation or embedded mode, or a route page. */
 export function AppShell() {

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { advanceScene } from '#page/scene/presenting.ts';
 import { getActiveQuestion, revealAnswerWithoutGuess, submitGuess } from '#page/scene/quiz.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
-import Room from '#page/shell/presentation-view.tsx';
+import Room from '#page/shell/presentation/presentation-view.tsx';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
 import type { StopJson } from '#scenario/types.ts';

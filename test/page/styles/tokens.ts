@@ -41,9 +41,9 @@ export function readPageTokens(theme: Theme): Tokens {
   return new Map(collect('src/page/styles/tokens.css', theme));
 }
 
-/** Returns the tokens for presentation mode: the page's, overridden by src/page/shell/presentation.css. */
+/** Returns the tokens for presentation mode: the page's, overridden by src/page/shell/presentation/presentation.css. */
 export function readPresentationTokens(theme: Theme): Tokens {
-  return new Map([...readPageTokens(theme), ...collect('src/page/shell/presentation.css', theme)]);
+  return new Map([...readPageTokens(theme), ...collect('src/page/shell/presentation/presentation.css', theme)]);
 }
 
 /** Resolves a CSS value, including variables and `color-mix`, to a colour. */

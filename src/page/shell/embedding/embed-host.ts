@@ -10,8 +10,8 @@ import { describeEvent } from '#texts/describe/events/events.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts, loadTexts } from '#texts/index.ts';
 import { isActionRefusal } from '#timeline/changes.ts';
-import { appStore, currentTimeline, isEmbedded } from '../store/store.ts';
-import { openScenarioFile, waitForSeekToFinish } from './share.ts';
+import { openScenarioFile, waitForSeekToFinish } from '../../sharing/share.ts';
+import { appStore, currentTimeline, isEmbedded } from '../../store/store.ts';
 
 /** A message from the embedding page (docs/guides/embedding.md), sent by src/package/element.ts. */
 interface HostCommand {

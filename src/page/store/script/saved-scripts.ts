@@ -1,4 +1,4 @@
-import { persistedValue } from '../store/persisted.ts';
+import { persistedValue } from '../persisted.ts';
 
 const MAX_SAVED_SCRIPTS = 30;
 /** An edit that removes more characters than this keeps the earlier text too. */

@@ -1,13 +1,13 @@
 import { type MouseEvent, useEffect, useState, useSyncExternalStore } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
-import { Button } from '../controls/button.tsx';
-import { toggleFullScreen } from '../scene/presenting.ts';
-import { buildShareUrl } from '../sharing/share.ts';
-import { useAppState } from '../store/hooks.ts';
-import { useScenarioTitle, useTexts } from '../store/texts.ts';
-import { openDialog } from '../store/view/open-dialog.ts';
-import { enableSandboxedFormSubmit, getPageBaseUrl, isSandboxed } from '../store/view/page-url.ts';
-import { NotRaftWarning } from './not-raft.tsx';
+import { Button } from '../../controls/button.tsx';
+import { toggleFullScreen } from '../../scene/presenting.ts';
+import { buildShareUrl } from '../../sharing/share.ts';
+import { useAppState } from '../../store/hooks.ts';
+import { useScenarioTitle, useTexts } from '../../store/texts.ts';
+import { openDialog } from '../../store/view/open-dialog.ts';
+import { enableSandboxedFormSubmit, getPageBaseUrl, isSandboxed } from '../../store/view/page-url.ts';
+import { NotRaftWarning } from '../not-raft.tsx';
 
 /** Replaces the top bar in an embedded page (docs/guides/embedding.md) with the title and a link to the full page. */
 export default function EmbedBar() {

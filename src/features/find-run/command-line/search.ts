@@ -39,17 +39,16 @@ import type { HostNamer } from '#texts/types.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import { listStopsReachedBy } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { formatCounterexample } from './describe/counterexample-transcript.ts';
-import { buildNarrationStops, toCounterexample } from './describe/narration.ts';
-import { formatScriptedCounterexample } from './describe/scripted-counterexample.ts';
-import { describeDecisiveEvent, describeExhaustiveCoverage, describeFoundScript } from './describe/search.ts';
-import { continuesScript, writeFoundScript } from './found-script.ts';
-import { runJudgeCommand } from './judge-command.ts';
-import { tellCounterexample } from './model/counterexample-stories.ts';
-import { affectsLivenessOnly } from './model/methods.ts';
-import type { PlayedCounterexample } from './model/played-counterexample.ts';
-import { findOwnViolation, OWN_RUN } from './own-run.ts';
-import { getLoneBrokenRule, parseLinkGoal } from './state/link-goal.ts';
+import { formatCounterexample } from '../describe/counterexample-transcript.ts';
+import { buildNarrationStops, toCounterexample } from '../describe/narration.ts';
+import { formatScriptedCounterexample } from '../describe/scripted-counterexample.ts';
+import { describeDecisiveEvent, describeExhaustiveCoverage, describeFoundScript } from '../describe/search.ts';
+import { continuesScript, writeFoundScript } from '../found-script.ts';
+import { tellCounterexample } from '../model/counterexample-stories.ts';
+import { affectsLivenessOnly } from '../model/methods.ts';
+import type { PlayedCounterexample } from '../model/played-counterexample.ts';
+import { findOwnViolation, OWN_RUN } from '../own-run.ts';
+import { getLoneBrokenRule, parseLinkGoal } from '../state/link-goal.ts';
 import {
   countRandomSearchEvents,
   createBrokenRuleSearchTask,
@@ -59,10 +58,11 @@ import {
   type ReportsBySearchStrategy,
   runSearchStrategiesInParallel,
   type SearchStrategyLauncher,
-} from './state/parallel-search.ts';
-import { searchJob } from './state/search-job.ts';
-import { type FoundScenario, getScriptServerNames, type SearchProgressReport, type SearchTask } from './state/task.ts';
-import { englishTexts as en } from './texts/english.ts';
+} from '../state/parallel-search.ts';
+import { searchJob } from '../state/search-job.ts';
+import { type FoundScenario, getScriptServerNames, type SearchProgressReport, type SearchTask } from '../state/task.ts';
+import { englishTexts as en } from '../texts/english.ts';
+import { runJudgeCommand } from './judge.ts';
 
 const messages = en.findRun;
 

@@ -1,20 +1,20 @@
 import { type PointerEvent, useEffect, useRef } from 'react';
-import { navigateByArrowKey } from '../commands/arrow-keys.ts';
-import { Button } from '../controls/button.tsx';
-import { useElementSize } from '../hooks/use-size.ts';
-import { usePointerRest } from '../input/use-pointer-rest.ts';
-import { syncPresentationWindows } from '../scene/audience.ts';
-import { exitPresentationMode } from '../scene/presenting.ts';
-import { toggleScriptEditor } from '../script/open.ts';
-import { useAppState } from '../store/hooks.ts';
-import { isEditorShown } from '../store/script/script.ts';
-import { appStore, isAudienceWindow } from '../store/store.ts';
-import { useScenarioTitle, useTexts } from '../store/texts.ts';
-import { clearPenStrokes, updateOverlay } from '../store/view/presentation-overlay.ts';
-import type { OverlayPoint } from '../store/view/view-types.ts';
-import { PlaybackBar } from '../timeline/timeline-bar.tsx';
-import LivePicture from './live-picture.tsx';
-import { SidePanes } from './side-panes.tsx';
+import { navigateByArrowKey } from '../../commands/arrow-keys.ts';
+import { Button } from '../../controls/button.tsx';
+import { useElementSize } from '../../hooks/use-size.ts';
+import { usePointerRest } from '../../input/use-pointer-rest.ts';
+import { syncPresentationWindows } from '../../scene/audience.ts';
+import { exitPresentationMode } from '../../scene/presenting.ts';
+import { toggleScriptEditor } from '../../script/open.ts';
+import { useAppState } from '../../store/hooks.ts';
+import { isEditorShown } from '../../store/script/script.ts';
+import { appStore, isAudienceWindow } from '../../store/store.ts';
+import { useScenarioTitle, useTexts } from '../../store/texts.ts';
+import { clearPenStrokes, updateOverlay } from '../../store/view/presentation-overlay.ts';
+import type { OverlayPoint } from '../../store/view/view-types.ts';
+import { PlaybackBar } from '../../timeline/timeline-bar.tsx';
+import LivePicture from '../live-picture.tsx';
+import { SidePanes } from '../side-panes.tsx';
 // Must be imported after the live picture's styles, some of which it overrides.
 import './presentation.css';
 

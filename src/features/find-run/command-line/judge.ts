@@ -10,24 +10,24 @@ import type { RuleSources } from '#story/custom-rules.ts';
 import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { isGuaranteeViolation } from '#timeline/guarantees.ts';
-import { formatCounterexample } from './describe/counterexample-transcript.ts';
-import { formatScriptedCounterexample } from './describe/scripted-counterexample.ts';
-import { describeFoundScript } from './describe/search.ts';
-import type { ScriptedCounterexample } from './model/counterexample-script.ts';
-import { tellCounterexample } from './model/counterexample-stories.ts';
-import { playCounterexample } from './model/played-counterexample.ts';
-import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from './model/rule-difference.ts';
+import { formatCounterexample } from '../describe/counterexample-transcript.ts';
+import { formatScriptedCounterexample } from '../describe/scripted-counterexample.ts';
+import { describeFoundScript } from '../describe/search.ts';
+import type { ScriptedCounterexample } from '../model/counterexample-script.ts';
+import { tellCounterexample } from '../model/counterexample-stories.ts';
+import { playCounterexample } from '../model/played-counterexample.ts';
+import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '../model/rule-difference.ts';
 import {
   judgeRules,
   RULE_SEARCH_EVENTS,
   type RuleSearchProgress,
   type RuleVerdict,
   SEARCHED_CLUSTER_SIZES,
-} from './model/rule-verdict.ts';
-import { tryStoredScripts } from './model/stored-scripts.ts';
-import { writeVerdictScript } from './model/verdict-script.ts';
-import { findOwnViolation, OWN_RUN } from './own-run.ts';
-import { englishTexts as en } from './texts/english.ts';
+} from '../model/rule-verdict.ts';
+import { tryStoredScripts } from '../model/stored-scripts.ts';
+import { writeVerdictScript } from '../model/verdict-script.ts';
+import { findOwnViolation, OWN_RUN } from '../own-run.ts';
+import { englishTexts as en } from '../texts/english.ts';
 
 interface JudgeOptions {
   readonly seconds: number;
