@@ -22,7 +22,7 @@ import LivePicture from '#page/shell/live-picture.tsx';
 import { countStoredEntries } from '#picture/logs/log-counts.ts';
 import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { listLanguages, loadTexts } from '#texts/languages.ts';
+import { listLanguages, loadTexts } from '#texts/index.ts';
 import { app, applyActions, playUntilPaused, seekStep, seekToMs, timeline, world } from '../../page/page.tsx';
 import { en } from './texts.ts';
 
@@ -45,11 +45,11 @@ describe('the task files', () => {
     expect(simulateAndJudgeMoves(exercise, '', 3)).toMatchObject({ state: 'open', reachedAt: null });
   });
 
-  it('have unique names and all translations, and are ordered from easy to hard', () => {
+  it('have unique names and all translations, and are ordered from easy to hard', async () => {
     expect(new Set(PRACTISE_TASKS.map(({ name }) => name)).size).toBe(PRACTISE_TASKS.length);
     const texts = PRACTISE_TASKS.flatMap(({ title, hint, because }) => [title, hint, because]);
     for (const language of listLanguages().filter((code) => code !== 'en')) {
-await loadTexts(language);
+      await loadTexts(language);
       expect(Object.keys(getPractiseTexts(language).taskTranslations).sort()).toEqual([...new Set(texts)].sort());
     }
     expect(texts.map(createTaskLocalizer('zh-Hans')).filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
