@@ -141,13 +141,11 @@ export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }
   if (shown === null) return null;
   const { question } = shown;
   const { round, hasBars } = progress[question] ?? { round: 1, hasBars: false };
-  const getRoundId = (roundIndex: number): string => hash64(`${salt} ${question} ${roundIndex}`);
-  const tallies = [1, 2]
-    .slice(0, round)
-    .map((roundIndex) => ({
-      typed: typed[getRoundId(roundIndex)] ?? {},
-      heard: heard[getRoundId(roundIndex)]?.[0] ?? {},
-    }));
+  const getRoundId = (roundNumber: number): string => hash64(`${salt} ${question} ${roundNumber}`);
+  const tallies = [1, 2].slice(0, round).map((roundNumber) => ({
+    typed: typed[getRoundId(roundNumber)] ?? {},
+    heard: heard[getRoundId(roundNumber)]?.[0] ?? {},
+  }));
   const isOpen = shown.stage === 'asked' && !hasBars;
   return { ...shown, round, hasBars: !isOpen, isOpen, name: getRoundId(round), tallies };
 }
