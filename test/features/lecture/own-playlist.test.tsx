@@ -33,7 +33,7 @@ it('brings back the unsaved change to a script, which can then replace the saved
   await changeSavedScript();
   openDefaultRun();
   render(<FeatureSlot at="ownPlaylist" list={persistedUserPlaylist.get()} index={0} />);
-  expect(screen.getByText(labels.editUnsaved)).toBeVisible();
+  expect(await screen.findByText(labels.editUnsaved)).toBeVisible();
 
   await act(edit);
   expect([app().scriptDraft, getSavedScene().own?.scenario.script?.text]).toEqual([CHANGED, SAVED]);
