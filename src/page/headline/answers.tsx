@@ -56,6 +56,7 @@ function AnswerForm(question: DisplayedQuestion) {
   const { stopIndex, json, stage } = question;
   const context = useTextContext();
   const { quiz } = context.texts;
+  const { column } = useLayout();
   const guessed = useAppState((state) => state.guesses[stopIndex] ?? REVEALED_WITHOUT_GUESS);
 
   const answer = stage === 'resolved' ? computeCorrectAnswer(appStore.getState(), stopIndex) : null;
@@ -82,17 +83,31 @@ function AnswerForm(question: DisplayedQuestion) {
       )}
       {stage === 'asked' && <SkipButton />}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
-      {stage === 'resolved' && (
-        <p className="answers-reply">
-          {isWrong && listWrongGuessFeedback(context, json, guessed).join(' ')}{' '}
-          {verdict !== 'right' && (
-            <Button className="quiet" onClick={() => resetQuestion(stopIndex)}>
-              {quiz.again}
-            </Button>
-          )}
-        </p>
-      )}
+      {column !== 'reading' && <GuessFeedback />}
     </fieldset>
+  );
+}
+
+/** Says what is wrong with a guess, and offers another try. The reading column has this below the explanation. */
+export function GuessFeedback() {
+  const context = useTextContext();
+  const question = useAppStateShallow(getDisplayedQuestion);
+  const guesses = useAppState((state) => state.guesses);
+  if (question?.stage !== 'resolved' || (question.json.choices ?? question.json.tap) === undefined) return null;
+
+  const { stopIndex, json } = question;
+  const guessed = guesses[stopIndex] ?? REVEALED_WITHOUT_GUESS;
+  const verdict = judgeGuess(computeCorrectAnswer(appStore.getState(), stopIndex), guessed);
+
+  return (
+    <p className="answers-reply">
+      {verdict === 'wrong' && listWrongGuessFeedback(context, json, guessed).join(' ')}{' '}
+      {verdict !== 'right' && (
+        <Button className="quiet" onClickCapture={keepFocus} onClick={() => resetQuestion(stopIndex)}>
+          {context.texts.quiz.again}
+        </Button>
+      )}
+    </p>
   );
 }
 
@@ -112,7 +127,8 @@ function SkipButton() {
 
 /** The submit, skip and "ask again" buttons unmount when pressed, so this moves the keyboard focus to the fieldset. */
 function keepFocus({ target, currentTarget }: MouseEvent<HTMLElement>): void {
-  if (target instanceof Element && target.matches(':is(.quiet, .primary):focus-visible')) currentTarget.focus();
+  if (target instanceof Element && target.matches(':is(.quiet, .primary):focus-visible'))
+    currentTarget.closest('.live')?.querySelector<HTMLElement>('fieldset.answers')?.focus();
 }
 
 const VERDICT_SIGNS = { right: '✓', wrong: '✗' };

@@ -20,6 +20,7 @@ import type { PageTextContext } from '../store/texts.ts';
 import { useTextContext } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import type { Selection } from '../store/view/view-types.ts';
+import { getAskedQuestion } from './asked-question.tsx';
 import { FirstSteps } from './first-steps.tsx';
 import { buildHeadline, type HeadlineContent } from './headline-content.ts';
 import { splitMainText } from './main-text.ts';
@@ -35,7 +36,12 @@ export function Headline() {
   // Re-render when the loaded features change, because they can modify the headline.
   useFeatures();
   const content = useAppStateShallow((state) => buildHeadline(getNarratedState(state), context, paced));
-  const { kind, tag = '', above = '', main, offer } = content;
+  const { kind, tag = '', offer } = content;
+
+  // The reading column already shows the question above its choices.
+  const asked = context.localize(useAppState((state) => getAskedQuestion(state)?.json.question) ?? '');
+  const above = content.above === asked ? '' : (content.above ?? '');
+  const main = content.main === asked ? '' : content.main;
   const { large, small, isLong } = splitMainText(main);
 
   // The bet takes the place of an optional line, so that its buttons do not move.
@@ -69,10 +75,12 @@ export function Headline() {
             {tag !== '' && <b>{tag}</b>} <Sentence>{above}</Sentence>
           </p>
         )}
-        <h2 className={isLong ? 'headline-main long' : 'headline-main'}>
-          {kind === 'broken' && <ViolationIcon size={24} />}
-          <Sentence>{large}</Sentence>
-        </h2>
+        {main !== '' && (
+          <h2 className={isLong ? 'headline-main long' : 'headline-main'}>
+            {kind === 'broken' && <ViolationIcon size={24} />}
+            <Sentence>{large}</Sentence>
+          </h2>
+        )}
         {(small + below !== '' || offer !== undefined) && (
           <p className="headline-below">
             <Sentence>{`${small} ${below}`}</Sentence>

@@ -22,6 +22,8 @@ export interface SceneFacts {
   readonly premises: { readonly hasLogs: boolean; readonly hasCuts: boolean } | null;
   /** Whether the run has no stops and belongs to no feature, so that no answers or cards need space. */
   readonly isFreePlay: boolean;
+  /** Whether the run comes with a goal and a card, as a task or a lab does. */
+  readonly isExercise: boolean;
   readonly isFirstVisit: boolean;
   readonly isComparing: boolean;
   readonly isScriptOpen: boolean;
@@ -33,7 +35,17 @@ export interface SceneFacts {
 
 type LayoutView = Pick<
   ViewState,
-  'view' | 'route' | 'isOpeningLink' | 'panes' | 'savedPanes' | 'tabs' | 'table' | 'diagram' | 'whyNot' | 'overlay'
+  | 'view'
+  | 'route'
+  | 'isOpeningLink'
+  | 'panes'
+  | 'savedPanes'
+  | 'tabs'
+  | 'table'
+  | 'diagram'
+  | 'whyNot'
+  | 'overlay'
+  | 'areActionsUnfolded'
 >;
 
 /** A region of the page. Several panes in one slot are tabs. */
@@ -49,6 +61,8 @@ export interface Layout {
   /** What surrounds the picture, or takes its place. */
   readonly shell: 'app' | 'embed' | 'presentation' | 'speaker' | 'place' | 'opening';
   readonly screen: ScreenSize;
+  /** What stands to the left of the picture. Null if the words are above and below it. */
+  readonly column: 'reading' | null;
   /** Whether two runs side by side take the place of the picture. */
   readonly isComparison: boolean;
   /** Whether a "why not?" answer stands below the two runs. */
@@ -79,8 +93,6 @@ export interface Layout {
   readonly hasPaneControls: boolean;
   /** Whether diagrams show what comes after the cursor. */
   readonly showsFuture: boolean;
-  /** Where the headline's buttons go: beside it, below the answers, or nowhere. */
-  readonly headlineActions: 'head' | 'asks' | null;
   readonly offersNextScene: boolean;
   readonly hasCompactActionBar: boolean;
   /** Whether the safety status stands beside the action bar. */
@@ -170,6 +182,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   return {
     shell: chooseShell(inputs),
     screen,
+    column: hasReadingColumn(inputs) && !hasDebugger && beside.length <= 1 ? 'reading' : null,
     isComparison: scene.isComparing,
     hasComparisonAnswer: view.whyNot !== null && !hasDebugger && screen !== 'projector',
     main: mainSlot,
@@ -183,12 +196,16 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     isEnlarged: isPresenting,
     hasPaneControls: !isPresenting,
     showsFuture: !isPresenting,
-    headlineActions: isPresenting || !hasHeadline ? null : isSmall ? 'asks' : 'head',
     offersNextScene: !isFrame,
     ...describeFoot(inputs),
     hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide'),
     table: describeTable(open.includes('logs'), inputs),
   };
+}
+
+function hasReadingColumn({ scene, screen, isPresenting, isFrame }: Inputs): boolean {
+  const isLarge = screen === 'laptop' || screen === 'wide';
+  return isLarge && !isPresenting && !isFrame && (scene.needs !== null || scene.isExercise);
 }
 
 function placePremiseNote(main: PaneSlot, { scene, screen }: Inputs): Layout['premiseNote'] {
@@ -298,9 +315,13 @@ function arrangePicture(open: readonly PaneId[], inputs: Inputs): readonly (read
 }
 
 /** Whether the table takes the cluster's place, because only one of them fits and it matters more. */
-function isTableAlone({ scene, screen, isSmall, isVeryTall, isPresenting }: Inputs): boolean {
+function isTableAlone(inputs: Inputs): boolean {
+  const { view, scene, screen, isSmall, isVeryTall, isPresenting } = inputs;
+
   // On a phone, a script's answer and its logs come first.
   if (scene.isScriptOpen && isSmall && !isVeryTall && !isPresenting) return true;
+  // The ring comes with the action bar, because it shows what the actions do.
+  if (hasReadingColumn(inputs)) return scene.isTableAlone && !view.areActionsUnfolded;
   return scene.isTableAlone && (screen === 'phone' || screen === 'projector');
 }
 

@@ -87,6 +87,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
     premises: survey === null || protocolPanes !== null ? null : getPremises(state, survey),
     isFreePlay: !hasStops(state) && isStandaloneRun(state),
+    isExercise: ['task', 'lab'].includes(state.source.kind),
     isFirstVisit: state.firstVisit,
     isScriptOpen: state.scriptDraft !== null,
     isComparing: getBesideBranch(state) !== null,

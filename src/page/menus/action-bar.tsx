@@ -23,11 +23,12 @@ import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { usePointerRest } from '../input/use-pointer-rest.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '../store/command.ts';
+import { hasStops } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import { openMenu } from '../store/view/open-menu.ts';
-import { clearCommandDraft, editCommandDraft } from '../store/view/view-actions.ts';
+import { clearCommandDraft, editCommandDraft, unfoldActions } from '../store/view/view-actions.ts';
 import type { ActionMenuName } from '../store/view/view-types.ts';
 
 /**
@@ -35,7 +36,8 @@ import type { ActionMenuName } from '../store/view/view-types.ts';
  * the presentation has no command field, and shows Heal in place of Partition. Every control has a fixed place and width.
  */
 export function ActionBar() {
-  const { hasCompactActionBar: isCompact, isEnlarged, hasImproviseButton } = useLayout();
+  const { hasCompactActionBar: isCompact, isEnlarged, hasImproviseButton, column } = useLayout();
+  const isFolded = useAppState((state) => column === 'reading' && hasStops(state) && !state.areActionsUnfolded);
   const { actionBar: text, menus } = useTexts();
   const context = useCommandContext();
   const isResting = usePointerRest(isEnlarged);
@@ -53,17 +55,28 @@ export function ActionBar() {
       data-resting={isResting}
       onClickCapture={keepFocusInBar}
     >
-      {context.store.scenario.lesson === undefined && <SendControl context={context} isCompact={isCompact} />}
-      <div className="action-group action-servers">
-        {crash !== null && <CommandButton command={crash} />}
-        <MenuButton menu="crash" label={crash === null ? menus.crash : undefined} />
-      </div>
-      <CommandButton className="action-restart" command={restart} />
-      {!(isCompact && isCut) && (
-        <MenuButton menu="partition" label={text.partition} reasonIfNot={createPartitionCommand(context).reasonIfNot} />
-      )}
-      {(isCut || !isCompact) && <CommandButton className="action-heal" command={heal} />}
-      {hasImproviseButton && <MenuButton menu="improvise" label={text.improvise.open} />}
+      {isFolded ? (
+        <Button onClick={unfoldActions}>{text.unfold}</Button>
+      ) : (
+        <>
+          {' '}
+          {context.store.scenario.lesson === undefined && <SendControl context={context} isCompact={isCompact} />}
+          <div className="action-group action-servers">
+            {crash !== null && <CommandButton command={crash} />}
+            <MenuButton menu="crash" label={crash === null ? menus.crash : undefined} />
+          </div>
+          <CommandButton className="action-restart" command={restart} />
+          {!(isCompact && isCut) && (
+            <MenuButton
+              menu="partition"
+              label={text.partition}
+              reasonIfNot={createPartitionCommand(context).reasonIfNot}
+            />
+          )}
+          {(isCut || !isCompact) && <CommandButton className="action-heal" command={heal} />}
+          {hasImproviseButton && <MenuButton menu="improvise" label={text.improvise.open} />}
+        </>
+      )}{' '}
     </fieldset>
   );
 }

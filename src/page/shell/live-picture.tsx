@@ -1,11 +1,10 @@
 import './live-picture.css';
 import './stage.css';
 import { type CSSProperties, Fragment, type ReactNode, type TouchEvent, useRef } from 'react';
-import { takesPart } from '#engine/protocols/process-state.ts';
-import { listLogRows } from '#picture/logs/log-facts.ts';
 import { navigateByArrowKey } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
-import { QuestionAnswers } from '../headline/answers.tsx';
+import { GuessFeedback, QuestionAnswers } from '../headline/answers.tsx';
+import { AskedQuestion } from '../headline/asked-question.tsx';
 import { Headline } from '../headline/headline.tsx';
 import { HeadlineActions, WhatIfActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
@@ -23,16 +22,10 @@ import { hasStops } from '../store/current-run.ts';
 import { useFeatures } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
-import type { AppStore } from '../store/types.ts';
 import { unfoldTable } from '../store/view/view-actions.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
+import { countTableRows, FramedPicture } from './framed-picture.tsx';
 import { DebuggerButton, DebuggerPanes, PaneRegion, PaneTabs, ScriptButton } from './panels.tsx';
-
-function countTableRows(state: AppStore): number {
-  const world = getWorldAtCursor(state);
-  if (state.scenario.lesson === undefined) return listLogRows(world).length;
-  return world.hosts.filter((host) => host.state.kind === 'process' && takesPart(host.state.values)).length;
-}
 
 /**
  * The main view: the headline, the cluster, and the panels and answers beside it. Desktop, presentation, phone and
@@ -40,7 +33,8 @@ function countTableRows(state: AppStore): number {
  */
 export default function LivePicture({ screen }: { readonly screen?: ScreenSize }) {
   const layout = useLayout(screen);
-  return layout.isComparison ? <ComparisonPicture layout={layout} /> : <RunPicture layout={layout} />;
+  if (layout.isComparison) return <ComparisonPicture layout={layout} />;
+  return layout.column === null ? <StackedRun layout={layout} /> : <FramedRun layout={layout} />;
 }
 
 const PremiseNote = lazyComponent(
@@ -93,13 +87,64 @@ function Spacers({ layout: { stage, screen } }: { readonly layout: Layout }) {
   );
 }
 
-function RunPicture({ layout }: { readonly layout: Layout }) {
-  const { screen, main, beside, stage, debugger: areas, headlineActions } = layout;
-  const rows = useAppState(countTableRows);
-  const isSmallProtocol = useAppState((state) => state.scenario.lesson !== undefined);
-  const showsLogAnswer = useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
+function useShowsLogAnswer(): boolean {
+  return useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
+}
 
-  const asks = <AnswerArea hasActions={headlineActions === 'asks'} />;
+/** Words on the left, and the picture on the right. */
+function FramedRun({ layout }: { readonly layout: Layout }) {
+  const { screen, main, beside, premiseNote, table } = layout;
+  const showsLogAnswer = useShowsLogAnswer();
+
+  return (
+    <div className={`live live-${screen} frame`} {...useSwipe()}>
+      <ReadingColumn />
+      <FramedPicture layout={layout}>
+        {showsLogAnswer ? (
+          <LogAnswerArea layout={layout} asks={null} />
+        ) : (
+          <>
+            <PaneRegion slot={main} isMain note={premiseNote === 'main' && <PremiseNote />} />
+            {beside.map((slot) => (
+              <PaneRegion key={slot.panes[0]} slot={slot} />
+            ))}
+            {table.canUnfold && <UnfoldTableButton />}
+          </>
+        )}
+      </FramedPicture>
+      <Footer layout={layout} />
+    </div>
+  );
+}
+
+/** Premise, question, choices, verdict, explanation and "Continue", from top to bottom. */
+function ReadingColumn() {
+  return (
+    <div className="reading-column">
+      <ErrorBoundary>
+        <AskedQuestion />
+        <div className="live-head">
+          <Headline />
+          <FeatureSlot at="head" />
+        </div>
+        <AnswerArea hasActions={false} />
+        <GuessFeedback />
+        <HeadlineActions />
+      </ErrorBoundary>
+    </div>
+  );
+}
+
+/** The headline above the picture, and the answers below or beside it. */
+function StackedRun({ layout }: { readonly layout: Layout }) {
+  const { screen, main, beside, stage, debugger: areas } = layout;
+  const rows = useAppState((state) => countTableRows(getWorldAtCursor(state)));
+  const isSmallProtocol = useAppState((state) => state.scenario.lesson !== undefined);
+  const showsLogAnswer = useShowsLogAnswer();
+
+  const hasActions = layout.hasHeadline && !layout.isEnlarged;
+  const isSmall = screen === 'phone' || screen === 'sideways';
+  const asks = <AnswerArea hasActions={hasActions && isSmall} />;
   const hasTabs = main.panes.length > 1;
 
   return (
@@ -116,7 +161,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
       <div className={layout.hasHeadline ? 'live-head' : 'live-head live-head-spoken'}>
         <ErrorBoundary>
           <Headline />
-          {headlineActions === 'head' && <HeadlineActions />}
+          {hasActions && !isSmall && <HeadlineActions />}
           <FeatureSlot at="head" />
         </ErrorBoundary>
       </div>

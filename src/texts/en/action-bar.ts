@@ -1,5 +1,6 @@
 /** Texts for the action bar and its menus. */
 export const actionBar = {
+  unfold: 'What if…',
   region: 'Actions',
   field: 'Command',
   send: 'Send command',

@@ -2,6 +2,7 @@ import type { Texts } from '../texts.ts';
 
 /** Texts for the action bar and its menus. */
 export const actionBar: Texts['actionBar'] = {
+  unfold: '假如……',
   region: '操作',
   field: '命令',
   send: '发送命令',

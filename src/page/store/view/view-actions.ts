@@ -133,6 +133,10 @@ export function restoreFeatureFields(stored: KeptFeatureFields = {}): void {
   appStore.setState({ ...closed, ...stored });
 }
 
+export function unfoldActions(): void {
+  appStore.setState({ areActionsUnfolded: true });
+}
+
 export function setLegendOpen(isLegendOpen: boolean): void {
   appStore.setState({ isLegendOpen });
 }

@@ -58,6 +58,8 @@ export interface ViewState {
   readonly dialog: DialogRequest | null;
   readonly menu: MenuRequest | null;
   readonly isLegendOpen: boolean;
+  /** Beside a scene's reading column, the action bar is folded until the user asks for it. */
+  readonly areActionsUnfolded: boolean;
   /** Counts the jumps along links in the run. Each gets a history entry, so that Back returns. */
   readonly jumpCount: number;
   readonly notice: Notice | null;
@@ -119,6 +121,7 @@ const VIEW_FIELDS = {
   dialog: { home: 'nowhere', initial: null },
   menu: { home: 'nowhere', initial: null },
   isLegendOpen: { home: 'nowhere', initial: false },
+  areActionsUnfolded: { home: 'nowhere', initial: false },
   jumpCount: { home: 'nowhere', initial: 0 },
   notice: { home: 'nowhere', initial: null },
   hover: { home: 'nowhere', initial: null },

@@ -1,0 +1,42 @@
+import { clamp } from '#base/clamp.ts';
+import type { Size } from '#picture/layout/point.ts';
+import type { PaneId } from '../store/view/pane-choice.ts';
+import type { Stage } from './stage.ts';
+
+/** How two panes share the space beside the column of words. */
+export interface PictureSplit {
+  readonly direction: 'row' | 'column';
+  /** The second pane's share of the width or height, from 0 to 1. */
+  readonly share: number;
+}
+
+const RING: Size = { width: 330, height: 270 };
+/** For a scene that is about the ring. */
+const LARGE_RING: Size = { width: 440, height: 380 };
+const DIAGRAM: Size = { width: 600, height: 380 };
+
+/** Without a scene, the table gets room for about six entries. */
+const TABLE_WIDTH = 600;
+const ROW_HEIGHT = 32;
+/** The table's header, its counts and its caption. */
+const TABLE_MARGINS = 100;
+
+const MIN_SHARE = 0.3;
+
+/** Returns the size at which a pane is easy to read, in px. */
+export function getPreferredSize(pane: PaneId, rows: number, stage: Stage | null): Size {
+  if (pane === 'cluster') return stage?.subject === 'cluster' ? LARGE_RING : RING;
+  if (pane !== 'logs') return DIAGRAM;
+  return { width: stage?.tableWidth ?? TABLE_WIDTH, height: rows * ROW_HEIGHT + TABLE_MARGINS };
+}
+
+/** Puts two panes beside or above each other, whichever makes them larger. */
+export function splitPicture(space: Size, first: Size, second: Size): PictureSplit {
+  const row = { width: first.width + second.width, height: Math.max(first.height, second.height) };
+  const column = { width: Math.max(first.width, second.width), height: first.height + second.height };
+  const getScale = ({ width, height }: Size): number => Math.min(space.width / width, space.height / height);
+
+  const direction = getScale(row) >= getScale(column) ? 'row' : 'column';
+  const share = direction === 'row' ? second.width / row.width : second.height / column.height;
+  return { direction, share: clamp(share, MIN_SHARE, 1 - MIN_SHARE) };
+}

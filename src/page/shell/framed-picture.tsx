@@ -1,0 +1,38 @@
+import './frame.css';
+import type { CSSProperties, ReactNode } from 'react';
+import type { World } from '#engine/cluster/types.ts';
+import { takesPart } from '#engine/protocols/process-state.ts';
+import { listLogRows } from '#picture/logs/log-facts.ts';
+import { useElementSize } from '../hooks/use-size.ts';
+import type { Layout } from '../layout/layout.ts';
+import { getPreferredSize, splitPicture } from '../layout/picture-split.ts';
+import { getSceneSurvey } from '../scene/survey.ts';
+import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+
+export function countTableRows(world: World): number {
+  const processes = world.hosts.filter(({ state }) => state.kind === 'process' && takesPart(state.values));
+  return processes.length > 0 ? processes.length : listLogRows(world).length;
+}
+
+/** The right side of the frame. `children` are the layout's one or two panes, which share it. */
+export function FramedPicture({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
+  const { main, beside, stage } = layout;
+  const [box, space] = useElementSize<HTMLDivElement>();
+  // A scene counts its rows once, so that a server that joins does not rearrange the panes.
+  const rows = useAppState((state) => countTableRows(getSceneSurvey(state)?.fullestWorld ?? getWorldAtCursor(state)));
+
+  const first = getPreferredSize(main.active, rows, stage);
+  const second = getPreferredSize(beside[0]?.active ?? 'logs', rows, stage);
+  const { direction, share } = splitPicture(space, first, second);
+
+  return (
+    <div
+      ref={box}
+      className="frame-picture"
+      data-direction={direction}
+      style={{ '--share': `${100 * share}%` } as CSSProperties}
+    >
+      {children}
+    </div>
+  );
+}
