@@ -56,7 +56,9 @@ export function ActionBar() {
       onClickCapture={keepFocusInBar}
     >
       {isFolded ? (
-        <Button onClick={unfoldActions}>{text.unfold}</Button>
+        <Button className="action-unfold" onClick={unfoldActions}>
+          {text.unfold}
+        </Button>
       ) : (
         <>
           {' '}

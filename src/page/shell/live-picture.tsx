@@ -93,8 +93,9 @@ function useShowsLogAnswer(): boolean {
 
 /** Words on the left, and the picture on the right. */
 function FramedRun({ layout }: { readonly layout: Layout }) {
-  const { screen, main, beside, premiseNote, table } = layout;
+  const { screen, main, beside, premiseNote } = layout;
   const showsLogAnswer = useShowsLogAnswer();
+  const note = premiseNote === 'main' ? <PremiseNote /> : layout.table.canUnfold && <UnfoldTableButton />;
 
   return (
     <div className={`live live-${screen} frame`} {...useSwipe()}>
@@ -104,11 +105,10 @@ function FramedRun({ layout }: { readonly layout: Layout }) {
           <LogAnswerArea layout={layout} asks={null} />
         ) : (
           <>
-            <PaneRegion slot={main} isMain note={premiseNote === 'main' && <PremiseNote />} />
+            <PaneRegion slot={main} isMain note={note} />
             {beside.map((slot) => (
               <PaneRegion key={slot.panes[0]} slot={slot} />
             ))}
-            {table.canUnfold && <UnfoldTableButton />}
           </>
         )}
       </FramedPicture>
