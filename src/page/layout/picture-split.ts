@@ -1,7 +1,7 @@
 import { clamp } from '#base/clamp.ts';
 import type { Size } from '#picture/layout/point.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
-import type { Stage } from './stage.ts';
+import type { Layout } from './layout.ts';
 
 /** How two panes share the space beside the column of words. */
 export interface PictureSplit {
@@ -11,7 +11,7 @@ export interface PictureSplit {
 }
 
 const RING: Size = { width: 330, height: 270 };
-/** For a scene that is about the ring. */
+/** For a scene that is about the ring, and for a task, whose moves are made there. */
 const LARGE_RING: Size = { width: 440, height: 380 };
 const DIAGRAM: Size = { width: 600, height: 380 };
 
@@ -24,8 +24,9 @@ const TABLE_MARGINS = 100;
 const MIN_SHARE = 0.3;
 
 /** Returns the size at which a pane is easy to read, in px. */
-export function getPreferredSize(pane: PaneId, rows: number, stage: Stage | null): Size {
-  if (pane === 'cluster') return stage?.subject === 'cluster' ? LARGE_RING : RING;
+export function getPreferredSize(pane: PaneId, rows: number, { stage, column }: Layout): Size {
+  const isTask = column === 'reading' && stage === null;
+  if (pane === 'cluster') return isTask || stage?.subject === 'cluster' ? LARGE_RING : RING;
   if (pane !== 'logs') return DIAGRAM;
   return { width: stage?.tableWidth ?? TABLE_WIDTH, height: rows * ROW_HEIGHT + TABLE_MARGINS };
 }

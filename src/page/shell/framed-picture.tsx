@@ -16,13 +16,13 @@ export function countTableRows(world: World): number {
 
 /** The right side of the frame. `children` are the layout's one or two panes, which share it. */
 export function FramedPicture({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
-  const { main, beside, stage } = layout;
+  const { main, beside } = layout;
   const [box, space] = useElementSize<HTMLDivElement>();
   // A scene counts its rows once, so that a server that joins does not rearrange the panes.
   const rows = useAppState((state) => countTableRows(getSceneSurvey(state)?.fullestWorld ?? getWorldAtCursor(state)));
 
-  const first = getPreferredSize(main.active, rows, stage);
-  const second = getPreferredSize(beside[0]?.active ?? 'logs', rows, stage);
+  const first = getPreferredSize(main.active, rows, layout);
+  const second = getPreferredSize(beside[0]?.active ?? 'logs', rows, layout);
   const { direction, share } = splitPicture(space, first, second);
 
   return (

@@ -26,6 +26,10 @@ export const SIZES = {
   sideways: { viewport: { width: 844, height: 390 }, hasTouch: true },
   tablet: { viewport: { width: 768, height: 1024 }, hasTouch: true },
   projector: { viewport: { width: 1024, height: 768 }, hasTouch: false },
+  // These three are what a browser's toolbars leave of common screens.
+  smallLaptop: { viewport: { width: 1280, height: 600 }, hasTouch: false },
+  lowLaptop: { viewport: { width: 1366, height: 650 }, hasTouch: false },
+  desktop: { viewport: { width: 1920, height: 950 }, hasTouch: false },
   laptop: { viewport: { width: 1366, height: 768 }, hasTouch: false },
   wide: { viewport: { width: 1920, height: 1080 }, hasTouch: false },
 } as const;
@@ -50,10 +54,10 @@ export interface Screen {
 
 /** Between them, these two lie on both sides of nearly every breakpoint. */
 const TOUCH = ['smallPhone', 'sideways', 'tablet'] as const;
-const MOUSE = ['laptop', 'projector', 'wide'] as const;
+const MOUSE = ['laptop', 'lowLaptop', 'projector', 'wide'] as const;
 const COMMON = [...TOUCH, ...MOUSE] as const;
 const PRESENTED = ['projector', 'laptop', 'wide'] as const;
-const ALL = Object.keys(SIZES) as Size[];
+const ALL = ['smallPhone', 'phone', 'sideways', 'tablet', 'projector', 'lowLaptop', 'laptop', 'wide'] as const;
 
 /** The figures of a static page are drawn once, and shrink with the column. */
 const SHRUNK_FIGURE_TEXT = /^text.* is only 1[01]\.\d px high$/;

@@ -23,7 +23,9 @@ const ALL_SCENES = new Set([
 ]);
 
 const STAGES = [
-  { size: 'laptop', query: '', sample: ['old-term-trap', 'shared-voter'] },
+  { size: 'smallLaptop', query: '', sample: ['old-term-trap'] },
+  { size: 'lowLaptop', query: '', sample: ['shared-voter'] },
+  { size: 'desktop', query: '', sample: ['asked-twice'] },
   { size: 'wide', query: '?m=stage', sample: ['voting-from-a-snapshot', 'up-to-date-log'] },
   { size: 'phone', query: '', sample: ['old-and-new', 'asked-twice'] },
 ] as const;
@@ -62,6 +64,26 @@ async function observe(): Promise<Moment> {
     isAsking,
     isLast: stop === count && !isAsking,
   };
+}
+
+/** Runs in the page. Lists what a reader must see together, and would have to scroll the reading column for. */
+function listTextsOutOfSight(): string[] {
+  const column = document.querySelector('.reading-column');
+  if (column === null) return [];
+
+  const { top, bottom } = column.getBoundingClientRect();
+  const buttons = column.querySelector('.headline-buttons:not(:empty)');
+  const needed = column.querySelectorAll(
+    '.headline, .asked-question, .answer, .answers-taps, .answers-reply, .headline-next',
+  );
+
+  const isHidden = (element: Element): boolean => {
+    // The buttons stick to the column's foot, where they cover what scrolls.
+    const limit = buttons === null || buttons.contains(element) ? bottom : buttons.getBoundingClientRect().top;
+    const box = element.getBoundingClientRect();
+    return box.height > 0 && (box.top < top - 1 || box.bottom > limit + 1);
+  };
+  return [...needed].filter(isHidden).map(({ textContent }) => textContent);
 }
 
 function describeMove(before: Moment, after: Moment): string | null {
@@ -112,7 +134,7 @@ for (const { size, query, sample } of STAGES) {
   test.describe(() => {
     test.use(SIZES[size]);
 
-    test(`the stage stands still on ${size}`, async ({ page }) => {
+    test(`the stage stands still, and its texts are in sight, on ${size}`, async ({ page }) => {
       test.slow(atLevel('release'));
       await openPage(page, '#/run?servers=3');
 
@@ -124,7 +146,9 @@ for (const { size, query, sample } of STAGES) {
         await expect.poll(async () => (await getPageScenario(page)).title).not.toBe(title);
         await waitUntilIdle(page);
 
-        const moves = await walkScene(page, query !== '');
+        const moves = await walkScene(page, query !== '', async () => {
+          expect.soft(await page.evaluate(listTextsOutOfSight), `out of sight in ${id}`).toEqual([]);
+        });
         transitions += moves.length;
         faults.push(...moves.filter((move) => move !== null).map((move) => `${id}: ${move}`));
       }

@@ -14,6 +14,7 @@ const SCENE: SceneFacts = {
   asksForTap: false,
   premises: null,
   isFreePlay: false,
+  isExercise: false,
   isFirstVisit: false,
   isComparing: false,
   hasOwnHeadline: false,
@@ -194,12 +195,7 @@ it("the debugger has a scene's diagram and the rules as tabs", () => {
 });
 
 it.each<[string, ScreenSize, Given, Partial<Layout>]>([
-  [
-    'a laptop',
-    'laptop',
-    {},
-    { shell: 'app', headlineActions: 'head', hasDebuggerButton: true, hasCompactActionBar: false },
-  ],
+  ['a laptop', 'laptop', {}, { shell: 'app', column: null, hasDebuggerButton: true, hasCompactActionBar: false }],
   [
     'a script with the debugger',
     'laptop',
@@ -210,13 +206,13 @@ it.each<[string, ScreenSize, Given, Partial<Layout>]>([
     'a phone',
     'phone',
     DEBUGGER,
-    { headlineActions: 'asks', hasDebuggerButton: false, hasCompactActionBar: true, isDebugging: true },
+    { column: null, hasDebuggerButton: false, hasCompactActionBar: true, isDebugging: true },
   ],
   [
     'a presentation',
     'projector',
     { ...PRESENTED, ...DEBUGGER },
-    { shell: 'presentation', headlineActions: null, isDebugging: false, showsFuture: false, hasPaneControls: false },
+    { shell: 'presentation', column: null, isDebugging: false, showsFuture: false, hasPaneControls: false },
   ],
   [
     'the story so far',

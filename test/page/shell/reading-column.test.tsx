@@ -1,0 +1,45 @@
+import { render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { en } from '#texts/en/index.ts';
+import { goToNextStop, openSceneAt, playUntilPaused } from '../page.tsx';
+
+const findButton = (name: string) => screen.queryByRole('button', { name });
+const readColumn = (): string => document.querySelector('.reading-column')?.textContent ?? '';
+
+it('keeps the question, once, with the verdict and the way on', async () => {
+  await openSceneAt('old-term-trap');
+  goToNextStop(9);
+  render(<LivePicture />);
+  const question = screen.getByRole('heading', { level: 2 }).textContent;
+
+  await userEvent.click(screen.getByRole('button', { name: /^Only S4/ }));
+  playUntilPaused();
+
+  expect(document.querySelector('.asked-question')).toHaveTextContent(question);
+  expect(screen.getByRole('region', { name: en.narration.region })).not.toHaveTextContent(question);
+  await expect.poll(readColumn).toContain(en.scenePlayback.goOn);
+  expect(readColumn()).toContain(en.quiz.wrong);
+  expect(readColumn()).toContain(en.quiz.again);
+});
+
+it('folds only the actions, which stay open in the next scene', async () => {
+  await openSceneAt('split-vote');
+  render(<LivePicture />);
+  expect(findButton(en.actionBar.partition)).toBeNull();
+  expect(findButton(en.actionBar.debugger)).toBeVisible();
+
+  await userEvent.click(screen.getByRole('button', { name: en.actionBar.unfold }));
+  await openSceneAt('old-term-trap');
+  expect(findButton(en.actionBar.partition)).toBeVisible();
+});
+
+it('shows the ring of a scene about logs only once the user wants to act', async () => {
+  await openSceneAt('log-consistency');
+  render(<LivePicture />);
+  expect(screen.queryByRole('region', { name: en.shell.cluster })).toBeNull();
+
+  await userEvent.click(screen.getByRole('button', { name: en.actionBar.unfold }));
+  expect(screen.getByRole('region', { name: en.shell.cluster })).toBeVisible();
+});
