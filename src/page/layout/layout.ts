@@ -16,6 +16,8 @@ export interface SceneFacts {
   readonly primaryPane: PaneId;
   /** Whether the server table matters more than the cluster, where only one of them fits. */
   readonly isTableAlone: boolean;
+  /** Whether that holds for the whole scene, and not only at this stop. */
+  readonly isOnlyAboutLogs: boolean;
   /** Whether the question is answered by tapping something in the primary pane. */
   readonly asksForTap: boolean;
   /** What the displayed question rests on. Null without a question about Raft. */
@@ -321,7 +323,7 @@ function isTableAlone(inputs: Inputs): boolean {
   // On a phone, a script's answer and its logs come first.
   if (scene.isScriptOpen && isSmall && !isVeryTall && !isPresenting) return true;
   // The ring comes with the action bar, because it shows what the actions do.
-  if (hasReadingColumn(inputs)) return scene.isTableAlone && !view.areActionsUnfolded;
+  if (hasReadingColumn(inputs)) return scene.isOnlyAboutLogs && !view.areActionsUnfolded;
   return scene.isTableAlone && (screen === 'phone' || screen === 'projector');
 }
 

@@ -84,6 +84,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     needsFullHeight: protocolPanes?.needsFullHeight === true,
     primaryPane: getPrimaryPane(state),
     isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs,
+    isOnlyAboutLogs: state.scenario.view?.table === 'alone',
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
     premises: survey === null || protocolPanes !== null ? null : getPremises(state, survey),
     isFreePlay: !hasStops(state) && isStandaloneRun(state),

@@ -11,6 +11,7 @@ const SCENE: SceneFacts = {
   hasDiagram: false,
   primaryPane: 'logs',
   isTableAlone: false,
+  isOnlyAboutLogs: false,
   asksForTap: false,
   premises: null,
   isFreePlay: false,

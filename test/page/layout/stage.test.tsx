@@ -68,6 +68,7 @@ it('draws no cells and no client for an election, and the client once it acts', 
   expect(listTexts('.log-cell, .client-node')).toEqual([]);
   expect(screen.queryByRole('grid')).toBeNull();
 
+  await userEvent.click(screen.getByRole('button', { name: en.actionBar.unfold }));
   await userEvent.type(screen.getByRole('textbox', { name: en.actionBar.field }), '{Enter}');
   expect(listTexts('.client-node')).toHaveLength(1);
 });

@@ -75,7 +75,7 @@ it('stacks cluster and table on a phone, and leaves out the cluster where logs a
   expect(shown()).toEqual([logs]);
   rerender(<LivePicture screen="projector" />);
   expect(shown()).toEqual([logs]);
-  rerender(<LivePicture screen="laptop" />);
+  rerender(<LivePicture screen="tablet" />);
   expect(shown()).toEqual([cluster, logs]);
 });
 

@@ -12,7 +12,7 @@ it('keeps the question, once, with the verdict and the way on', async () => {
   await openSceneAt('old-term-trap');
   goToNextStop(9);
   render(<LivePicture />);
-  const question = screen.getByRole('heading', { level: 2 }).textContent;
+  const question = 'Who votes for S5?';
 
   await userEvent.click(screen.getByRole('button', { name: /^Only S4/ }));
   playUntilPaused();
