@@ -68,7 +68,7 @@ test('the bug hunt in docs/guides/debugging.md works as documented', { tag: '@re
   await page.getByRole('menuitem', { name: quotedInDoc(menus.switchOff) }).click();
   await page.getByRole('button', { name: quotedInDoc(branches.compare) }).click();
   const side = (name: string) => page.getByRole('region', { name, exact: true });
-  await expect(locateRow(side('main'), patternOf(en.story.logs.committedErased)).first()).toBeAttached();
+  await expect(locateRow(side(en.shell.mainBranch), patternOf(en.story.logs.committedErased)).first()).toBeAttached();
   await expect(
     locateRow(
       side(branches.without(fillTemplate(en.actions.crash.sentence, { server: 'S1' }))),

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { figures } from '#features/export/texts/en/figures.ts';
-import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
 import { messages as experimentTexts } from '../../plugins/experiment/src/texts/en/index.ts';
 import { startCounterexampleSearch } from '../features/find-run/start-search.ts';
@@ -101,8 +100,7 @@ test('a new version waits until the lecture is over', { tag: '@release' }, async
     for (const [, file = ''] of scenes) host.changed.set(file, null);
   });
   await test.step('the run continues, with chunks that were not requested before', async () => {
-    await page.getByRole('link', { name: en.topbar.places.learn }).click();
-    await page.getByRole('link', { name: learnTexts.learn.all }).click();
+    await page.getByRole('link', { name: en.topbar.scenes }).click();
     await page.getByRole('searchbox').fill('lease');
     await page.getByRole('button', { name: 'Figure 6.3: a lease', exact: true }).click();
     await expect(page.locator('.topbar-title')).toHaveText('Figure 6.3: a lease');

@@ -59,7 +59,7 @@ for (const where of sampleCases(['served', 'from a disk'], 2, 'release')) {
   });
 }
 
-test('the top bar shows Learn, Teach, Tools, Share and Menu from the first render, and replays an early click', {
+test('the top bar shows Learn, Scenes, Teach, Tools, Share and Menu from the first render, and replays an early click', {
   tag: '@release',
 }, async ({ page }) => {
   let release = (): void => undefined;
@@ -74,6 +74,7 @@ test('the top bar shows Learn, Teach, Tools, Share and Menu from the first rende
   const ways = page.getByRole('navigation', { name: topbar.region }).locator('> *');
   await expect(ways.filter({ hasText: /\w/, visible: true })).toHaveText([
     topbar.places.learn,
+    topbar.scenes,
     topbar.places.teach,
     topbar.tools,
     topbar.more,
@@ -99,15 +100,26 @@ test('the menu of tools opens each of them', async ({ page }) => {
     [topbar.places.experiment, '.experiment-questions'],
     [topbar.places.diagnose, '.diagnose-opening'],
     [rulesTexts.rules.start, '.rule-pane'],
-    [en.actionBar.script, '.script-pane'],
     [learnLabels.typeLogs, '.log-answer'],
     [learnLabels.symptoms, '.learn-symptom-list'],
   ] as const) {
     await page.getByRole('button', { name: topbar.tools }).click();
-    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(7);
+    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(6);
     await page.getByRole('menuitem', { name: item }).click();
     await expect(page.locator(shows).first()).toBeVisible();
   }
+});
+
+test('a small phone reaches the library from the menu, and from the top bar of Learn', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto('./#/run?at=500ms');
+  await page.getByRole('button', { name: topbar.more, exact: true }).click();
+  await page.getByRole('menuitem', { name: topbar.scenes }).click();
+  await expect(page.getByRole('searchbox')).toBeInViewport();
+
+  await linkTo(page, 'learn').click();
+  await page.getByRole('link', { name: topbar.scenes, exact: true }).click();
+  await expect(page.getByRole('searchbox')).toBeInViewport();
 });
 
 test('the library shows thumbnails, and votedFor leads to a scene about votes', async ({ page }) => {

@@ -205,7 +205,7 @@ async function listEventsOfNext(page: Page, after: number, steps: number): Promi
 /** Puts the original run, which follows Raft, beside the bug, and opens the page's link in a fresh profile. */
 async function expectLinkShowsFixBeside(page: Page): Promise<void> {
   await page.getByRole('tab', { name: en.branches.title }).click();
-  await page.getByRole('button', { name: en.branches.compareName('main') }).click();
+  await page.getByRole('button', { name: en.branches.compareName(en.shell.mainBranch) }).click();
   await page.getByRole('tab', { name: en.shell.story }).click();
   const difference = (on: Page) => on.getByRole('button', { name: startingWith(en.branches.side.part(ANY, ANY)) });
   const expected = await difference(page).innerText();

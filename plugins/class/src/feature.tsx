@@ -37,7 +37,7 @@ export const classFeature: Feature = {
     kind === 'cluster'
       ? [
           createCommand('class', getClassLabels(store.language).command, openClassDialog, {
-            mainMenu: ['picture', 2],
+            mainMenu: ['run', 2],
             needsLargeScreen: true,
           }),
         ]

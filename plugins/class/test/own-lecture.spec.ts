@@ -34,8 +34,7 @@ async function prepareLecture(page: Page): Promise<{ readonly link: string; read
   await button(page, playlistCards.moreFor(playlistCards.shortLecture)).click();
   await button(page, 'Edit a copy: A 45-minute lecture').click();
   await button(page, 'Remove Split vote').click();
-  await button(page, playlistCards.moreFor(playlistCards.own)).click();
-  await button(page, lectureLabels.addRun).click();
+  await button(page, lectureLabels.writeScene).click();
   await page
     .locator('.live-foot')
     .getByRole('button', { name: startingWith(en.actionBar.crash('S{any}')) })

@@ -26,7 +26,14 @@ export const diagnoseFeature: Feature = {
   },
   headline: (state) => traceComponents.peek()?.getTraceHeadline(state) ?? null,
   commands: ({ kind }, { texts }) =>
-    kind === 'cluster' ? [createRouteCommand('diagnose', texts, { mainMenu: ['tools', 4] })] : [],
+    kind === 'cluster'
+      ? [
+          createRouteCommand('diagnose', texts, {
+            mainMenu: ['tools', 4],
+            description: texts.menus.descriptions.diagnose,
+          }),
+        ]
+      : [],
   openFiles: async (files) => {
     if (await (await import('./state/opened-trace.ts')).openFilesIfTraces(files)) return true;
     const { looksLikeLogFile, openLogFiles } = await import('./state/opened-logs.ts');

@@ -8,7 +8,14 @@ export const experimentFeature: Feature = {
   // Render only on the main route: its subroutes belong to other features, which need the CPU there.
   slots: { experiment: ({ part }) => part === '' && <ExperimentPage /> },
   commands: ({ kind }, { texts }) =>
-    kind === 'cluster' ? [createRouteCommand('experiment', texts, { mainMenu: ['tools', 3] })] : [],
+    kind === 'cluster'
+      ? [
+          createRouteCommand('experiment', texts, {
+            mainMenu: ['tools', 3],
+            description: texts.menus.descriptions.experiment,
+          }),
+        ]
+      : [],
   openLink: ({ experiment: question }) => {
     if (question !== undefined) openRoute('experiment');
   },

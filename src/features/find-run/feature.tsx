@@ -58,7 +58,8 @@ export const findRunFeature: Feature = {
 
 function createSearchPageCommand({ store }: CommandContext): UiCommand {
   const open = (): void => openRoute('experiment', 'search');
-  return createCommand('searchPage', getSearchLabels(store.language).page, open, { mainMenu: ['tools', 2] });
+  const { page, aboutPage } = getSearchLabels(store.language);
+  return createCommand('searchPage', page, open, { mainMenu: ['tools', 2], description: aboutPage });
 }
 
 /** Returns the commands that search for a violation after the current position, or minimise the run up to it. */
@@ -75,7 +76,7 @@ function searchCommands(target: MenuTarget, { store, why }: CommandContext): rea
         }
         requestSearch({ aim: { kind } });
       },
-      { reasonIfNot: replayBlockedReason({ store, why }) ?? reason, keepsRoute: true },
+      { reasonIfNot: replayBlockedReason({ store, why }) ?? reason, keepsRoute: true, group: 'search' },
     );
   const atStart = store.cursor.step === 0 ? why.nothingHappened : null;
   return [item('anyRule'), item('event', atStart), item('state', atStart)];

@@ -17,7 +17,7 @@ import {
   RECAP_PART,
   subscribeToCourseProgress,
 } from './course.ts';
-import { LIBRARY_PART, OTHER_PROTOCOLS_PART } from './library.tsx';
+import { OTHER_PROTOCOLS_PART } from './library.tsx';
 import { askAgain, listMissedQuestions } from './missed-questions.ts';
 import { getStepResult, type StepResult } from './step-result.ts';
 import { getLearnTexts } from './texts/index.ts';
@@ -69,9 +69,6 @@ export function CoursePage() {
       <nav className="place-actions" aria-label={course.more}>
         <RouteLink className="place-link" route="learn" part={RECAP_PART}>
           {learn.recap}
-        </RouteLink>
-        <RouteLink className="place-link" route="learn" part={LIBRARY_PART}>
-          {learn.all}
         </RouteLink>
         {steps.some(({ kind }) => kind === 'task') && (
           <RouteLink className="place-link" route="practise">

@@ -3,7 +3,7 @@ import { startTypingLogs } from '#page/script/open.ts';
 import { createCommand, createRouteCommand } from '#page/store/command.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { openRoute } from '#page/store/view/route.ts';
+import { LIBRARY_PART, openRoute } from '#page/store/view/route.ts';
 import { withTranslations } from '#texts/index.ts';
 import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
 import { getLearnLabels } from './texts/labels.ts';
@@ -25,12 +25,20 @@ export const learnFeature: Feature = {
     (await withTranslations(import('./causes/search-entries.ts'))).listCauseEntries(language),
   commands: ({ kind }, { store, texts }) => {
     if (kind !== 'cluster') return [];
+
+    const labels = getLearnLabels(store.language);
     return [
-      ...(['learn', 'teach'] as const).map((route) => createRouteCommand(route, texts, { mainMenu: ['places'] })),
-      createCommand('symptoms', getLearnLabels(store.language).symptoms, () => openRoute('learn', 'bugs'), {
+      createRouteCommand('learn', texts),
+      createCommand('scenes', texts.topbar.scenes, () => openRoute('learn', LIBRARY_PART), { mainMenu: ['places'] }),
+      createRouteCommand('teach', texts, { mainMenu: ['places'] }),
+      createCommand('symptoms', labels.symptoms, () => openRoute('learn', 'bugs'), {
         mainMenu: ['tools', 2.5],
+        description: labels.aboutSymptoms,
       }),
-      createCommand('typeLogs', getLearnLabels(store.language).typeLogs, startTypingLogs, { mainMenu: ['tools', 0.5] }),
+      createCommand('typeLogs', labels.typeLogs, startTypingLogs, {
+        mainMenu: ['tools', 0],
+        description: labels.aboutTypeLogs,
+      }),
     ];
   },
 };

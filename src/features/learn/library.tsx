@@ -9,7 +9,7 @@ import { UnknownPageNotice } from '#page/sharing/unknown-page-notice.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import { RouteLink } from '#page/shell/top-bar.tsx';
 import { useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
-import { setRouteQuery, useRoute } from '#page/store/view/route.ts';
+import { LIBRARY_PART, setRouteQuery, useRoute } from '#page/store/view/route.ts';
 import { SYMPTOMS_PART } from '#scenario/library/demonstrations.ts';
 import { SymptomsPage } from './causes/symptoms-page.tsx';
 import { SceneCard } from './scene-card.tsx';
@@ -28,8 +28,6 @@ const isRaft = ({ isSmallProtocol }: ListedScene): boolean => !isSmallProtocol;
 const OTHER_PROTOCOLS = LIBRARY.filter(({ isSmallProtocol }) => isSmallProtocol);
 const ALL_SCENES = [...LIBRARY.filter(isRaft), ...OTHER_PROTOCOLS];
 
-/** The subpage of Learn and Teach that shows all scenes. */
-export const LIBRARY_PART = 'scenes';
 export const OTHER_PROTOCOLS_PART = 'other-protocols';
 
 interface LibraryProps {
@@ -44,7 +42,7 @@ export function Library({ route, part }: LibraryProps) {
 
 /** The scene library. It shows all scenes, those of one subject, or the results of a search. */
 function SceneLibrary({ route, part }: LibraryProps) {
-  const { learn: messages, symptoms, palette } = useFeatureTexts(getLearnTexts);
+  const { learn: messages, palette } = useFeatureTexts(getLearnTexts);
   const query = useRoute()?.query ?? '';
   const subjects = useSubjects();
 
@@ -96,9 +94,6 @@ function SceneLibrary({ route, part }: LibraryProps) {
             {title}
           </RouteLink>
         ))}
-        <RouteLink route={route} part={SYMPTOMS_PART}>
-          {symptoms.title}
-        </RouteLink>
       </nav>
       {subject !== null && <SubjectScenes {...subject} isForLecturer={route === 'teach'} />}
       {results?.isPartial === true && <p className="window-note">{palette.partial}</p>}

@@ -15,6 +15,7 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { getPageBaseUrl } from '#page/store/view/page-url.ts';
+import { LIBRARY_PART } from '#page/store/view/route.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { isCoursePlaylist } from '#scenario/library/course.ts';
 import {
@@ -29,7 +30,6 @@ import { isLinkTooLong } from '#scenario/links/link.ts';
 import { hasNotes } from '#script/writing/student-copy.ts';
 import { getTexts } from '#texts/index.ts';
 import { CardMenu } from './card-menu.tsx';
-import { LIBRARY_PART } from './library.tsx';
 import { getLearnTexts } from './texts/index.ts';
 import { useReorder } from './use-reorder.ts';
 
@@ -55,9 +55,24 @@ export function PlaylistCards() {
           picture={active.find((scene) => scene.own === undefined)?.id}
         />
       )}
-      <FixedPlaylistCard name={messages.shortLecture} list={shortLecture} picture="first-election" />
-      <FixedPlaylistCard name={messages.lecture} list={lecture} picture="repairing-logs" />
-      <FixedPlaylistCard name={messages.secondLecture} list={secondLecture} picture="old-and-new" />
+      <FixedPlaylistCard
+        name={messages.shortLecture}
+        topics={messages.topics.shortLecture}
+        list={shortLecture}
+        picture="first-election"
+      />
+      <FixedPlaylistCard
+        name={messages.lecture}
+        topics={messages.topics.lecture}
+        list={lecture}
+        picture="repairing-logs"
+      />
+      <FixedPlaylistCard
+        name={messages.secondLecture}
+        topics={messages.topics.secondLecture}
+        list={secondLecture}
+        picture="old-and-new"
+      />
       <OwnPlaylistCard name={messages.own} list={own} />
     </>
   );
@@ -128,8 +143,13 @@ function PlaylistSummary({ list }: { readonly list: Playlist }) {
   return <p>{messages.about(list.length, buildPlaylistSchedule(list).at(-1)?.to ?? 0)}</p>;
 }
 
-/** `picture` is the id of the scene that illustrates the list. */
-function FixedPlaylistCard({ name, list, picture }: CardProps & { readonly picture: string | undefined }) {
+interface FixedPlaylistCardProps extends CardProps {
+  /** The id of the scene that illustrates the list. */
+  readonly picture: string | undefined;
+  readonly topics?: string;
+}
+
+function FixedPlaylistCard({ name, list, picture, topics }: FixedPlaylistCardProps) {
   const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
   const [showsPlan, setShowsPlan] = useState(false);
   const copy = (): void =>
@@ -139,6 +159,7 @@ function FixedPlaylistCard({ name, list, picture }: CardProps & { readonly pictu
     <li className="place-tile" aria-label={name}>
       {picture !== undefined && <LazySceneThumbnail scene={picture} />}
       <h2>{name}</h2>
+      {topics !== undefined && <p>{topics}</p>}
       <PlaylistSummary list={list} />
       <div className="place-actions">
         <PresentButton name={name} list={list} />
@@ -195,7 +216,6 @@ function OwnPlaylistCard({ name, list }: CardProps) {
         {isEmpty ? pick : <PresentButton name={name} list={list} />}
         <CardMenu name={name}>
           {!isEmpty && pick}
-          <FeatureSlot at="ownPlaylist" list={list} index={null} />
           <OpenFileButton
             className="place-link"
             onProblem={(text) => appStore.getState().setNotice({ kind: 'problem', text })}

@@ -27,6 +27,7 @@ export default function TeachPage({ part }: FeatureSlotProps['teach']) {
             {teach.writeScript}
           </Button>
         </RouteCard>
+        <FeatureSlot at="newScene" />
         <FeatureSlot at="forLecturers" />
         <RouteCard title={teach.homework} about={teach.aboutHomework}>
           <PopoverMenu label={teach.homework} button={{ className: 'place-link', children: teach.choosePart }}>

@@ -4,18 +4,13 @@ import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { findUnsavedEdit } from './unsaved-edits.ts';
-import { loadEditing, withEditor } from './with-editor.ts';
+import { loadEditing } from './with-editor.ts';
 
 export default function EditPlaylistButton({ list, index }: FeatureSlotProps['ownPlaylist']) {
   const labels = useFeatureTexts(getLectureLabels);
   const getTitle = useSceneTitle();
-  const scene = index === null ? undefined : list[index];
-  if (index === null || scene === undefined)
-    return (
-      <Button className="place-link" onClick={() => withEditor((editing) => editing.startOwnRun())}>
-        {labels.addRun}
-      </Button>
-    );
+  const scene = list[index];
+  if (scene === undefined) return null;
 
   const edit = (): void => void loadEditing().then((editing) => editing.editPlaylistScene(list, index));
   const hasUnsavedEdit = findUnsavedEdit(scene) !== null;

@@ -6,6 +6,7 @@ import { getActivePlaylist, getPlaylistPosition, persistedUserPlaylist } from '#
 import { startPresenting } from '#page/scene/presenting.ts';
 import { getDisplayedQuestion } from '#page/scene/quiz.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
+import { RouteCard } from '#page/shell/route-card.tsx';
 import { replayBlockedReason } from '#page/store/command.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
@@ -38,18 +39,20 @@ export const lectureFeature: Feature = {
     side: SceneEditorSlot,
     event: AskHereButton,
     ownPlaylist: lazyComponent(() => import('./edit-playlist-button.tsx'), 'rest'),
+    newScene: NewSceneCard,
     scriptEnd: AddScriptButton,
     counterexample: AddCounterexampleButton,
   },
-  commands: ({ kind }, { item, store, why }) => {
+  commands: ({ kind }, { item, store, texts, why }) => {
     if (kind !== 'cluster') return [];
     const reasonIfNot = replayBlockedReason({ store, why });
     return [
       item('speaker', () => startPresenting('speaker'), { reasonIfNot }),
-      item('askHere', askHere, { reasonIfNot, mainMenu: ['create', 1] }),
+      item('askHere', askHere, { reasonIfNot, mainMenu: ['run', 5] }),
       item('author', () => withEditor((editing) => editing.openSceneEditor()), {
         reasonIfNot,
-        mainMenu: ['create', 2],
+        mainMenu: ['run', 6],
+        description: texts.menus.descriptions.author,
       }),
     ];
   },
@@ -80,6 +83,17 @@ function AskHereButton() {
     <Button className="quiet large-screen-only" onClick={askHere}>
       {menus.askHere}
     </Button>
+  );
+}
+
+function NewSceneCard() {
+  const labels = useFeatureTexts(getLectureLabels);
+  return (
+    <RouteCard title={labels.ownScene} about={labels.aboutOwnScene}>
+      <Button className="place-link" onClick={() => withEditor((editing) => editing.startOwnRun())}>
+        {labels.writeScene}
+      </Button>
+    </RouteCard>
   );
 }
 

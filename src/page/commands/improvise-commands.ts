@@ -10,6 +10,7 @@ import { createVariant } from '#timeline/editing/variant.ts';
 import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '../store/command.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
 import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import type { ActionMenuName } from '../store/view/view-types.ts';
 import { createActionCommand, findActionRefusal, performActions } from './action-command.ts';
@@ -27,21 +28,28 @@ import { listServerAddresses } from './topology.ts';
 const MAX_SERVERS = 9;
 const CLUSTER_SIZES = [3, 5, 7];
 
-/** Their keys work while the menu is open. Small protocols have none of these. */
+/** The commands of *More*. Their keys work while the menu is open. Small protocols have none of these. */
 export function listImproviseCommands(context: CommandContext): readonly UiCommand[] {
   if (context.store.scenario.lesson !== undefined) return [];
+  return [...listClusterChanges(context), ...listNewClusterCommands(context), createSettingsCommand(context)];
+}
 
-  const { world, texts } = context;
-  const startAgain = (id: string, label: string, key: string, scenario: Scenario): UiCommand =>
-    createCommand(id, label, () => startNewCluster(scenario, appStore.getState()), { keys: [key] });
-  const { messyLogs, cluster } = texts.actionBar.improvise;
-
+export function listClusterChanges(context: CommandContext): readonly UiCommand[] {
   return [
     { ...createSplitVoteCommand(context), keys: ['V'] },
     { ...createRestartAllCommand(context), keys: ['R'] },
     { ...createLeaderSnapshotCommand(context), keys: ['S'] },
     { ...createAddServerCommand(context), keys: ['A'] },
     { ...createRemoveServerCommand(context), keys: ['X'] },
+  ];
+}
+
+export function listNewClusterCommands({ world, texts }: CommandContext): readonly UiCommand[] {
+  const startAgain = (id: string, label: string, key: string, scenario: Scenario): UiCommand =>
+    createCommand(id, label, () => startNewCluster(scenario, appStore.getState()), { keys: [key] });
+  const { messyLogs, cluster } = texts.actionBar.improvise;
+
+  return [
     startAgain('messyLogs', messyLogs, 'L', createMessyLogsScenario(listServerAddresses(world).length)),
     ...CLUSTER_SIZES.map((size) =>
       startAgain(
@@ -52,6 +60,15 @@ export function listImproviseCommands(context: CommandContext): readonly UiComma
       ),
     ),
   ];
+}
+
+/** Experiments and searches use the settings, and their pages have no action bar. There the main menu has them. */
+export function createSettingsCommand(context: CommandContext): UiCommand {
+  return context.item('settings', () => openDialog({ kind: 'settings' }), {
+    description: context.texts.menus.descriptions.settings,
+    reasonIfNot: replayBlockedReason(context),
+    ...(context.store.route !== null && { mainMenu: ['run', 0] }),
+  });
 }
 
 export function openImproviseMenu(): void {
@@ -121,7 +138,7 @@ function createLeaderSnapshotCommand(context: CommandContext): UiCommand {
   return { ...createSnapshotCommand(host, context), label: texts.actionBar.improvise.snapshot(name(host.address)) };
 }
 
-export function createAddServerCommand(context: CommandContext): UiCommand {
+function createAddServerCommand(context: CommandContext): UiCommand {
   const server: Address = listServerAddresses(context.world).length + 1;
   const actions: ClusterAction[] = [{ do: 'join', server }, ...requestChange(context, { kind: 'addServer', server })];
   const command = createMembershipCommand(context, 'newServer', context.texts.menus.newServer, actions);

@@ -18,6 +18,7 @@ import {
   stopManualScheduling,
   toggleDebugger,
 } from '../layout/panes.ts';
+import { getLayout } from '../layout/use-layout.ts';
 import { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { getAdjacentScene, getPlaylistPosition, openSceneByRef } from '../scene/playlist.ts';
@@ -46,8 +47,9 @@ import type { QueryKind } from '../store/view/view-types.ts';
 import { navigateByArrowKey, returnToOriginal } from './arrow-keys.ts';
 import { createHealAllCommand, createPartitionCommand } from './bar-commands.ts';
 import {
-  createAddServerCommand,
-  listImproviseCommands,
+  createSettingsCommand,
+  listClusterChanges,
+  listNewClusterCommands,
   listWaitingServerCommands,
   openImproviseMenu,
   startNewCluster,
@@ -94,54 +96,53 @@ function playbackCommands({ store, item }: CommandContext): readonly UiCommand[]
 }
 
 function clusterCommands(context: CommandContext): readonly UiCommand[] {
-  const { store, item, why } = context;
-  const reasonIfNot = replayBlockedReason(context);
-  const send = item('sendCommand', () => openDialog({ kind: 'command', client: null, server: null }), {
-    contextMenu: 'full',
-  });
-  const settings = item('settings', () => openDialog({ kind: 'settings' }), {
-    reasonIfNot,
-    contextMenu: 'full',
-    mainMenu: ['picture', 5],
+  const { store, item } = context;
+  const network = [createPartitionCommand(context), createHealAllCommand(context)];
+  const newCluster = item('newCluster', () => startNewCluster(defaultScenario, { playing: true }), {
+    mainMenu: ['run'],
   });
 
-  const isRaft = store.scenario.lesson === undefined;
-  const improvise = item('improvise', openImproviseMenu, {
-    keys: ['M'],
-    contextMenu: 'full',
-    mainMenu: ['picture', 2],
-    needsLargeScreen: true,
-    reasonIfNot: isRaft ? null : why.onlyRaft,
-  });
-  const topology = [createPartitionCommand(context), createHealAllCommand(context)];
-  if (isRaft) topology.push(createAddServerCommand(context));
-
-  const commands: UiCommand[] = isRaft ? [send] : [];
-  commands.push(
-    ...withOptions({ contextMenu: 'compact' }, topology),
-    ...withOptions({ contextMenu: 'full' }, listWaitingServerCommands(context)),
-    improvise,
-  );
-
-  // The palette also finds the commands of the Improvise menu. Their keys work only in that menu.
-  for (const { keys: _, ...command } of listImproviseCommands(context)) {
-    if (command.id !== 'newServer') commands.push(command);
-  }
-
-  commands.push(...historyCommands(context));
-  if (isRaft) commands.push(settings);
-  commands.push(
-    item('newCluster', () => startNewCluster(defaultScenario, { playing: true }), { mainMenu: ['create', 3] }),
+  return [
+    ...withOptions({ contextMenu: 'compact' }, network),
+    ...(store.scenario.lesson === undefined ? raftCommands(context) : [newCluster]),
+    createMoreCommand(context),
+    ...historyCommands(context),
     item('copyState', () => void copyStateToClipboard(context)),
+  ];
+}
+
+/** The palette and the background's menu also have the commands of *More*. Their keys work only in that menu. */
+function raftCommands(context: CommandContext): readonly UiCommand[] {
+  const commands = withOptions({ contextMenu: 'full' }, [
+    context.item('sendCommand', () => openDialog({ kind: 'command', client: null, server: null })),
+    ...listWaitingServerCommands(context),
+    ...listClusterChanges(context),
+    ...withOptions({ group: 'newCluster' }, listNewClusterCommands(context)),
+    createSettingsCommand(context),
+  ]);
+  return commands.map(({ keys: _, ...command }) =>
+    command.id === 'newServer' ? { ...command, contextMenu: 'compact' } : command,
   );
-  return commands;
+}
+
+/** The main menu leads to *More* only where the action bar has no space for its button. */
+function createMoreCommand({ store, texts, item, why }: CommandContext): UiCommand {
+  const isRaft = store.scenario.lesson === undefined;
+  const lacksButton = isRaft && store.route === null && !getLayout(store).hasImproviseButton;
+
+  return item('improvise', openImproviseMenu, {
+    keys: ['M'],
+    description: texts.menus.descriptions.improvise,
+    reasonIfNot: isRaft ? null : why.onlyRaft,
+    ...(lacksButton && { mainMenu: ['run', 0] }),
+  });
 }
 
 function historyCommands(context: CommandContext): readonly UiCommand[] {
   const { store, item, why } = context;
   const reasonIfNot = replayBlockedReason(context);
 
-  return withOptions({ mainMenu: ['picture', 4], group: 'whatIfs' }, [
+  return withOptions({ mainMenu: ['run', 4], group: 'whatIfs' }, [
     item('branches', openWhatIfs),
     item('undo', store.undo, {
       keys: ['Ctrl Z'],
@@ -157,11 +158,11 @@ function historyCommands(context: CommandContext): readonly UiCommand[] {
 
 function appCommands({ item }: CommandContext): readonly UiCommand[] {
   return [
-    item('present', () => openDialog({ kind: 'present' }), { mainMenu: ['picture', 1] }),
+    item('present', () => openDialog({ kind: 'present' }), { mainMenu: ['run', 1] }),
     item('togglePresentation', togglePresentationMode, { keys: ['F'], palette: 'hidden' }),
     item('blank', toggleBlank, { keys: ['B', '.'], palette: 'hidden' }),
     ...withOptions({ keepsRoute: true }, [
-      item('share', () => openDialog({ kind: 'share' }), { mainMenu: ['picture', 3] }),
+      item('share', () => openDialog({ kind: 'share' }), { mainMenu: ['run', 3] }),
       item('palette', () => openDialog({ kind: 'palette' }), { keys: ['Ctrl K'], mainMenu: ['app', 1] }),
       item('theme', toggleTheme, { mainMenu: ['app', 2] }),
       item('help', () => openDialog({ kind: 'help' }), { keys: ['?'], mainMenu: ['app', 4] }),
@@ -172,10 +173,13 @@ function appCommands({ item }: CommandContext): readonly UiCommand[] {
 
 function scriptCommands({ store, texts: { actionBar }, why }: CommandContext): readonly UiCommand[] {
   if (isEmbedded(store)) return [];
+
+  const lacksButton = store.route !== null || !getLayout(store).hasScriptButton;
   return [
-    createCommand('script', actionBar.script, toggleScriptEditor, { mainMenu: ['tools', 0], keys: ['J'] }),
-    // A phone has no button for the editor, so its main menu also offers it directly.
-    createCommand('scriptOnPhone', actionBar.script, toggleScriptEditor, { mainMenu: ['phone'], palette: 'hidden' }),
+    createCommand('script', actionBar.script, toggleScriptEditor, {
+      keys: ['J'],
+      ...(lacksButton && { mainMenu: ['run', 0] }),
+    }),
     createCommand('scriptFromLogs', actionBar.fromLogs, startScriptFromLogs, {
       reasonIfNot: store.scenario.lesson === undefined ? null : why.onlyRaft,
     }),

@@ -12,7 +12,7 @@ const COMMANDS: { readonly [O in Offer]: (context: CommandContext) => UiCommand 
     label: context.texts.narration.situation.send,
   }),
   restart: getRestartCommand,
-  heal: (context) => ({ ...createHealAllCommand(context), label: context.texts.actionBar.heal }),
+  heal: createHealAllCommand,
 };
 
 /** The next move, inside the headline. It also resumes playback, so that its effect shows. */

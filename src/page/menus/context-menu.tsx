@@ -128,7 +128,9 @@ function findSubmenu(outer: Submenu, id: string): Submenu {
 function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoose: () => void }) {
   const { menus } = useTexts();
   const isGroup = 'entries' in entry;
-  const { reasonIfNot = null, keys: [hint] = [], unsafe = false, isChosen } = isGroup ? {} : entry;
+  const { reasonIfNot = null, keys: [hint] = [], unsafe = false, isChosen, description } = isGroup ? {} : entry;
+  const descriptionId = useId();
+  const isDescribed = description !== undefined && reasonIfNot === null;
 
   return (
     <Button
@@ -138,9 +140,18 @@ function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoos
       aria-haspopup={isGroup ? 'menu' : undefined}
       aria-disabled={reasonIfNot !== null}
       aria-current={isChosen}
+      aria-describedby={isDescribed ? descriptionId : undefined}
       onClick={onChoose}
     >
-      <span>{entry.label}</span> {unsafe && <small>{menus.unsafe}</small>}{' '}
+      <span>
+        {entry.label}
+        {isDescribed && (
+          <small id={descriptionId} className="menu-description" aria-hidden="true">
+            {description}
+          </small>
+        )}
+      </span>{' '}
+      {unsafe && <small>{menus.unsafe}</small>}{' '}
       {reasonIfNot !== null && <small className="menu-reason">{menus.notNow(reasonIfNot)}</small>}
       {hint !== undefined && reasonIfNot === null && (
         <small aria-hidden="true">

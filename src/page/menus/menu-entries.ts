@@ -17,7 +17,6 @@ export const FULL_MENU_ENTRY_ID = 'full';
 const MAX_COMPACT_ENTRIES = 5;
 /** An arrival can be changed in five ways, and the command that it brings in two more. */
 const MAX_COMPACT_EVENT_ENTRIES = 8;
-const MAX_FULL_ENTRIES = 12;
 
 /** Builds the menu for a target. `hasPlaces` adds the navigation links, for when the top bar is too narrow for them. */
 export function buildMenuEntries(
@@ -36,7 +35,7 @@ export function buildMenuEntries(
     );
   const compact = pick('compact');
   const more = pick('full');
-  const full = limitEntries(MAX_FULL_ENTRIES, [...compact, ...more], context);
+  const full = [...compact, ...more];
 
   const max = target.kind === 'event' ? MAX_COMPACT_EVENT_ENTRIES : MAX_COMPACT_ENTRIES;
   if (!isSmall || (full.length <= max && more.length <= 1)) return full;
@@ -50,18 +49,18 @@ function listSection(commands: readonly UiCommand[], section: MainMenuSection): 
 }
 
 function buildMainMenu(commands: readonly UiCommand[], context: CommandContext, isPhone: boolean): MenuEntry[] {
-  const { headings, groups } = context.texts.menus;
+  const { headings } = context.texts.menus;
   const offered = commands.filter(({ needsLargeScreen = false }) => !(isPhone && needsLargeScreen));
-  const sections = (['picture', 'create', 'app'] as const).flatMap((section) =>
+  const sections = (['run', 'app'] as const).flatMap((section) =>
     foldGroups(listSection(offered, section), context).map((entry, index) =>
       index === 0 ? { ...entry, heading: headings[section] } : entry,
     ),
   );
   if (!isPhone) return sections;
 
-  const entries = [...listSection(offered, 'places'), ...listSection(offered, 'tools')];
-  const places = entries.length > 0 ? [{ id: 'places', label: groups.places, entries }] : [];
-  return [...listSection(offered, 'phone'), ...places, ...sections];
+  const entries = listSection(offered, 'tools');
+  const tools = entries.length > 0 ? [{ id: 'tools', label: context.texts.topbar.tools, entries }] : [];
+  return [...listSection(offered, 'places'), ...tools, ...sections];
 }
 
 /** Replaces the commands of each group with a submenu at the position of the first. A group of one needs none. */
@@ -71,14 +70,6 @@ function foldGroups(commands: readonly UiCommand[], context: CommandContext): Me
     const members = commands.filter((other) => other.group === group);
     if (group === undefined || members.length === 1) return [command];
     if (command !== members[0]) return [];
-    const entries = limitEntries(MAX_FULL_ENTRIES - 1, members, context);
-    return [{ id: group, label: context.texts.menus.groups[group], entries }];
+    return [{ id: group, label: context.texts.menus.groups[group], entries: members }];
   });
-}
-
-/** Moves entries beyond the limit into a final "more" submenu. A submenu reserves one entry for its back button. */
-function limitEntries(max: number, entries: readonly MenuEntry[], context: CommandContext): readonly MenuEntry[] {
-  if (entries.length <= max) return entries;
-  const rest = limitEntries(MAX_FULL_ENTRIES - 1, entries.slice(max - 1), context);
-  return [...entries.slice(0, max - 1), { id: 'rest', label: context.texts.menus.more, entries: rest }];
 }

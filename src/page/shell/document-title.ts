@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useAppState } from '../store/hooks.ts';
 import { useScenarioTitle, useTexts } from '../store/texts.ts';
-import { useRoute } from '../store/view/route.ts';
+import { isLibraryRoute, useRoute } from '../store/view/route.ts';
 
 /** The title of index.html. */
 const APP_NAME = document.title;
@@ -13,7 +13,8 @@ export function useDocumentTitle(): void {
   const title = useScenarioTitle();
   const isOpening = useAppState((state) => state.isOpeningLink);
   const hasName = !useAppState((state) => state.firstVisit) && !isOpening;
-  const name = route === null ? hasName && title : topbar.places[route.place];
+  const pageName = route && (isLibraryRoute(route) ? topbar.scenes : topbar.places[route.place]);
+  const name = pageName ?? (hasName && title);
   useEffect(() => {
     document.title = name === false ? APP_NAME : `${name} · ${APP_NAME}`;
   }, [name]);

@@ -16,12 +16,11 @@ import type { AppState } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';
-import { closeRoute, formatRouteHash, openRoute, useRoute } from '../store/view/route.ts';
+import { closeRoute, formatRouteHash, isLibraryRoute, LIBRARY_PART, openRoute, useRoute } from '../store/view/route.ts';
 import type { MenuTarget, RouteName } from '../store/view/view-types.ts';
 import { NotRaftWarning } from './not-raft.tsx';
 
 const HOME_HASH = '#/';
-const LINKED_ROUTES: readonly RouteName[] = ['learn', 'teach'];
 
 function openMenuBelow(target: MenuTarget, { currentTarget }: MouseEvent): void {
   const { right, bottom } = currentTarget.getBoundingClientRect();
@@ -63,10 +62,7 @@ export function TopBar({ children }: { readonly children?: ReactNode }) {
   const isFirstVisit = useAppState((state) => state.firstVisit);
   const subtitle = useAppState(needsIntroduction) ? topbar.subtitle : undefined;
   const currentRoute = useRoute()?.place;
-  const features = useFeatures();
   const isPhone = useLayout().screen === 'phone';
-  // Show all routes until the features have loaded, to avoid a layout shift.
-  const routes = LINKED_ROUTES.filter((route) => features.length === 0 || features.some(({ slots }) => slots?.[route]));
 
   const hasBackButton = currentRoute !== undefined && !isFirstVisit;
   // A phone has space for the product name or the Back button, but not for both.
@@ -99,11 +95,7 @@ export function TopBar({ children }: { readonly children?: ReactNode }) {
         </Button>
       )}
       <nav aria-label={topbar.region}>
-        {routes.map((route) => (
-          <RouteLink key={route} route={route} aria-current={route === currentRoute ? 'page' : undefined}>
-            {topbar.places[route]}
-          </RouteLink>
-        ))}
+        <PageLinks />
         <Button
           className="topbar-tools"
           aria-haspopup="menu"
@@ -126,6 +118,27 @@ export function TopBar({ children }: { readonly children?: ReactNode }) {
       </nav>
     </header>
   );
+}
+
+function PageLinks() {
+  const { topbar } = useTexts();
+  const current = useRoute();
+  const features = useFeatures();
+
+  const isLibrary = current !== null && isLibraryRoute(current);
+  const links = [
+    { route: 'learn', part: '', label: topbar.places.learn, isCurrent: current?.place === 'learn' && !isLibrary },
+    { route: 'learn', part: LIBRARY_PART, label: topbar.scenes, isCurrent: isLibrary },
+    { route: 'teach', part: '', label: topbar.places.teach, isCurrent: current?.place === 'teach' },
+  ] as const;
+  // Show all links until the features have loaded, to avoid a layout shift.
+  const shown = links.filter(({ route }) => features.length === 0 || features.some(({ slots }) => slots?.[route]));
+
+  return shown.map(({ route, part, label, isCurrent }) => (
+    <RouteLink key={route + part} route={route} part={part} aria-current={isCurrent ? 'page' : undefined}>
+      {label}
+    </RouteLink>
+  ));
 }
 
 type RouteLinkProps = ComponentProps<'a'> & { readonly route: RouteName; readonly part?: string };

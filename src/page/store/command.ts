@@ -23,6 +23,8 @@ export interface UiCommand extends CommandOptions {
 /** Without options, a command is enabled and in the palette. That of a selectable item is also in the item's menu. */
 export interface CommandOptions {
   readonly reasonIfNot?: string | null;
+  /** A line below the label in menus, where the label alone does not tell similar commands apart. */
+  readonly description?: string;
   /** Such as `Shift F8`; menus show the first. The keys of an item's command work only while its menu is open. */
   readonly keys?: readonly string[];
   /** The section of the help, by default 'page'. Keys of 'panels' work only outside a presentation, those of 'presentation' only in it. */
@@ -31,7 +33,7 @@ export interface CommandOptions {
   readonly contextMenu?: 'compact' | 'full';
   /**
    * The section of the top bar's menu, and the position there, by default last. Only phones show 'places' and 'tools',
-   * which are elsewhere the top bar's links and its menu of tools. 'phone' comes first in a phone's menu.
+   * which are elsewhere the top bar's links and its menu of tools.
    */
   readonly mainMenu?: readonly [section: MainMenuSection, position?: number];
   /** Commands of the same group share a submenu. */
@@ -48,7 +50,7 @@ export interface CommandOptions {
   readonly isChosen?: boolean;
 }
 
-export type MainMenuSection = 'phone' | 'places' | 'tools' | keyof Menus['headings'];
+export type MainMenuSection = 'places' | 'tools' | keyof Menus['headings'];
 
 type Menus = Texts['menus'];
 export type MenuLabelKey = { [K in keyof Menus]: Menus[K] extends string ? K : never }[keyof Menus];

@@ -134,10 +134,12 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   nextQuestion: object;
   /** On the Teach page, an item in the list of what else a lecturer needs. */
   forLecturers: object;
+  /** On the Teach page, the item beside that for writing a script. */
+  newScene: object;
   /** Below the name of a scene or a list of scenes on the Learn and Teach pages. */
   scenes: { readonly name: string; readonly list: Playlist };
-  /** In the user's playlist: beside the scene at `index`, and below the list without one. */
-  ownPlaylist: { readonly list: Playlist; readonly index: number | null };
+  /** In the user's playlist, beside the scene at `index`. */
+  ownPlaylist: { readonly list: Playlist; readonly index: number };
   /** Below the demonstration of a broken rule. */
   cause: { readonly rule: BrokenRuleName };
   /** Among the buttons of a counterexample, which have this class. */

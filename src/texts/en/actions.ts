@@ -30,7 +30,7 @@ export const actions = {
     repairBoth: 'Restore the connection between {from} and {to}',
   },
   partition: { label: 'partition', name: 'split the network', sentence: 'split the network: {sides}' },
-  healAll: { label: 'heal', name: 'restore all connections', sentence: 'restore all connections' },
+  healAll: { label: 'heal', name: 'heal the network', sentence: 'heal the network' },
   setLink: { label: 'network', name: 'change the connection', sentence: 'change the connection {from} → {to}' },
   drop: { label: 'drop', name: 'drop', sentence: 'drop {message}' },
   hold: { label: 'hold', name: 'hold', sentence: 'hold {message}' },

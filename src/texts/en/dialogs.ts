@@ -62,9 +62,9 @@ export const dialogs = {
     cannotLead: (names: string, count: string) =>
       `${names}: ${count} voters, not enough to elect a leader or to commit anything new.`,
     withoutCrashed: (names: string) => `Crashed servers (${names}) do not count.`,
-    whole: 'All servers are in one group: this restores all connections.',
+    whole: 'All servers are in one group: this heals the network.',
     apply: 'Split',
-    heal: 'Restore',
+    heal: 'Heal',
   },
 
   settings: {

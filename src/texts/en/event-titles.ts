@@ -37,7 +37,7 @@ export const eventTitles = {
   LinkCut: 'The connection from {from} to {to} is cut',
   LinkHealed: 'The connection from {from} to {to} is restored',
   Partitioned: 'The network is split: {sides}',
-  NetworkHealed: 'All connections are restored',
+  NetworkHealed: 'The network heals',
   LinkChanged: 'The connection from {from} to {to} changes',
   commandGiven: '{who} is told to send a command',
   actGiven: '{who} is told to act: {what}',

@@ -15,7 +15,7 @@ export const actions = {
     repairBoth: '恢复 {from} 与 {to} 之间的连接',
   },
   partition: { label: '分区', name: '划分网络', sentence: '划分网络：{sides}' },
-  healAll: { label: '恢复网络', name: '修复全部链路', sentence: '修复全部链路' },
+  healAll: { label: '恢复网络', name: '恢复网络', sentence: '恢复网络' },
   setLink: { label: '网络', name: '更改链路', sentence: '更改链路 {from} → {to}' },
   drop: { label: '丢弃', name: '丢弃', sentence: '丢弃{message}' },
   hold: { label: '扣留', name: '扣住', sentence: '扣住{message}' },

@@ -58,7 +58,7 @@ export const dialogs: Texts['dialogs'] = {
     withoutCrashed: (names) => `已崩溃的服务器（${names}）不计入。`,
     whole: '所有服务器都在同一组：这会修复网络。',
     apply: '划分',
-    heal: '修复',
+    heal: '恢复',
   },
 
   settings: {

@@ -37,7 +37,7 @@ export const eventTitles = {
   LinkCut: '{from} 到 {to} 的链路被切断',
   LinkHealed: '{from} 到 {to} 的链路修复',
   Partitioned: '网络分区：{sides}',
-  NetworkHealed: '所有链路修复',
+  NetworkHealed: '网络恢复',
   LinkChanged: '{from} 到 {to} 的链路改变',
   commandGiven: '{who} 受命发送一条命令',
   actGiven: '{who} 受命行动：{what}',

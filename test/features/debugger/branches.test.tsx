@@ -34,8 +34,8 @@ it('puts another branch beside the current one', async () => {
 it('renames a branch, shows another one and deletes it', async () => {
   const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(dialog).getByRole('button', { name: en.branches.switchToName(en.shell.mainBranch) }));
-  expect(currentBranch(app()).name).toBe('main');
-  expect(within(dialog).getByRole('textbox', { name: en.branches.name('main') })).toHaveFocus();
+  expect(currentBranch(app()).name).toBe('original');
+  expect(within(dialog).getByRole('textbox', { name: en.branches.name('original') })).toHaveFocus();
   await userEvent.click(within(dialog).getByRole('button', { name: en.branches.removeName('without: crash S2') }));
-  expect(app().branches.map(({ name }) => name)).toEqual(['main']);
+  expect(app().branches.map(({ name }) => name)).toEqual(['original']);
 });

@@ -140,7 +140,7 @@ describe('a link', () => {
     const expected = stateHash(world());
     const hash = await buildLinkHash();
     expect(await reopen(hash)).toEqual({ kind: 'fine' });
-    expect(getComparedBranches(app())?.map(({ name }) => name)).toEqual(['main', 'three']);
+    expect(getComparedBranches(app())?.map(({ name }) => name)).toEqual(['original', 'three']);
     expect(app().cursor).toEqual(cursor);
     expect(stateHash(world())).toBe(expected);
   });
@@ -208,8 +208,8 @@ it('shows a comparison that is hidden behind the list of what-ifs', async () => 
   compareWith(1);
   openPane('list-whatIfs');
   render(<WhatIfsPane />);
-  expect(screen.getByText('a variant of main')).toBeInTheDocument();
-  await userEvent.click(screen.getByRole('button', { name: en.branches.compareName('main') }));
+  expect(screen.getByText('a variant of original')).toBeInTheDocument();
+  await userEvent.click(screen.getByRole('button', { name: en.branches.compareName('original') }));
   expect(getLayout(app())).toMatchObject({ isComparison: true, debugger: { story: { active: 'story' } } });
 });
 

@@ -168,6 +168,24 @@ it.each([
 });
 
 it.each([
+  ['Restore all connections', en.menus.healAll],
+  ['Cut off from the others', en.menus.cutOff],
+  ['Restore its connections', en.menus.healServer],
+  ['Snapshot now', en.menus.snapshot],
+  ['Improvise', en.menus.improvise],
+  ['New cluster', en.menus.newCluster],
+  ['Start over with 3 servers', en.actionBar.improvise.cluster(3)],
+  ['Start over with divergent logs', en.actionBar.improvise.messyLogs],
+  ['Add your own run', en.menus.author],
+  ['All scenes', en.topbar.scenes],
+  ['Debug your own Raft', 'Find a bug from its symptom'],
+  ['Search many runs', 'Search for a run'],
+])('finds a command by its name in a released version: %s', async (name, label) => {
+  applyActions({ do: 'cut', from: 1, to: 2 });
+  expect(await getFirstPaletteResult(name)).toContain(label);
+});
+
+it.each([
   ['300 s', en.palette.goToTime('300000')],
   ['5 min', en.palette.goToTime('300000')],
   ['1.5s', en.palette.goToTime('1500')],
@@ -189,10 +207,10 @@ it('lists branches, renames them and goes back to the old future', async () => {
   seekTime(200_000);
   doNow({ do: 'crash', server: 1 });
   const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
-  expect(dialog).toHaveTextContent(patternOf(en.branches.fork('main', ANY)));
-  const name = screen.getByRole('textbox', { name: en.branches.name('main') });
+  expect(dialog).toHaveTextContent(patternOf(en.branches.fork('original', ANY)));
+  const name = screen.getByRole('textbox', { name: en.branches.name('original') });
   await userEvent.type(name, '!');
-  await userEvent.click(screen.getByRole('button', { name: en.branches.switchToName('main!') }));
+  await userEvent.click(screen.getByRole('button', { name: en.branches.switchToName('original!') }));
   expect(app().branchId).toBe(1);
   expect(world().hosts[0]?.up).toBe(true);
 });

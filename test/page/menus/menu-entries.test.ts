@@ -7,6 +7,8 @@ import { listServerAddresses } from '#page/commands/topology.ts';
 import { buildMenuEntries, type MenuEntry } from '#page/menus/menu-entries.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { isSelection } from '#page/store/view/open-menu.ts';
+import { resizeViewport } from '#page/store/view/page-actions.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekToMs, world } from '../page.tsx';
@@ -16,10 +18,11 @@ const context = () => createCommandContext(world(), app());
 const small = (target: MenuTarget) => buildMenuEntries(target, context(), { isSmall: true });
 const labels = (target: MenuTarget) => small(target).map(({ label }) => label);
 
-/** Returns the ids of all commands, including those in submenus. An open submenu has one extra entry for going back. */
-function collectIds(entries: readonly MenuEntry[], max = 12): string[] {
+/** Returns the ids of all commands, including those in submenus. A long submenu scrolls, and has no "More…". */
+function collectIds(entries: readonly MenuEntry[], max = 14): string[] {
   expect(entries.length).toBeLessThanOrEqual(max);
-  return entries.flatMap((entry) => ('entries' in entry ? collectIds(entry.entries, 11) : entry.id));
+  expect(entries.map(({ label }) => label)).not.toContain(menus.more);
+  return entries.flatMap((entry) => ('entries' in entry ? collectIds(entry.entries, Infinity) : entry.id));
 }
 
 function expectShortAndComplete(): void {
@@ -33,16 +36,14 @@ function expectShortAndComplete(): void {
     { kind: 'event', step: app().cursor.step, i: 0 },
   ];
   for (const target of targets) {
-    // A phone has no button for the script editor, and its main menu has that entry on top of the twelve.
-    const entries = buildMenuEntries(target, context(), { hasPlaces: true });
-    const ids = collectIds(entries.filter(({ id }) => id !== 'scriptOnPhone'));
+    const ids = collectIds(buildMenuEntries(target, context(), { hasPlaces: true }));
     if (isSelection(target) || target.kind === 'cluster')
       expect(small(target).length).toBeLessThanOrEqual(target.kind === 'event' ? 8 : 5);
     if (isSelection(target)) for (const { id } of listCommands(target, context())) expect(ids).toContain(id);
   }
 }
 
-it('has at most twelve entries in a menu and five in a small one (eight for an event), and loses no command, with all extensions on', () => {
+it('has at most fourteen entries in a menu and five in a small one (eight for an event), and loses no command, with all extensions on', () => {
   const raft = {
     membership: 'joint',
     leadershipTransfer: true,
@@ -67,6 +68,52 @@ it('keeps those limits for the processes of every small protocol', async () => {
     goToNextStop(2);
     expectShortAndComplete();
   }
+});
+
+const MORE = { kind: 'actions', menu: 'improvise' } as const;
+const listIds = (target: MenuTarget) => collectIds(buildMenuEntries(target, context()));
+
+it('has no command in more than one of More, Menu and Tools', () => {
+  openDefaultRun({}, 500);
+  const ids = ([MORE, { kind: 'page' }, { kind: 'page', menu: 'tools' }] as const).flatMap(listIds);
+  expect(ids).toEqual([...new Set(ids)]);
+  expect(listIds(MORE)).toContain('settings');
+});
+
+it('keeps the released keys of More, and offers its commands on the background too', () => {
+  openDefaultRun({}, 500);
+  const keys = listCommands(MORE, context()).flatMap((command) => command.keys?.map((key) => [key, command.id]) ?? []);
+  expect(Object.fromEntries(keys)).toEqual({
+    V: 'splitVote',
+    R: 'restartAll',
+    S: 'snapshot',
+    A: 'newServer',
+    X: 'removeServer',
+    L: 'messyLogs',
+    3: 'cluster.3',
+    5: 'cluster.5',
+    7: 'cluster.7',
+  });
+  expect(listIds({ kind: 'cluster' })).toEqual(expect.arrayContaining(listIds(MORE)));
+});
+
+it('has in Menu what has no button on the screen', async () => {
+  const listStandIns = () =>
+    listIds({ kind: 'page' }).filter((id) => ['improvise', 'settings', 'script', 'newCluster'].includes(id));
+  openDefaultRun({}, 500);
+  expect(listStandIns()).toEqual([]);
+
+  for (const screen of ['phone', 'sideways'] as const) {
+    resizeViewport({ ...app().viewport, screen });
+    expect(listStandIns()).toEqual(['improvise', 'script']);
+  }
+
+  resizeViewport({ ...app().viewport, screen: 'laptop' });
+  openRoute('experiment');
+  expect(listStandIns()).toEqual(['settings', 'script']);
+
+  await openSceneAt('bully');
+  expect(listStandIns()).toEqual(['script', 'newCluster']);
 });
 
 it('replaces a command with its opposite in the same position', () => {

@@ -238,5 +238,5 @@ it('keeps no version for a continued script, and only a few for many edits', () 
   expect(getState().branches).toHaveLength(1);
 
   for (let value = 3; value < 10; value++) typeLine(4, [`A commits x=${value}`]);
-  expect(getState().branches.map(({ name }) => name)).toEqual(['main', 'version 6', 'version 7', 'version 8']);
+  expect(getState().branches.map(({ name }) => name)).toEqual(['original', 'version 6', 'version 7', 'version 8']);
 });

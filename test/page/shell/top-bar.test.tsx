@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { TopBar } from '#page/shell/top-bar.tsx';
 import { appStore } from '#page/store/store.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import { en } from '#texts/en/index.ts';
 import { app, openDefaultRun } from '../page.tsx';
 
@@ -17,6 +18,17 @@ it('shows a notice while a rule is broken on purpose', async () => {
   );
   act(() => app().undo());
   await waitFor(() => expect(screen.queryByText(en.topbar.notRaft)).not.toBeInTheDocument());
+});
+
+it.each([
+  ['', en.topbar.places.learn],
+  ['recap', en.topbar.places.learn],
+  ['scenes', en.topbar.scenes],
+  ['elections', en.topbar.scenes],
+])('marks one link on #/learn/%s', (part, name) => {
+  openRoute('learn', part);
+  render(<TopBar />);
+  expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent(name);
 });
 
 it('opens sharing and the menu', async () => {

@@ -50,7 +50,7 @@ it('moves a pin with the arrow keys, as one what-if and one undo step, and keeps
   expected.extendTo({ atUs: 900_000 });
   expect(stateHash(world())).toBe(stateHash(expected.worldAt(expected.steps)));
   expect(app().cursor.atUs).toBe(900_000);
-  expect(app().branches.map(({ name }) => name)).toEqual(['main', 'crash S1 at 360 ms']);
+  expect(app().branches.map(({ name }) => name)).toEqual(['original', 'crash S1 at 360 ms']);
   expect(app().undoStack).toHaveLength(1);
   act(() => app().undo());
   expect(stateHash(world())).toBe(before);

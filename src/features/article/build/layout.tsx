@@ -31,6 +31,7 @@ export function renderBody(root: string, content: ReactNode): string {
         <nav aria-label="Site">
           <a href={`${root}article/`}>Article</a>
           <a href={`${root}#/learn`}>Learn</a>
+          <a href={`${root}#/learn/scenes`}>Scenes</a>
           <a href={`${root}#/teach`}>Teach</a>
         </nav>
       </header>

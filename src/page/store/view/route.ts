@@ -29,6 +29,14 @@ export function toDemonstrationRoute(rule: string): RouteLocation {
   return { place: 'experiment', part: `bug-${rule}` };
 }
 
+/** The subpage of Learn and Teach that shows all scenes. */
+export const LIBRARY_PART = 'scenes';
+
+/** Whether the page belongs to *Scenes* in the top bar: any subpage of Learn but the recap, playlists and symptoms. */
+export function isLibraryRoute({ place, part }: RouteLocation): boolean {
+  return place === 'learn' && part !== '' && !/^(recap|playlists|bugs)/.test(part);
+}
+
 export function useRoute(): RouteLocation | null {
   return useAppState((state) => state.route);
 }

@@ -4,7 +4,7 @@ import { fillTemplate } from '#texts/template.ts';
 export const logsWindow = {
   title: 'What went wrong?',
   about: 'Open a cluster’s logs or a trace from your own Raft implementation. The files stay in your browser.',
-  toSymptoms: 'No files? Find the cause from its symptom',
+  toSymptoms: 'No files? Find a bug from its symptom',
   ofCluster: 'Cluster logs',
   drop: 'Drop or paste the logs from all servers here',
   formats:

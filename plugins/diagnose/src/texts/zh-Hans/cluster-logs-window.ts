@@ -2,7 +2,7 @@
 export const logsWindow = {
   title: '出了什么问题？',
   about: '打开集群的日志，或您自己的 Raft 的跟踪记录。文件不会离开您的浏览器。',
-  toSymptoms: '没有文件？按症状查找原因',
+  toSymptoms: '没有文件？按症状查找错误',
   ofCluster: '集群的日志',
   drop: '把所有服务器的日志拖放或粘贴到这里',
   formats:

@@ -29,7 +29,7 @@ export const findRun = {
   },
 
   heading: 'Find a run in which…',
-  alone: 'Search many runs',
+  alone: labels.page,
   examples: 'Try an example: what goes wrong with this mistake?',
   aims: {
     twoLeaders: 'There are two leaders at the same time',

@@ -22,7 +22,7 @@ export const findRun: typeof english = {
   },
 
   heading: '寻找这样的运行…',
-  alone: '寻找运行',
+  alone: labels.page,
   examples: '试一个例子：这个错误会导致什么问题？',
   aims: {
     twoLeaders: '两台服务器同时领导',

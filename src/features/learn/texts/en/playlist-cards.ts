@@ -6,6 +6,11 @@ export const playlistCards = {
   shortLecture: 'A 45-minute lecture',
   secondLecture: 'A lecture on part two',
   lecture: 'A 90-minute lecture',
+  topics: {
+    shortLecture: 'Elections, majorities and the log',
+    lecture: 'From clocks to safety and membership',
+    secondLecture: 'Snapshots, membership and clients',
+  },
   own: 'Your playlist',
   received: 'Shared playlist',
   about: (scenes: number, minutes: number) =>

@@ -1,7 +1,10 @@
+import { labels } from './labels.ts';
+
 /** Texts for the page of symptoms. The search also finds a cause by the `words` of its symptoms and its feature. */
 export const symptoms = {
-  title: 'Debug your own Raft',
-  about: 'Choose what you see. Each cause has a run that shows it, and says what to check in your code.',
+  title: labels.symptoms,
+  about:
+    'Choose what you see in your own Raft. Each cause has a run that shows it, and says what to check in your code.',
   search: 'Describe the failure, or paste an error',
   found: (count: number): string =>
     count === 0

@@ -29,7 +29,7 @@ export const teach: typeof englishTeach = {
   title: '讲授 Raft',
   about: '现成的讲座，附有讲者备注和课堂问题。',
   example: '您自己的例子',
-  aboutExample: '输入幻灯片上的日志，以及接下来发生的事。',
+  aboutExample: '输入日志和步骤，例如“S1 crashes”，Raftlight 会把它们演示出来。',
   writeScript: '编写脚本',
   choosePart: '选择一个部分…',
   homework: '作业',

@@ -5,6 +5,11 @@ export const playlistCards: typeof english = {
   shortLecture: '45 分钟讲座',
   secondLecture: '第二部分的讲座',
   lecture: '90 分钟讲座',
+  topics: {
+    shortLecture: '选举、多数派和日志',
+    lecture: '从时钟到安全性和成员变更',
+    secondLecture: '快照、成员变更和客户端',
+  },
   own: '您的播放列表',
   received: '您打开的播放列表',
   about: (scenes, minutes) => `${scenes} 个场景，${minutes} 分钟`,

@@ -1,7 +1,8 @@
 import type { symptoms as english } from '../en/symptoms.ts';
+import { labels } from './labels.ts';
 
 export const symptoms: typeof english = {
-  title: '调试您自己的 Raft',
+  title: labels.symptoms,
   about: '请选择您看到的症状。每个原因都有一次演示运行，并说明要检查代码的什么地方。',
   search: '描述故障，或粘贴测试的输出',
   found: (count) => (count === 0 ? '没有原因与这些词相符。请在下面选择症状。' : '可能的原因，最相符的在前。'),

@@ -1,6 +1,7 @@
 /** The texts that the feature shows before its chunks have loaded. */
 export const labels = {
   write: 'Write a rule',
+  aboutWrite: 'Test your own version of one of Raft’s rules',
   change: 'Change this rule…',
   changeThis: (rule: string) => `Change the rule for ${rule}…`,
   rules: {

@@ -2,6 +2,7 @@ import type { labels as english } from '../en/labels.ts';
 
 export const labels: typeof english = {
   write: '编写一条规则',
+  aboutWrite: '检验您自己写的 Raft 规则',
   change: '修改这条规则…',
   changeThis: (rule) => `修改规则：${rule}…`,
   rules: {
