@@ -3,6 +3,7 @@ import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { labels } from '#features/learn/texts/en/labels.ts';
+import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
@@ -184,4 +185,11 @@ it('offers to check the logs of an exam, also in the palette', async () => {
   await userEvent.click(screen.getByRole('button', { name: labels.typeLogs }));
   await expect.poll(() => app().scriptDraft).toContain(en.scriptEditor.titles.logs);
   expect(app().route).toBeNull();
+});
+
+it('gives the topics of a lecture on Teach, and starts a scene from there', async () => {
+  expect(await renderRoute('teach')).toHaveTextContent(en.playlistCards.topics.secondLecture);
+  await userEvent.click(screen.getByRole('button', { name: lectureLabels.writeScene }));
+  await expect.poll(() => app().route).toBeNull();
+  expect(app().sceneEditor).toBeDefined();
 });
