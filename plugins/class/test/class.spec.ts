@@ -159,7 +159,7 @@ test('typed counts give bars for two rounds, and nothing is sent', async ({ page
   expect(await findAxeViolations(page)).toEqual([]);
   await button(page, words.print).click();
   await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('.class-sheet b:visible')).toHaveText(['A', 'B', 'C', 'D', 'E']);
+  await expect(page.locator('.class-sheet b:visible')).toHaveText(['A 1', 'B 2', 'C 3', 'D 4', 'E 5']);
   if (MAKES_PICTURES) await page.pdf({ path: '.cache/class/cards.pdf' });
   await page.emulateMedia({ media: 'screen' });
   await button(page, en.menus.present).click();

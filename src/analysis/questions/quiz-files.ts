@@ -1,3 +1,4 @@
+import { formatChoiceLabel } from '#scenario/choice-labels.ts';
 import type { Premise, QuizItem, QuizServerOption } from './quiz-item.ts';
 
 /** Localized labels that the export adds to the scene's own texts. */
@@ -129,17 +130,18 @@ const BYTE_ORDER_MARK = '\uFEFF';
 /** Exports questions as CSV (RFC 4180): one row per question, with enough columns for the one with the most choices. */
 export function quizToCsv(head: readonly string[], items: readonly QuizItem[], separator: ',' | ';' = ','): string {
   const maxChoices = Math.max(0, ...items.map(({ choices }) => choices.length));
-  const letters = Array.from({ length: maxChoices }, (_, index) => String.fromCharCode(65 + index));
+  const labels = items.every(({ choiceLabels }) => choiceLabels === 'numbers') ? 'numbers' : 'letters';
+  const columns = Array.from({ length: maxChoices }, (_, index) => formatChoiceLabel(labels, index));
   const rows = items.map(({ premises, caveat, question, choices, right, because, link }) => [
     [...premises.flatMap(premiseToLines), caveat ?? ''].join('\n').trimEnd(),
     question,
-    ...letters.map((_, index) => choices[index] ?? ''),
+    ...columns.map((_, index) => choices[index] ?? ''),
     right ?? '',
     because,
     link,
   ]);
   const [first = '', second = '', ...rest] = head;
-  const lines = [[first, second, ...letters, ...rest], ...rows].map(
+  const lines = [[first, second, ...columns, ...rest], ...rows].map(
     (row) => `${row.map(escapeCell).join(separator)}\r\n`,
   );
   return BYTE_ORDER_MARK + lines.join('');

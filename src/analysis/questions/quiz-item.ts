@@ -1,3 +1,5 @@
+import type { ChoiceLabels } from '#scenario/choice-labels.ts';
+
 /** A scene's question with its answer key, in one language, for export to a course system, a spreadsheet or paper. */
 export interface QuizItem {
   /** What the reader needs for the answer, in reading order. */
@@ -7,6 +9,7 @@ export interface QuizItem {
   readonly question: string;
   /** Empty if the question is answered by clicking in the picture, or is for discussion. */
   readonly choices: readonly string[];
+  readonly choiceLabels: ChoiceLabels;
   /** Null if the question has no correct answer. */
   readonly key: QuizAnswerKey | null;
   /** The correct answer as text. */

@@ -3,10 +3,11 @@ import { omit } from '#base/omit.ts';
 import { Button } from '#page/controls/button.tsx';
 import { SelectField } from '#page/controls/fields.tsx';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
-import { useCurrentTimeline } from '#page/store/hooks.ts';
+import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer, useTexts } from '#page/store/texts.ts';
 import { Icon } from '#picture/svg/icons.tsx';
+import { formatChoiceLabel, getChoiceLabels } from '#scenario/choice-labels.ts';
 import { parseQuestionQuery } from '#scenario/question.ts';
 import {
   type AnswerChoiceJson,
@@ -111,7 +112,8 @@ function ChoiceListEditor(props: {
   readonly answer: number | undefined;
   readonly onChange: (answers: Answers) => void;
 }) {
-  const { author, presentation } = useFeatureTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
+  const labels = useAppState(({ scenario }) => getChoiceLabels(scenario));
   const { choices, answer } = props;
   const group = useId();
   const hasFormulas = choices.some(isClaimChoice);
@@ -134,7 +136,7 @@ function ChoiceListEditor(props: {
   return (
     <>
       {choices.map((choice, index) => {
-        const letter = presentation.letter(index);
+        const letter = formatChoiceLabel(labels, index);
         const set = (next: AnswerChoiceJson): void => change(choices.with(index, next), answer);
         return (
           // The key includes the count, so that a choice that moves up does not inherit a half-typed formula.

@@ -2,6 +2,7 @@ import { type MouseEvent, useEffect, useState } from 'react';
 import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '#analysis/questions/answer.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { getTermCssVariables } from '#picture/marks/term-pattern.ts';
+import { formatChoiceLabel, getChoiceLabels } from '#scenario/choice-labels.ts';
 import { getChoiceText, isClaimChoice } from '#scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
 import { Button } from '../controls/button.tsx';
@@ -141,7 +142,8 @@ function Choices({
   guessed,
   right,
 }: DisplayedQuestion & { readonly guessed: QuestionGuess; readonly right: QuestionGuess | null }) {
-  const { texts, localize } = useTextContext();
+  const { localize } = useTextContext();
+  const labels = useAppState(({ scenario }) => getChoiceLabels(scenario));
   const getVerdict = (index: number): keyof typeof VERDICT_SIGNS | null => {
     if (right === index) return 'right';
     return right !== null && guessed === index ? 'wrong' : null;
@@ -151,6 +153,7 @@ function Choices({
     const verdict = getVerdict(index);
     if (right !== null && verdict === null) return null;
 
+    const label = formatChoiceLabel(labels, index);
     const says = localize(getChoiceText(choice));
     const log = isClaimChoice(choice) ? choice.log : undefined;
     return (
@@ -160,10 +163,10 @@ function Choices({
         className={verdict === null ? 'answer' : `answer ${verdict}`}
         aria-pressed={guessed === index}
         aria-disabled={stage !== 'asked'}
-        aria-keyshortcuts={`${texts.presentation.letter(index)} ${index + 1}`}
+        aria-keyshortcuts={labels === 'numbers' ? label : `${label} ${index + 1}`}
         onClick={() => stage === 'asked' && submitGuess(stopIndex, index)}
       >
-        <b aria-hidden="true">{verdict === null ? texts.presentation.letter(index) : VERDICT_SIGNS[verdict]}</b>
+        <b aria-hidden="true">{verdict === null ? label : VERDICT_SIGNS[verdict]}</b>
         {log === undefined ? <span>{keepEquationsWhole(says)}</span> : <LogChoice terms={log} label={says} />}
       </Button>
     );

@@ -3,6 +3,7 @@ import { useDeferredValue, useEffect, useState } from 'react';
 import { parseAddressOrThrow, parseMessageRef } from '#engine/cluster/names.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { ViolationIcon } from '#picture/svg/icons.tsx';
+import { formatChoiceLabel, getChoiceLabels } from '#scenario/choice-labels.ts';
 import { type FocusJson, getChoiceText } from '#scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
@@ -146,13 +147,14 @@ function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly c
 }
 
 function describeAnswers(state: AppStore, context: PageTextContext): string {
-  const { quiz, presentation } = context.texts;
+  const { quiz } = context.texts;
   const question = getDisplayedQuestion(state);
   if (question === null || question.stage === 'running') return '';
   const { json, stopIndex } = question;
   if (question.stage === 'asked') {
+    const labels = getChoiceLabels(state.scenario);
     return (json.choices ?? [])
-      .map((choice, index) => `${presentation.letter(index)}: ${context.localize(getChoiceText(choice))}`)
+      .map((choice, index) => `${formatChoiceLabel(labels, index)}: ${context.localize(getChoiceText(choice))}`)
       .join('\n');
   }
   const right = toCorrectGuess(computeCorrectAnswer(state, stopIndex));

@@ -1,6 +1,7 @@
 import './printed-question.css';
 import { Children, type ReactNode } from 'react';
 import type { Premise, QuizItem } from '#analysis/questions/quiz-item.ts';
+import { formatChoiceLabel } from '#scenario/choice-labels.ts';
 import { useTexts } from '../store/texts.ts';
 import { isLocalUrl } from '../store/view/page-url.ts';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
@@ -24,7 +25,7 @@ export function PrintedQuestion({ number, item, children }: Props & { readonly c
       ))}
       <div className="printed-question">
         <p>{item.question}</p>
-        <AnswerSpace choices={item.choices} answerKey={item.key} />
+        <AnswerSpace item={item} />
         {item.caveat !== null && <Caveat caveat={item.caveat} link={item.link} />}
       </div>
     </li>
@@ -68,18 +69,13 @@ function PrintedPremise({ premise }: { readonly premise: Premise }) {
   );
 }
 
-function AnswerSpace({
-  choices,
-  answerKey,
-}: {
-  readonly choices: QuizItem['choices'];
-  readonly answerKey: QuizItem['key'];
-}) {
-  const { presentation, premises } = useTexts();
+function AnswerSpace({ item }: Pick<Props, 'item'>) {
+  const { choices, choiceLabels, key: answerKey } = item;
+  const { premises } = useTexts();
   if (choices.length > 0)
     return Children.map(choices, (choice, index) => (
       <p>
-        {presentation.letter(index)}. {choice}
+        {formatChoiceLabel(choiceLabels, index)}. {choice}
       </p>
     ));
 
@@ -117,7 +113,6 @@ function Caveat({ caveat, link }: Pick<QuizItem, 'caveat' | 'link'>) {
 
 /** `title` names the question's scene. It can give the answer away, so only the key has it. */
 export function PrintedAnswer({ number, item, title }: Props & { readonly title?: string }) {
-  const { presentation } = useTexts();
   const { question, right, because, key } = item;
   return (
     <div className="printed-key">
@@ -127,7 +122,7 @@ export function PrintedAnswer({ number, item, title }: Props & { readonly title?
       {right !== null && (
         <p>
           <b>
-            {key?.kind === 'choice' && `${presentation.letter(key.right)}. `}
+            {key?.kind === 'choice' && `${formatChoiceLabel(item.choiceLabels, key.right)}. `}
             {right}
           </b>
         </p>

@@ -2,6 +2,7 @@ import type { CorrectAnswer, RunStop } from '#analysis/questions/answer.ts';
 import type { QuizAnswerKey, QuizItem } from '#analysis/questions/quiz-item.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { isServerHost } from '#engine/cluster/hosts.ts';
+import { getChoiceLabels } from '#scenario/choice-labels.ts';
 import { appendLinkScreen, encodeRunLink } from '#scenario/links/link.ts';
 import { formatSceneLink } from '#scenario/links/scene-link.ts';
 import { getChoiceText } from '#scenario/types.ts';
@@ -42,6 +43,7 @@ export async function buildQuizItems(state: AppState, context: PageTextContext):
         ...describeSituation(scene, json, stopIndex, context),
         question,
         choices: (json.choices ?? []).map((choice) => context.localize(getChoiceText(choice))),
+        choiceLabels: getChoiceLabels(scene.scenario),
         key: buildAnswerKey(answer, scene, stopIndex, context),
         right: right === null ? null : formatGuess(context, json, right),
         because: json.because === undefined ? '' : context.localize(json.because),

@@ -110,7 +110,6 @@ export const scenePlayback = {
 /** Texts for presentation mode. */
 export const presentation = {
   answers: 'Answers',
-  letter: (place: number) => String.fromCharCode(65 + place),
   fullScreen: 'F: full screen, ?: all keys',
   leave: 'Leave',
   next: 'Next',

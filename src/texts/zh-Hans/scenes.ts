@@ -97,7 +97,6 @@ export const scenePlayback: Texts['scenePlayback'] = {
 /** For a room: the presentation, and what only the speaker sees. */
 export const presentation: Texts['presentation'] = {
   answers: '答案',
-  letter: (place) => String.fromCharCode(65 + place),
   fullScreen: 'F：全屏，?：全部按键',
   leave: '离开',
   next: '前进',

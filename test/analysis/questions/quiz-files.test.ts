@@ -10,6 +10,7 @@ const saying = (text: string): Pick<QuizItem, 'premises'> => ({ premises: [{ kin
 const ITEM: QuizItem = {
   ...saying('Look.'),
   caveat: null,
+  choiceLabels: 'letters',
   question: 'Who?',
   choices: [],
   key: null,
@@ -112,6 +113,7 @@ const HEAD = ['Text', 'Question', 'Right', 'Because', 'Link'];
 const ASKS_INDEX: QuizItem = {
   premises: [],
   caveat: null,
+  choiceLabels: 'letters',
   question: 'Which index?',
   choices: [],
   key: { kind: 'index', index: 7 },

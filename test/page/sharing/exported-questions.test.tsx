@@ -172,3 +172,12 @@ it('leaves notes and comments out of a question and its link, and keeps the run'
   expect(text).toContain('say: Entry #1 # stays');
   expect(getDraft(text).scenario).toEqual(withoutNotes(original));
 });
+
+it('numbers the choices on paper and in CSV if servers have letters as names', async () => {
+  const item = at(await exportScript('servers: A B C / A wins / A commits x=1 / is x=1 committed?'), 0);
+  render(<PrintedQuestion number={7} item={item} />);
+  render(<PrintedAnswer number={7} item={item} />);
+
+  expect(screen.getAllByText(`1. ${item.right}`)).toHaveLength(2);
+  expect(quizToCsv(en.quiz.columns, [item])).toContain(`${en.quiz.columns[1]},1,2,`);
+});

@@ -33,7 +33,7 @@ const viewSchema = v.strictObject({
   title: longString,
   above: longString,
   question: longString,
-  kind: v.picklist(['letters', 'one', 'many']),
+  kind: v.picklist(['letters', 'numbers', 'one', 'many']),
   options: v.pipe(v.array(longString), v.maxLength(CLASS_SERVER_LIMITS.options)),
   logs: v.nullable(logsSchema),
 });

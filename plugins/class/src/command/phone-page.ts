@@ -58,7 +58,7 @@ p { margin: 12px 0 }
 button, a { display: flex; gap: 12px; align-items: center; justify-content: center; min-height: 64px; padding: 8px 12px;
   border: 1px solid var(--line-strong); border-radius: 10px; background: none; color: inherit; font: inherit;
   font-size: 18px; font-weight: 500; text-align: left; text-decoration: none; touch-action: manipulation }
-.letters button { justify-content: start }
+.letters button, .numbers button { justify-content: start }
 [aria-pressed=true] { border-color: var(--accent); background: var(--lit); box-shadow: 0 0 0 2px var(--accent) }
 button:disabled:not([aria-pressed=true]) { border-style: dashed }
 i { display: grid; flex: none; place-items: center; width: 36px; height: 36px; border: 1.5px solid; border-radius: 50%;

@@ -237,10 +237,12 @@ export class PhonePage {
   private option({ view, isOpen, right }: PhoneScreen, index: number): HTMLElement {
     const { chosen } = this.client;
     const isRight = this.includesOption(view, right, index);
-    const letter = view.kind === 'letters' ? String.fromCharCode(65 + index) : '';
+    const label = { letters: String.fromCharCode(65 + index), numbers: String(index + 1), one: '', many: '' }[
+      view.kind
+    ];
     const value = view.kind !== 'many' ? index : index < 0 ? 0 : (chosen ?? 0) ^ (1 << index);
     const mark =
-      isRight || letter !== '' ? [this.createElement('i', isRight ? 'right' : '', isRight ? '✓' : letter)] : [];
+      isRight || label !== '' ? [this.createElement('i', isRight ? 'right' : '', isRight ? '✓' : label)] : [];
     const onPress = (): void => void this.update(this.client.choose(value));
     const button = this.button(`option${index}`, onPress, ...mark, view.options[index] ?? this.words.none);
     button.setAttribute('aria-pressed', String(this.includesOption(view, chosen, index)));

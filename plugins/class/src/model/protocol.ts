@@ -36,7 +36,7 @@ export interface PhoneQuestionView {
   readonly title: string;
   readonly above: string;
   readonly question: string;
-  readonly kind: 'letters' | 'one' | 'many';
+  readonly kind: 'letters' | 'numbers' | 'one' | 'many';
   readonly options: readonly string[];
   readonly logs: PhoneLogTable | null;
 }

@@ -13,6 +13,7 @@ import {
   getStopFinder,
 } from '#page/api/state.ts';
 import type { Server } from '#raft/server.ts';
+import { getChoiceLabels } from '#scenario/choice-labels.ts';
 import { getChoiceText, type StopJson } from '#scenario/types.ts';
 import { toCorrectGuess } from '#texts/describe/guess.ts';
 import {
@@ -87,7 +88,8 @@ function buildQuestionView(state: AppState, { stopIndex, json }: DisplayedQuesti
   };
 
   if (json.tap === undefined) {
-    return { ...view, kind: 'letters', options: (json.choices ?? []).map((choice) => localize(getChoiceText(choice))) };
+    const choices = (json.choices ?? []).map((choice) => localize(getChoiceText(choice)));
+    return { ...view, kind: getChoiceLabels(state.scenario), options: choices };
   }
   if ('servers' in json.tap) {
     return { ...view, kind: 'many', options: servers.map(({ raft }) => getHostNamer(state.scenario)(raft.id)) };

@@ -2,6 +2,7 @@ import type { KeyboardEvent } from 'react';
 import { navigateByArrowKey } from '#page/api/scene.ts';
 import { useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
+import { formatChoiceLabel } from '#scenario/choice-labels.ts';
 import { answerIncludesOption, countVotesPerOption, hasAnswers } from '../model/poll.ts';
 import { classroomStore, updateClassroomState } from '../state/class-store.ts';
 import type { ClassPoll } from '../state/questions.ts';
@@ -36,10 +37,10 @@ export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProp
     >
       {view.options.map((option, index) => {
         const isRight = right !== null && answerIncludesOption(view.kind, right, index);
-        const letter = view.kind === 'letters' ? presentation.letter(index) : '';
+        const label = view.kind === 'letters' || view.kind === 'numbers' ? formatChoiceLabel(view.kind, index) : '';
         return (
           <div key={option} className={isRight ? 'answer right' : 'answer'}>
-            {(isRight || letter !== '') && <b>{isRight ? '✓' : letter}</b>}
+            {(isRight || label !== '') && <b>{isRight ? '✓' : label}</b>}
             <div className="class-option">
               {option}
               {rounds.map(({ roundIndex, bars }) => (
@@ -56,7 +57,7 @@ export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProp
                 {bars[index]}
               </strong>
             ))}
-            {hasFields && <CountInput poll={poll} index={index} name={letter || option} />}
+            {hasFields && <CountInput poll={poll} index={index} name={label || option} />}
           </div>
         );
       })}

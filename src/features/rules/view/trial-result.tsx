@@ -12,6 +12,7 @@ import { useAppState } from '#page/store/hooks.ts';
 import { isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
+import { formatChoiceLabel } from '#scenario/choice-labels.ts';
 import { describeEvidence, describeVerdict } from '../describe.ts';
 import { EXERCISES, isClauseMissing } from '../model/exercises.ts';
 import {
@@ -128,7 +129,7 @@ function Stories({ trial }: Pick<Props, 'trial'>) {
 
 /** In a lecture, the class predicts the verdict before it is shown. */
 function Prediction({ trial }: Pick<Props, 'trial'>) {
-  const { rules, presentation } = useFeatureTexts(getRuleTexts);
+  const { rules } = useFeatureTexts(getRuleTexts);
   const isSettled = getSettledVerdict(trial) !== null;
 
   return (
@@ -140,7 +141,7 @@ function Prediction({ trial }: Pick<Props, 'trial'>) {
         <div className="answers">
           {rules.predictions.map((option, index) => (
             <div key={option} className="answer">
-              <b>{presentation.letter(index)}</b> {option}
+              <b>{formatChoiceLabel('letters', index)}</b> {option}
             </div>
           ))}
         </div>
