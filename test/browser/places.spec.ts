@@ -207,3 +207,11 @@ test('the logo leads home, Back returns to the scene, and Learn is one tap away 
   await linkTo(page, 'learn').click();
   await expectRoute(page, 'learn');
 });
+
+test('a long title takes one line on a phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#/scene/figure-4-6');
+  const title = page.locator('.topbar-title', { hasText: 'Figure 4.6' });
+  // The subtitle is a second line.
+  expect((await title.boundingBox())?.height).toBeLessThan(36);
+});
