@@ -25,6 +25,7 @@ export const SIZES = {
   phone: { viewport: { width: 390, height: 844 }, hasTouch: true },
   sideways: { viewport: { width: 844, height: 390 }, hasTouch: true },
   tablet: { viewport: { width: 768, height: 1024 }, hasTouch: true },
+  largeTablet: { viewport: { width: 820, height: 1180 }, hasTouch: true },
   projector: { viewport: { width: 1024, height: 768 }, hasTouch: false },
   // These three are what a browser's toolbars leave of common screens.
   smallLaptop: { viewport: { width: 1280, height: 600 }, hasTouch: false },
@@ -408,6 +409,11 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     open: atQuestion('#/scene/old-term-trap?m=stage'),
     shows: '.answer',
     sizes: PRESENTED,
+  },
+  'presenting-on-a-tablet': {
+    open: visit('#/scene/old-term-trap?stop=7&m=stage'),
+    shows: 'button.answer',
+    sizes: ['largeTablet', 'tablet'],
   },
   'presenting-script': {
     open: visit(`${toScriptHash(TYPED_LOGS)}&m=stage`),

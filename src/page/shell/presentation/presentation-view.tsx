@@ -59,11 +59,20 @@ export default function PresentationView() {
 const LAYOUT_HEIGHT = 400;
 /** On a phone in portrait, the width limits the scale instead. */
 const MIN_LAYOUT_WIDTH = 390;
+/** An upright screen stacks the headline, the ring, the table and the choices, which need this height. */
+const UPRIGHT_LAYOUT_HEIGHT = 780;
+
+function computeZoom(width: number, height: number): number {
+  const zoom = Math.min(height / LAYOUT_HEIGHT, width / MIN_LAYOUT_WIDTH);
+  // Beside an editor, a projector's picture is upright too, but it must stay legible from the back row.
+  const isUpright = width < height && window.innerWidth < window.innerHeight;
+  return isUpright ? Math.min(zoom, Math.max(1, height / UPRIGHT_LAYOUT_HEIGHT)) : zoom;
+}
 
 /** The live picture, scaled up to be legible across a lecture hall. The speaker view shows a smaller copy. */
 export function PresentationPicture() {
   const [box, size] = useElementSize<HTMLDivElement>();
-  const zoom = Math.min(size.height / LAYOUT_HEIGHT, size.width / MIN_LAYOUT_WIDTH);
+  const zoom = computeZoom(size.width, size.height);
   const style = { width: size.width / zoom, height: size.height / zoom, transform: `scale(${zoom})` };
   return (
     <div ref={box} className="presentation-box">
