@@ -54,6 +54,8 @@ export const branches = {
   side: {
     title: 'Side by side',
     close: 'Stop comparing',
+    changed: (name: string) => `Changed in “${name}”`,
+    quote: (line: string) => `“${line}”`,
     partAtLine: (line: number) => `They first differ in line ${line}.`,
     part: (step: number, time: string) => `They first differ at event ${step}, ${time} ms.`,
     together: 'The two runs are the same so far.',

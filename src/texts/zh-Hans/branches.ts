@@ -54,6 +54,8 @@ export const branches: Texts['branches'] = {
   side: {
     title: '并排',
     close: '结束比较',
+    changed: (name) => `“${name}”的改动`,
+    quote: (line) => `“${line}”`,
     partAtLine: (line) => `它们在第 ${line} 行首次不同。`,
     part: (step, time) => `它们在事件 ${step} (${time} ms) 处首次不同。`,
     together: '到目前为止，两次运行相同。',

@@ -7,10 +7,14 @@ import WhatIfsPane from '#features/debugger/what-ifs/what-ifs-pane.tsx';
 import { HeadlineActions, WhatIfActions } from '#page/headline/headline-actions.tsx';
 import { askWhyNot, openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
+import { openText } from '#page/script/editing.ts';
+import { scriptRuntime } from '#page/script/open.ts';
+import { withScriptVersion } from '#page/script/versions.ts';
 import { getScreen } from '#page/sharing/link-screen.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { compareWith, getComparedBranches } from '#page/store/branches/comparison.ts';
 import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branches/variants.ts';
+import { getDraft } from '#page/store/script/script-drafts.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, currentBranch } from '#page/store/store.ts';
 import { appendLinkScreen } from '#scenario/links/link.ts';
@@ -230,4 +234,46 @@ it('opens where the runs part, even if the cursor is far before that', async () 
   act(() => compareWith(1));
   render(<ComparisonView />);
   await expect.poll(() => scroll.mock.contexts.at(-1)).toBe(document.querySelector('.sides'));
+});
+
+describe('what was changed', () => {
+  const { received, variant } = en.branches;
+  const readChanges = () => document.querySelector('.comparison-changes')?.textContent;
+
+  function compare(): void {
+    act(() => compareWith(1));
+    render(<ComparisonView />);
+  }
+
+  it('names an action from either side, and keeps a later moment in view', async () => {
+    const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
+    onTestFinished(() => scroll.mockRestore());
+    seekToMs(600);
+    applyActions({ do: 'crash', server: 2 });
+    seekToMs(900);
+    compare();
+    await screen.findByText(startingWith(side.part(ANY, ANY)));
+    expect(scroll.mock.contexts.at(-1)).toBe(document.querySelector('.side[aria-current] .story-row[aria-current]'));
+
+    const added = received.added(en.pins.at(fillTemplate(en.actions.crash.sentence, { server: 'S2' }), '600'));
+    await expect.poll(readChanges).toContain(added);
+    await userEvent.click(screen.getByRole('button', { name: side.goThereName('main') }));
+    await expect.poll(readChanges).toContain(added);
+  });
+
+  it('does not name a hidden rule', () => {
+    openDefaultRun({ broken: ['voteTwice'], secret: true }, 100);
+    act(() => void openVariant(withRaftRules, 'Raft'));
+    compare();
+    expect(readChanges()).toBe(`${side.changed('Raft')} ${received.settings(variant.secretRule)}`);
+  });
+
+  it('quotes the lines in which two versions of a script differ', async () => {
+    await scriptRuntime.load();
+    openText('servers: A B C\nA wins\nA crashes');
+    const { scenario } = getDraft('servers: A B C\nA wins\nB crashes');
+    appStore.setState(withScriptVersion(app(), scenario, String));
+    compare();
+    expect(readChanges()).toContain(`${received.added('“B crashes”')} ${received.removed('“A crashes”')}`);
+  });
 });

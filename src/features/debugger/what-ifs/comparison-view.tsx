@@ -22,6 +22,7 @@ import { findScriptLine } from '#timeline/source-map.ts';
 import { StoryCanvas } from '../story/story-canvas.tsx';
 import { findCurrentPosition, useStorySheet } from '../story/story-sheet.ts';
 import { canTellFuture, getRangeAround } from '../story/story-window.ts';
+import { ComparedChanges } from './compared-changes.tsx';
 import { getBesideStep, getLastComparedStep, useBesideStep, useFirstDifference } from './use-comparison.ts';
 
 type Pair = readonly [Branch, Branch];
@@ -82,12 +83,7 @@ function Comparison({ pair }: { readonly pair: Pair }) {
     step <= lastShared || rests.every((rest, side) => (side === 0 ? firstStep : secondStep) < rest.firstStep);
   const hasSize = height > 0;
   useLayoutEffect(() => {
-    if (!hasSize || step === 0) return;
-    const selector = isInShared
-      ? '.story-row[aria-current]'
-      : '.side[aria-current] .story-row[aria-current], .side[aria-current]';
-    const candidates = scroller.current?.querySelectorAll(selector) ?? [];
-    [...candidates].at(-1)?.scrollIntoView({ block: 'nearest' });
+    if (hasSize && step > 0) scrollToCursor(scroller.current, isInShared);
   }, [scroller, hasSize, step, isInShared]);
 
   // A comparison opens where the runs part. From then on, it follows the cursor.
@@ -96,12 +92,18 @@ function Comparison({ pair }: { readonly pair: Pair }) {
     scroller.current?.querySelector('.sides')?.scrollIntoView({ block: 'start' });
   }, [scroller, hasSize, differsAt]);
 
+  // A later moment stays in sight, also when the sentence about the changes comes late and takes some of the height.
+  useLayoutEffect(() => {
+    if (height > 0 && appStore.getState().cursor.step >= differsAt) scrollToCursor(scroller.current, false);
+  }, [scroller, height, differsAt]);
+
   const onOpen = (item: StoryItem): void => {
     if (item.kind === 'fold') setOpenFolds(new Set([...openFolds, Math.min(...listStepNumbers(item))]));
   };
 
   return (
     <section className="comparison" aria-label={labels.title}>
+      <ComparedChanges original={pair[0]} changed={pair[1]} />
       <div className="comparison-head text-buttons">
         {isSearching ? <p /> : <FirstDifferenceSentence found={found} />}
         <Button onClick={() => compareWith(null)}>{labels.close}</Button>
@@ -138,6 +140,14 @@ function Comparison({ pair }: { readonly pair: Pair }) {
       </div>
     </section>
   );
+}
+
+function scrollToCursor(scroller: HTMLElement | null, isInShared: boolean): void {
+  const selector = isInShared
+    ? '.story-row[aria-current]'
+    : '.side[aria-current] .story-row[aria-current], .side[aria-current]';
+  const candidates = scroller?.querySelectorAll(selector) ?? [];
+  [...candidates].at(-1)?.scrollIntoView({ block: 'nearest' });
 }
 
 function FirstDifferenceSentence({ found }: { readonly found: FirstDifference | null }) {
