@@ -32,6 +32,8 @@ export interface RunStop extends StopJson {
   /** The line's own answer, which takes the place of `answer` and of the query in `tap`. */
   readonly key?: CorrectAnswer;
   readonly parts?: LineParts;
+  /** Whether it is the last stop of homework, which shows the student's score. */
+  readonly isResult?: boolean;
 }
 
 /** What a line's headline is made of. An export has no picture, and so needs all of it. A text that is absent is empty. */

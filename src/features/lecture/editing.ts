@@ -193,7 +193,7 @@ function sortStops(timeline: Timeline, stops: readonly StopJson[]): readonly Sto
 function applySceneEdit(state: AppState, scenario: Scenario): void {
   const amends = state.editId === sceneEditId && getStops(scenario).length === getStops(state.scenario).length;
   // The guesses may belong to stops that have changed.
-  const edit = { scenario, source: toEditedOrigin(state), guesses: {}, dismissedStop: null };
+  const edit = { scenario, source: toEditedOrigin(state), guesses: {}, firstGuesses: {}, dismissedStop: null };
   appStore.getState().reviseRun((_, now) => ({ ...now, ...edit }), amends);
   sceneEditId = appStore.getState().editId;
 }

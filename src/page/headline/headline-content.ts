@@ -16,6 +16,7 @@ import { findScriptLine } from '#timeline/source-map.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
 import { FIRST_MOMENT_US } from '../scene/first-run.ts';
+import { computeHomeworkScore, type HomeworkScore } from '../scene/homework-score.ts';
 import { isEventRequested, isNarrated, narrator } from '../scene/narration.ts';
 import type { FactText } from '../scene/narrator.ts';
 import { isAtSceneEnd } from '../scene/presenting.ts';
@@ -29,7 +30,14 @@ import { findOriginalSceneBranch, findReceivedOriginal, getCurrentRun, getRunRul
 import { getFeatures } from '../store/feature.ts';
 import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
-import { getRunningLineStop, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene/scene-stops.ts';
+import { countGradedQuestions } from '../store/scene/homework-stops.ts';
+import {
+  getRunningLineStop,
+  getRunStops,
+  getStopAtCursor,
+  getStopFinder,
+  sceneHasQuestions,
+} from '../store/scene/scene-stops.ts';
 import { currentTimeline, isPresentationMode } from '../store/store.ts';
 import type { PageTextContext } from '../store/texts.ts';
 import type { AppState, AppStore } from '../store/types.ts';
@@ -54,7 +62,17 @@ export function listWrongGuessFeedback(
 
 /** The headline's content: one large main text, with optional smaller texts above and below it. */
 export interface HeadlineContent {
-  readonly kind: 'broken' | 'question' | 'answer' | 'whatIf' | 'opening' | 'stop' | 'row' | 'event' | 'state';
+  readonly kind:
+    | 'broken'
+    | 'question'
+    | 'answer'
+    | 'whatIf'
+    | 'opening'
+    | 'result'
+    | 'stop'
+    | 'row'
+    | 'event'
+    | 'state';
   /** Whether the user's answer was right. Absent if the answer was revealed without a guess. */
   readonly verdict?: 'right' | 'wrong';
   /** A short label displayed before the `above` text. */
@@ -102,7 +120,7 @@ function withViolation(
   const later = isScripted ? narration.brokenNow(title) : narration.brokenAt(title, broken.step);
   const rule = broken.step === 0 ? narration.atStart(title) : later;
   // A scene may violate an invariant on purpose and then ask about it. The invariant status still shows the violation.
-  if (content.kind === 'question' || content.kind === 'answer' || content.kind === 'opening') return content;
+  if (['question', 'answer', 'opening', 'result'].includes(content.kind)) return content;
   // A line of a script has several events, and its stop comes after the last.
   const line = getStopAtCursor(state)?.line;
   const isNow = broken.step === state.cursor.step || line === findScriptLine(currentTimeline(state).spec, broken.step);
@@ -129,6 +147,7 @@ function describeScene(state: AppStore, context: PageTextContext): HeadlineConte
   const question = getDisplayedQuestion(state);
   const stopJson = getStopAtCursor(state);
   if (question !== null) return describeQuestion(state, context, question);
+  if (stopJson?.isResult === true) return describeHomeworkResult(computeHomeworkScore(state), context.texts);
   if (stopJson !== null) return describeStop(stopJson, context);
   if (!playing && cursor.step === 0 && cursor.atUs === 0)
     return withBrokenRules(describeOpening(state, context), state, context);
@@ -146,11 +165,22 @@ function describeStop(
   return outcome === '' ? content : { ...content, below: outcome };
 }
 
+export function describeHomeworkResult(score: HomeworkScore, { quiz, betweenSentences }: Texts): HeadlineContent {
+  const { homework } = quiz;
+  const count = score.right + score.corrected + score.wrong + score.skipped;
+  const others = (['corrected', 'wrong', 'skipped'] as const).filter((outcome) => score[outcome] > 0);
+  const below = others.map((outcome) => homework[outcome](score[outcome])).join(betweenSentences);
+  return { kind: 'result', tag: homework.result, main: homework.score(score.right, count), below };
+}
+
 /** The scenes of the library introduce their broken rules themselves, sometimes only after a question. */
 function withBrokenRules(opening: HeadlineContent, state: AppStore, { texts }: PageTextContext): HeadlineContent {
   if (state.source.kind === 'scene') return opening;
   const notRaft = listNotRaftReasons(state.scenario, currentTimeline(state), 0, texts, true);
-  return notRaft.length === 0 ? opening : { ...opening, below: formatNotRaftWarning({ notRaft, texts }) };
+  if (notRaft.length === 0) return opening;
+
+  const sentences = [opening.below, formatNotRaftWarning({ notRaft, texts })];
+  return { ...opening, below: sentences.filter(Boolean).join(texts.betweenSentences) };
 }
 
 /** A scene opens with the question that its summary begins with, if it has one. */
@@ -165,6 +195,12 @@ function describeOpening(state: AppStore, { localize, texts, name }: PageTextCon
       ...(question !== undefined && { above: localize(title) }),
       main: question ?? localize(title),
     };
+
+  const stops = getRunStops(state);
+  if (stops.at(-1)?.isResult === true) {
+    const { follow, task } = texts.quiz.homework;
+    return { kind: 'opening', main: title, below: follow + texts.betweenSentences + task(countGradedQuestions(stops)) };
+  }
 
   // A script has no summary, so its title has to say what it is about.
   if (state.scenario.script !== undefined && state.scenario.title !== undefined)

@@ -13,7 +13,12 @@ import { useAppState } from '../store/hooks.ts';
 import { appStore, currentBranch } from '../store/store.ts';
 import { type PageTextContext, useTextContext } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
-import { buildHeadline, type HeadlineContent, listWrongGuessFeedback } from './headline-content.ts';
+import {
+  buildHeadline,
+  describeHomeworkResult,
+  type HeadlineContent,
+  listWrongGuessFeedback,
+} from './headline-content.ts';
 import { splitMainText } from './main-text.ts';
 import { keepEquationsWhole } from './sentence.tsx';
 
@@ -76,6 +81,9 @@ function listMoments({ stops, positions }: SceneSurvey): Moment[] {
   return moments;
 }
 
+/** The score of homework is not known in advance. */
+const LONGEST_SCORE = { right: 10, corrected: 10, wrong: 10, skipped: 10 };
+
 export const HeadlineSpacer = memo(function HeadlineSpacer({ survey }: Props) {
   const context = useTextContext();
   // Features and the narrator add to the headlines once they have loaded.
@@ -88,7 +96,8 @@ export const HeadlineSpacer = memo(function HeadlineSpacer({ survey }: Props) {
   const headlines = listMoments(survey).map((moment) => {
     const { step } = moment.cursor;
     const content = buildHeadline({ ...paused, ...moment }, context, { timeline, step });
-    return renderHeadline(content, timeline.worldAt(step), context);
+    const tallest = content.kind === 'result' ? describeHomeworkResult(LONGEST_SCORE, context.texts) : content;
+    return renderHeadline(tallest, timeline.worldAt(step), context);
   });
 
   return <div className="spacer head-spacer">{join(headlines)}</div>;

@@ -128,6 +128,7 @@ function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
 
   // The guesses belong to the questions of the earlier text.
   version.guesses = {};
+  version.firstGuesses = {};
 
   if (isRunOf(text, version)) return { ...version, scenario };
   return withScriptVersion(version, scenario, (number) => fillTemplate(scriptEditor.version, { number }));

@@ -11,7 +11,9 @@ export function goToLine(line: number): void {
   state.openAt(getStepAfterLine(state, line), 0);
 
   // The editor can be open during a presentation, where the position is a stop.
-  const stopIndex = getRunStops(state).findLastIndex((stop) => (stop.line ?? Infinity) <= line);
+  const stopIndex = getRunStops(state).findLastIndex(
+    (stop) => stop.isResult !== true && (stop.line ?? Infinity) <= line,
+  );
   const stop = findStopByIndex(getStopFinder(state), stopIndex);
   if (stop !== null) seekToCursor(stop);
 }

@@ -21,6 +21,8 @@ export interface SerializedSession {
   readonly cursor: RunCursor;
   readonly firstVisit: boolean;
   readonly guesses?: GuessesByStop;
+  /** Omitted if equal to `guesses`. */
+  readonly firstGuesses?: GuessesByStop;
   /** The `dismissedStop` of the app state. */
   readonly told?: number;
   readonly scriptDraft?: string | undefined;
@@ -60,7 +62,7 @@ function findRecordedTimeline({ source }: SerializedSession): Timeline | undefin
 }
 
 export function serializeSession(state: AppState, cursor: RunCursor): SerializedSession {
-  const { scenario, source, branchId, besideId, firstVisit, guesses, dismissedStop } = state;
+  const { scenario, source, branchId, besideId, firstVisit, guesses, firstGuesses, dismissedStop } = state;
   const view = toStoredView(state.view);
 
   const branches = state.branches.map(({ timeline, ...branch }) => {
@@ -79,6 +81,7 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
     scriptDraft: state.scriptDraft ?? undefined,
     chosenLine: state.chosenLine ?? undefined,
     ...(besideId !== null && { besideId }),
+    ...(!isDeepEqual(firstGuesses, guesses) && { firstGuesses }),
     ...(dismissedStop !== null && { told: dismissedStop }),
     ...(recorded !== undefined && { recorded }),
   };
@@ -126,6 +129,7 @@ export function restoreSession(stored: unknown): RestoredSession | null {
     cursor,
     firstVisit,
     guesses = {},
+    firstGuesses = guesses,
     told: dismissedStop = null,
     besideId = null,
     scriptDraft = null,
@@ -143,6 +147,7 @@ export function restoreSession(stored: unknown): RestoredSession | null {
     cursor,
     firstVisit,
     guesses,
+    firstGuesses,
     dismissedStop,
     scriptDraft,
     chosenLine,

@@ -199,7 +199,7 @@ export function createInitialSnapshot(
 ): UndoSnapshot {
   const cursor: RunCursor = { step: 0, atUs: 0 };
   const branch: Branch = { id: 1, name: mainBranch, timeline, parent: null, forkStep: 0, cursor };
-  const progress = { scriptDraft: null, chosenLine: null, guesses: {}, dismissedStop: null };
+  const progress = { scriptDraft: null, chosenLine: null, guesses: {}, firstGuesses: {}, dismissedStop: null };
   return { scenario, source, branches: [branch], branchId: 1, besideId: null, cursor, ...progress };
 }
 
@@ -341,9 +341,20 @@ export function* simulateUntilFound<T>(
 
 function takeSnapshot(): UndoSnapshot {
   const cursor = appStore.playhead.settle();
-  const { scenario, source, branches, branchId, besideId, scriptDraft, chosenLine, guesses, dismissedStop } =
-    appStore.getState();
-  return { scenario, source, branches, branchId, besideId, cursor, scriptDraft, chosenLine, guesses, dismissedStop };
+  const {
+    scenario,
+    source,
+    branches,
+    branchId,
+    besideId,
+    scriptDraft,
+    chosenLine,
+    guesses,
+    firstGuesses,
+    dismissedStop,
+  } = appStore.getState();
+  const progress = { scriptDraft, chosenLine, guesses, firstGuesses, dismissedStop };
+  return { scenario, source, branches, branchId, besideId, cursor, ...progress };
 }
 
 /** Makes a snapshot the current state, without adding an undo step. */

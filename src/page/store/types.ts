@@ -128,6 +128,8 @@ export interface UndoSnapshot {
   readonly chosenLine: { readonly line: number } | null;
   /** The user's answers to the scene's questions. */
   readonly guesses: GuessesByStop;
+  /** The first answer to each question, which "Try again" does not withdraw. */
+  readonly firstGuesses: GuessesByStop;
   /**
    * The index of the stop whose question has been answered and dismissed, or null. The headline then shows the text of
    * the stop at which the answer was revealed.

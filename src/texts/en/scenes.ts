@@ -83,6 +83,17 @@ export const quiz = {
   noServer: 'nobody',
   score: (right: number, asked: number) =>
     fillTemplate('{right} of {asked} {asked:question|questions} right', { right, asked }),
+  homework: {
+    follow: 'Follow the run step by step.',
+    task: (count: number) =>
+      fillTemplate('Answer {count} {count:question|questions}. Your first try counts.', { count }),
+    result: 'Your result',
+    score: (right: number, count: number) =>
+      fillTemplate('You got {right} of {count} {count:question|questions} right on the first try.', { right, count }),
+    corrected: (count: number) => `You got ${count} right after seeing the answer.`,
+    wrong: (count: number) => `You got ${count} wrong.`,
+    skipped: (count: number) => `You skipped ${count}.`,
+  },
 };
 
 /** Texts for navigating between a scene's stops. */

@@ -71,6 +71,15 @@ export const quiz: Texts['quiz'] = {
   index: (index) => (index === 0 ? '无' : `索引 ${index}`),
   noServer: '没有',
   score: (right, asked) => `${asked} 题中答对 ${right} 题`,
+  homework: {
+    follow: '请一步一步观看运行。',
+    task: (count) => `请回答 ${count} 个问题。以第一次作答为准。`,
+    result: '您的成绩',
+    score: (right, count) => `${count} 题中，您第一次就答对了 ${right} 题。`,
+    corrected: (count) => `看过答案后答对 ${count} 题。`,
+    wrong: (count) => `答错 ${count} 题。`,
+    skipped: (count) => `跳过 ${count} 题。`,
+  },
 };
 
 /** The ways between the stops of a scene. */

@@ -1,11 +1,14 @@
 import type { Page } from '@playwright/test';
 import { at } from '#base/assert.ts';
+import { labels as exportLabels } from '#features/export/texts/en/labels.ts';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { en } from '../../english.ts';
 import { atLevel, sampleCases } from '../../level.ts';
 import { expect, test } from '../fixture.ts';
 import { waitUntilIdle } from '../idle.ts';
+import { runPaletteCommand } from '../palette.ts';
 import { getPageScenario, openPage } from '../raftlight.ts';
 import { auditScreen } from './audit.ts';
 import { SIZES } from './catalogue.ts';
@@ -155,6 +158,32 @@ for (const { size, query, sample } of STAGES) {
 
       console.log(`${size}: something moves in ${faults.length} of ${transitions} transitions`);
       expect(faults).toEqual([]);
+    });
+  });
+}
+
+const HOMEWORK = 'servers: A B C\nA wins\nA appends x=1\nis x=1 committed?\nA replicates x=1 to B\ncan C win?';
+
+for (const size of ['phone', 'lowLaptop'] as const) {
+  test.describe(() => {
+    test.use(SIZES[size]);
+
+    test(`homework stands still from its task to its result on ${size}`, async ({ page }) => {
+      await openPage(page, `#/run?script=${encodeURIComponent(HOMEWORK)}`);
+      await runPaletteCommand(page, en.menus.share);
+      await page.getByRole('button', { name: exportLabels.students }).click();
+      const field = page.locator('textarea.share-link').first();
+      await expect(field).toHaveValue(/#\/list\//);
+      const [hash] = /#\/list\/\S+/.exec(await field.inputValue()) ?? [];
+
+      await page.goto('about:blank');
+      await page.goto(`./${hash}`);
+      await expect(page.locator('.headline')).toContainText(en.quiz.homework.task(2));
+      expect(auditScreen(await measure(page))).toEqual([]);
+
+      expect((await walkScene(page, false)).filter((move) => move !== null)).toEqual([]);
+      await expect(page.locator('.headline')).toContainText(en.quiz.homework.wrong(2));
+      expect(auditScreen(await measure(page))).toEqual([]);
     });
   });
 }

@@ -27,7 +27,10 @@ export function recordBet(bet: LeaderBet): void {
 }
 
 export function storeGuess(stopIndex: number, guess: GuessesByStop[number]): void {
-  appStore.setState(({ guesses }) => ({ guesses: { ...guesses, [stopIndex]: guess } }));
+  appStore.setState(({ guesses, firstGuesses }) => ({
+    guesses: { ...guesses, [stopIndex]: guess },
+    firstGuesses: { [stopIndex]: guess, ...firstGuesses },
+  }));
 }
 
 export function withdrawGuess(stopIndex: number): void {

@@ -7,14 +7,16 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { getSnapshotBranch, hasStops } from '../current-run.ts';
 import { lateBindings } from '../late-bindings.ts';
 import type { AppState } from '../types.ts';
+import { withHomeworkStops } from './homework-stops.ts';
 
 /** Returns the stops of the current run: the stored ones, and the lines of its script. */
 export function getRunStops(state: AppState): readonly RunStop[] {
   const { scenario, language } = state;
   if (scenario.script === undefined || !hasStops(state)) return getStops(scenario);
-  return (
-    lateBindings.getScriptStops?.(scenario, getSnapshotBranch(state).timeline.spec, language) ?? getStops(scenario)
-  );
+
+  const { spec } = getSnapshotBranch(state).timeline;
+  const stops = lateBindings.getScriptStops?.(scenario, spec, language) ?? getStops(scenario);
+  return withHomeworkStops(stops, state);
 }
 
 /** Creates a cached getter for a finder that locates one position per stop in the current run. */
