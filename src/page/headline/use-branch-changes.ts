@@ -27,6 +27,7 @@ export function useBranchChanges(original: Branch, changed: Branch): string[] {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the specs stand for the actions of the timelines
   const compare = useCallback(
     () => findActionChanges(original.timeline, changed.timeline),
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- as above
     [original.timeline, changed.timeline, originalSpec, changedSpec],
   );
   const changes = useWork(compare, { isUrgent: true });
