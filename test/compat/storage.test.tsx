@@ -42,7 +42,7 @@ describe.each([
     await scriptRuntime.load();
     for (const scene of playlist) await openSceneByRef(scene);
 
-    const stops = getRunStops(app());
+    const stops = getRunStops(app()).filter(({ isResult }) => isResult !== true);
     expect(stops.map(({ question }) => question !== undefined)).toEqual([false, false, false, true]);
     expect(stops[1]?.text.en).toContain('Two servers get x=1.');
     expect(app().notice).toBeNull();
