@@ -17,7 +17,6 @@ const allowedImporters = {
   'react-dom': ['page', 'features', 'plugins'],
   'framer-motion': ['page', 'features', 'plugins'],
   d3: ['picture', 'page/input', 'page/hooks', 'features', 'plugins'],
-  'react-resizable-panels': ['page/shell'],
   '@codemirror': ['features/editor'],
   zustand: ['page', 'features', 'plugins'],
   valibot: ['scenario', 'timeline', 'plugins/class'],

@@ -10,7 +10,7 @@ const PARTS: { readonly [part: string]: readonly string[] } = {
   parser: ['src/page/sharing/open-script.ts'],
   script: ['src/page/script/runtime.ts'],
   editor: ['src/features/editor/script-pane.tsx'],
-  debugger: ['src/page/shell/debugger-frame.tsx', 'src/features/debugger/story/story-pane.tsx'],
+  debugger: ['src/page/shell/debugger-column.tsx', 'src/features/debugger/story/story-pane.tsx'],
   demonstration: [ROUTE_PAGE, 'src/features/find-run/view/demonstration-page.tsx'],
   harm: ['src/features/find-run/view/harm-picture.tsx'],
   '#/learn': [ROUTE_PAGE, 'src/features/learn/learn-page.tsx'],

@@ -52,8 +52,8 @@ test.describe('the page', () => {
     await page.getByRole('tab', { name: en.shell.story }).click();
     await page.getByLabel(en.events.search).waitFor();
     await expectAccessibleInDark(page, 'the current event');
-    for (const name of [en.dialogs.breakpoints.title, en.watches.title, en.branches.title]) {
-      await page.getByRole('tab', { name }).click();
+    for (const name of [en.shell.code, en.dialogs.breakpoints.title, en.watches.title, en.branches.title]) {
+      await page.locator('.workbench :is(.tab-list, .workbench-strip)').getByText(name).click();
       await expectAccessibleInDark(page, name);
     }
     const hand = createInputMethod('pointer', page);
@@ -62,6 +62,7 @@ test.describe('the page', () => {
       await hand.select(thing);
       // The menu lies over the picture, and is checked below.
       if (await page.getByRole('menu').isVisible()) await page.keyboard.press('Escape');
+      await runPaletteCommand(page, en.actionBar.showPanel(en.shell.details));
       await expectAccessibleInDark(page, what);
     }
     await page.keyboard.press('n');

@@ -59,9 +59,11 @@ test('the bug hunt in docs/guides/debugging.md works as documented', { tag: '@re
   await cause.click();
   await page.locator('.answer').first().click();
   await cause.click();
+  await page.getByRole('tab', { name: en.shell.code }).click();
   await expect(page.locator('.handler-wrong[data-rule]')).toContainText('currentTerm 4 ≠ entryTerm 2');
   await picture(page, '1-cause');
 
+  await page.getByRole('tab', { name: en.shell.story }).click();
   await locateMark(page, fillTemplate(en.eventTitles.Crashed, { who: 'S1' }))
     .last()
     .click();

@@ -60,7 +60,7 @@ async function expectRaftInPlainSight(page: Page): Promise<void> {
   await expect(column).toBeInViewport(WHOLLY);
   expect((await column.evaluate(readTextsBelow)).slice(0, 5)).toEqual(['2', '2', '2', '2', '2']);
   await expect(
-    page.locator('.headline, .cluster-drawing text, .handler').filter({ hasText: 'AppendEntries' }).last(),
+    page.locator('.headline, .cluster-drawing text, .event-summary').filter({ hasText: 'AppendEntries' }).last(),
   ).toBeInViewport();
   for (const name of [/^Send/, actionBar.crash('S1'), new RegExp(`^${actionBar.partition}$`)])
     await expect(barButton(page, name)).toBeInViewport(WHOLLY);
@@ -113,7 +113,7 @@ for (const viewport of atLevel('release') ? [PHONE, LAPTOP, WIDE] : [PHONE, LAPT
 
 for (const [where, key, sign] of [
   ['a presentation', 'f', '.live-projector'],
-  ['the debugger', 'p', '.region-details'],
+  ['the debugger', 'p', '.event-summary'],
 ] as const) {
   test(`${where} shows the same`, async ({ page }) => {
     await stopTheClock(page);

@@ -29,7 +29,7 @@ function servers(page: Page) {
 
 async function openDebugger(page: Page): Promise<void> {
   await page.keyboard.press('p');
-  await expect(page.locator('.region')).toHaveCount(4);
+  await expect(page.locator('.region')).toHaveCount(3);
   await waitUntilIdle(page);
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
 }
@@ -43,7 +43,7 @@ test('pressing F twice restores the same server positions and state', { tag: '@r
   await page.keyboard.press('f');
   await expect(page.locator('.presentation .region')).toHaveCount(2);
   await page.keyboard.press('f');
-  await expect(page.locator('.region')).toHaveCount(4);
+  await expect(page.locator('.region')).toHaveCount(3);
   await expect.poll(shown).toEqual(before);
 });
 
@@ -53,7 +53,7 @@ test('panes open in the debugger, and are back after a reload', async ({ page })
   for (const pane of [en.shell.spaceTime, en.shell.details])
     await runPaletteCommand(page, en.actionBar.showPanel(pane));
   await page.keyboard.press('s');
-  await expect(page.locator('.workbench .region')).toHaveCount(4);
+  await expect(page.locator('.workbench .region-rules')).toBeVisible();
   await page.reload();
   await expect(page.locator('.workbench .region-rules')).toBeVisible();
 });

@@ -19,7 +19,7 @@ import { type MenuSubject, serverTarget } from './targets.ts';
 
 /** The main user flows. They run in both Chromium and Firefox. */
 
-const { dialogs, inspector, menus, topbar, whyNot } = en;
+const { dialogs, menus, topbar, whyNot } = en;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -66,10 +66,11 @@ test('a server crashes, a command is sent, the network is cut, and stepping back
 
 test('an event explains its outcome, and a server explains why it is not the leader', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS));
-  const panel = page.getByRole('complementary', { name: inspector.region });
+  const panel = page.getByRole('region', { name: en.shell.code });
   await page.keyboard.press('p');
   await page.getByLabel(en.workbench.everyEvent).check();
   await createInputMethod('pointer', page).select({ kind: 'event', step: 7 });
+  await page.getByRole('tab', { name: en.shell.code }).click();
   await expect(panel).toContainText(getOutcomeLabel('electionRule', 'yes'));
   await createInputMethod('pointer', page).select(serverTarget(2));
   await page.keyboard.press('w');

@@ -149,8 +149,10 @@ test('nats-server 7955: a new leader commits an entry of an older term by counti
   await user.onLane('S1', menus.crash);
   await user.listEveryEvent();
   await user.click(locateRow(page, patternOf(en.story.logs.withholds.cannotKnow)));
+  await user.click(page.getByRole('tab', { name: en.shell.code }));
   await user.click(page.locator('.handler li[data-rule=commitRule]').getByRole('button', { name: workbench.flip }));
-  await expectBug(user, patternOf(en.story.deviations.oldTerm, { entries: 'x=1' }), 9);
+  await user.click(page.getByRole('tab', { name: en.shell.story }));
+  await expectBug(user, patternOf(en.story.deviations.oldTerm, { entries: 'x=1' }), 11);
 });
 
 test('xraft 27: a duplicate vote makes a leader without a majority', { tag: '@release' }, async ({ page }) => {

@@ -73,11 +73,9 @@ testWithInputMethod('touch', 'whatever is selected shows every field in the insp
     if (noKeys === true && hand.name === 'keys') continue;
     await test.step(what, async () => {
       await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), atMs));
-      // On a tablet, the cluster and the details are tabs of the debugger.
-      await show(page, en.shell.logs);
       await hand.select(thing);
       await show(page, en.shell.details);
-      const panel = page.locator('.region-details');
+      const panel = page.locator('.inspector');
       for (const words of shows) await expect(panel).toContainText(words);
       await page.keyboard.press('Escape');
     });

@@ -23,41 +23,72 @@ const { workbench } = en;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-async function getWidth(page: Page, area: string): Promise<number> {
-  return Math.round((await page.locator(`.area-${area}`).boundingBox())?.width ?? 0);
-}
+test.describe('on a low laptop', () => {
+  test.use({ viewport: { width: 1366, height: 650 } });
 
-test('three panes are in sight, resize by keyboard and pointer, keep their sizes and can be maximised', async ({
-  page,
-}) => {
-  await openPage(page, '#/scene/two-leaders');
-  await page.keyboard.press('p');
-  for (const area of ['story', 'now', 'event'])
-    await expect(page.locator(`.area-${area}`)).toBeInViewport({ ratio: 0.99 });
-  const initial = await getWidth(page, 'event');
-  const separator = page.getByRole('separator', { name: workbench.splits.story });
-  await separator.press('ArrowLeft');
-  await expect.poll(() => getWidth(page, 'event')).toBeGreaterThan(initial + 30);
-  await page.mouse.move((await separator.boundingBox())?.x ?? 0, 300);
-  await page.mouse.down();
-  await page.mouse.move(600, 300);
-  await page.mouse.up();
-  const dragged = await getWidth(page, 'event');
-  expect(dragged).toBeGreaterThan(700);
-  await page.reload();
-  await expect.poll(() => getWidth(page, 'event')).toBe(dragged);
-  await page.getByRole('button', { name: workbench.maximise(workbench.areas.story) }).click();
-  await expect(page.locator('.area-event')).toBeHidden();
-  expect(await getWidth(page, 'story')).toBeGreaterThan(1200);
-  await page.getByRole('button', { name: workbench.restore }).click();
-  await expect(page.locator('.area-event')).toBeVisible();
+  const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
+  const SIX_ENTRIES = `#/run?do=${KEYS.map((key, index) => `set-${key}-1@${400 + 50 * index}ms`).join()}&at=900ms`;
+
+  async function expectWholeTable(page: Page): Promise<void> {
+    const table = page.locator('.log-table');
+    await expect(table).toBeInViewport({ ratio: 0.99 });
+    for (const key of KEYS) await expect(table.locator('.log-cell text', { hasText: `${key}=1` })).toHaveCount(5);
+    await expect(table.locator('.heading-commitIndex')).toHaveText('commitIndex');
+    await expect(table.locator('.column-commitIndex')).toHaveText(['6', '6', '6', '6', '6']);
+  }
+
+  test('five servers show six entries, their commands and commitIndex, also while one is followed', async ({
+    page,
+  }) => {
+    await openPage(page, SIX_ENTRIES);
+    await page.keyboard.press('p');
+    await page.locator('.workbench').waitFor();
+    await expectWholeTable(page);
+
+    await page.getByRole('button', { name: workbench.followAll }).click();
+    await page.getByRole('checkbox', { name: 'S1' }).check();
+    await expect(page.locator('.heading-nextIndex')).toBeVisible();
+    await expectWholeTable(page);
+  });
+
+  for (const [run, hash] of [
+    ['free play', SIX_ENTRIES],
+    ['a scene', '#/scene/old-term-trap?stop=6'],
+  ] as const)
+    test(`the stepping buttons stand still in ${run}`, async ({ page }) => {
+      await openPage(page, hash);
+      await page.keyboard.press('p');
+      const next = page.locator('.follow-bar').getByRole('button', { name: workbench.nextEvent });
+      const place = await next.boundingBox();
+
+      for (const control of [
+        page.getByRole('tab', { name: en.shell.code }),
+        next,
+        next,
+        page.getByRole('button', { name: en.shell.breakpoints }),
+        page.locator('.row-label').first(),
+        page.getByRole('tab', { name: en.shell.details }),
+      ]) {
+        await control.click();
+        expect(await next.boundingBox()).toEqual(place);
+      }
+    });
+
+  test('the story keeps its search, and finds the current row, after steps in Code', async ({ page }) => {
+    await openInWorkbench(page, OLD_LEADER, 560);
+    await page.getByLabel(en.events.search).fill('vote');
+    await page.getByRole('tab', { name: en.shell.code }).click();
+    await stepForward(page);
+    await page.getByRole('tab', { name: en.shell.story }).click();
+
+    await expect(page.getByLabel(en.events.search)).toHaveValue('vote');
+    await expect(page.locator('.story-row[aria-current]')).toBeInViewport();
+  });
 });
 
 async function openInWorkbench(page: Page, scenario: Scenario, atMs: number): Promise<void> {
   await openMoment(page, await createMomentLink(scenario, atMs));
   await page.keyboard.press('p');
-  await page.locator('.handler').waitFor({ state: 'attached' });
-  // The story loads separately from the event pane.
   await page.locator('.story-row').first().waitFor({ state: 'attached' });
 }
 
@@ -82,10 +113,10 @@ const OLD_LEADER: Scenario = {
   ],
 };
 
-test('a story of two leaders, the ring, the table and the checks are in sight together', async ({ page }) => {
+test('a story of two leaders, the ring, the table and the event are in sight together', async ({ page }) => {
   await openInWorkbench(page, OLD_LEADER, 500);
   await locateRow(page, patternOf(en.story.logs.replaces.byCommand, { removed: 'a=1', entries: 'a=2' })).click();
-  for (const part of await page.locator('.story-row, .cluster-drawing, .log-table, .handler li').all())
+  for (const part of await page.locator('.story-row, .cluster-drawing, .log-table, .event-summary').all())
     await expect(part).toBeInViewport({ ratio: 0.99 });
   expect(await findAxeViolationsInBothThemes(page, '.workbench')).toEqual([]);
 });
@@ -99,7 +130,7 @@ test('dragging a tag retells the story under the pointer, as one what-if that Es
     .and(page.getByRole('button', { name: /Change: .*(restored|heals)/ }))
     .hover();
   await page.mouse.down();
-  await page.mouse.move(500, target + 3, { steps: 5 });
+  await page.mouse.move(450, target + 3, { steps: 5 });
   await expect(locateRow(page, /a=1 to .* and commits it/)).toBeVisible();
   await page.keyboard.press('Escape');
   await page.mouse.up();
@@ -157,13 +188,13 @@ for (const [width, height] of [
   [1280, 600],
   [911, 512],
 ] as const)
-  test(`at ${width}x${height}, Now and the event are tabs beside the story`, async ({ page }) => {
+  test(`at ${width}x${height}, the picture stands beside the tabs`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openMoment(page, await createMomentLink(OLD_LEADER, 560));
     await page.keyboard.press('p');
     for (const part of ['.story-row[aria-current]', '.cluster-drawing', '.log-table'])
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.9 });
-    await page.getByRole('tab', { name: workbench.areas.event }).click();
+    await page.getByRole('tab', { name: en.shell.code }).click();
     await expect(page.locator('.handler')).toBeInViewport();
   });
 
@@ -183,8 +214,9 @@ test('T shows the story so far in a presentation, and → goes on by rows', asyn
   await expect(page.locator('.cluster-drawing')).toBeVisible();
 });
 
-/** Steps forward until the event pane shows this outcome of a check, and clicks "Override decision" beside it. */
+/** Steps forward until Code shows this outcome of a check, and clicks "Override decision" beside it. */
 async function flipNext(page: Page, outcome: string): Promise<void> {
+  await page.getByRole('tab', { name: en.shell.code }).click();
   const check = page.locator('.handler li').filter({ hasText: outcome });
   for (let presses = 0; presses < 40 && (await check.count()) === 0; presses++) await stepForward(page);
   await check.getByRole('button', { name: workbench.flip }).click();

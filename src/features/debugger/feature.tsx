@@ -5,6 +5,9 @@ import type { Feature } from '#page/store/feature.ts';
 export const debuggerFeature: Feature = {
   panes: {
     story: preload(lazyComponent(() => import('./story/story-pane.tsx'))),
+    code: preload(lazyComponent(() => import('./event/code-pane.tsx'))),
+    eventSummary: preload(lazyComponent(() => import('./event/event-summary.tsx'))),
+    stepping: preload(lazyComponent(() => import('./story/follow-bar.tsx'))),
     details: preload(lazyComponent(() => import('./inspector/inspector.tsx'))),
     rules: lazyComponent(() => import('./summary/summary-view.tsx')),
     comparison: lazyComponent(() => import('./what-ifs/comparison-view.tsx')),

@@ -45,6 +45,7 @@ type LayoutView = Pick<
   | 'tabs'
   | 'table'
   | 'diagram'
+  | 'selection'
   | 'whyNot'
   | 'overlay'
   | 'areActionsUnfolded'
@@ -64,12 +65,12 @@ export interface Layout {
   readonly shell: 'app' | 'embed' | 'presentation' | 'speaker' | 'place' | 'opening';
   readonly screen: ScreenSize;
   /** What stands to the left of the picture. Null if the words are above and below it. */
-  readonly column: 'reading' | null;
+  readonly column: 'reading' | 'debugger' | null;
+  /** The tabs of the debugger's column, or null without that column. */
+  readonly tabs: PaneSlot | null;
   /** Whether two runs side by side take the place of the picture. */
   readonly isComparison: boolean;
-  /** Whether a "why not?" answer stands below the two runs. */
-  readonly hasComparisonAnswer: boolean;
-  /** The slots of the plain picture. */
+  /** The slots of the picture. */
   readonly main: PaneSlot;
   readonly beside: readonly PaneSlot[];
   /** Null in free play and in the debugger, where it is not known what the table will have to show. */
@@ -78,13 +79,6 @@ export interface Layout {
   readonly premiseNote: 'main' | 'beside' | null;
   /** Whether the ring stays when a script's table of verdicts replaces the server table. */
   readonly hasRingWithVerdicts: boolean;
-  /** If this is not null, the debugger replaces `main` and `beside`. */
-  readonly debugger: {
-    readonly story: PaneSlot;
-    readonly table: PaneSlot;
-    /** Where Now and the event do not fit together, they are the tabs 'logs' and 'details' of this slot. */
-    readonly side: PaneSlot | null;
-  } | null;
   /** In the debugger, the story's current row takes the headline's place. */
   readonly hasHeadline: boolean;
   /** Whether panes show what a debugging user needs. Also true on a phone, where the debugger's panes are tabs. */
@@ -173,26 +167,26 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
 
   const open = listOfferedPanes(scene).filter((pane) => isPaneOpen(pane, inputs));
   const toSlot = (panes: readonly PaneId[]): PaneSlot => createSlot(panes, inputs);
-  const [main = [], ...beside] = arrangePicture(open, inputs);
   const hasDebugger = (choice.isDebuggerOpen && !isSmall) || hasStoryBesideScript(inputs);
+  const [main = [], ...beside] = hasDebugger ? arrangeDebuggerPicture(open, inputs) : arrangePicture(open, inputs);
   const hasHeadline = needsHeadline(hasDebugger, inputs);
   const besideSlots = beside.map(toSlot);
   const mainSlot = toSlot(main);
   const activePanes = [mainSlot, ...besideSlots].map(({ active }) => active);
   const stage = scene.needs === null || hasDebugger ? null : arrangeStage(scene.needs, activePanes, screen);
+  const readingColumn = hasReadingColumn(inputs) && beside.length <= 1 ? 'reading' : null;
 
   return {
     shell: chooseShell(inputs),
     screen,
-    column: hasReadingColumn(inputs) && !hasDebugger && beside.length <= 1 ? 'reading' : null,
+    column: hasDebugger ? 'debugger' : readingColumn,
+    tabs: hasDebugger ? arrangeDebuggerTabs(open, inputs) : null,
     isComparison: scene.isComparing,
-    hasComparisonAnswer: view.whyNot !== null && !hasDebugger && screen !== 'projector',
     main: mainSlot,
     beside: besideSlots,
     stage,
     premiseNote: placePremiseNote(mainSlot, inputs),
     hasRingWithVerdicts: beside.length === 1 && keepsRingWithVerdicts(stage, inputs),
-    debugger: hasDebugger ? arrangeDebugger(open, inputs) : null,
     hasHeadline,
     isDebugging: choice.isDebuggerOpen,
     isEnlarged: isPresenting,
@@ -201,7 +195,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     offersNextScene: !isFrame,
     ...describeFoot(inputs),
     hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide'),
-    table: describeTable(open.includes('logs'), inputs),
+    table: describeTable(hasDebugger || open.includes('logs'), inputs),
   };
 }
 
@@ -246,7 +240,7 @@ function describeFoot(inputs: Inputs): Foot {
   };
 }
 
-/** A script has the debugger's story and Now beside it, unless a link asks for the details. */
+/** A script has the debugger's story beside it, unless a link asks for the details. */
 function hasStoryBesideScript({ scene, screen, choice, isPresenting }: Inputs): boolean {
   const isLarge = screen === 'laptop' || screen === 'wide';
   return scene.isScriptOpen && isLarge && !isPresenting && !choice.sidePanes.includes('details');
@@ -259,16 +253,24 @@ function needsHeadline(hasDebugger: boolean, { view, scene, isPresenting, isSmal
   return !hasStory || scene.hasOwnHeadline;
 }
 
-function arrangeDebugger(open: readonly PaneId[], inputs: Inputs): NonNullable<Layout['debugger']> {
-  const rules = open.filter((pane) => pane === 'rules');
-  return {
-    story: createSlot(['story', 'spaceTime', ...listOfferedLists(inputs), ...rules], inputs),
-    table: createSlot(
-      open.includes('picture') && !inputs.scene.isSmallProtocol ? ['picture', 'logs'] : ['logs'],
-      inputs,
-    ),
-    side: inputs.isRoomy ? null : createSlot(['logs', 'details'], inputs),
-  };
+function arrangeDebuggerPicture(open: readonly PaneId[], { scene }: Inputs): readonly (readonly PaneId[])[] {
+  return [['cluster'], open.includes('picture') && !scene.isSmallProtocol ? ['picture', 'logs'] : ['logs']];
+}
+
+/** The details are a tab while there is a selection or a question. Otherwise they mean the current event, in Code. */
+function arrangeDebuggerTabs(open: readonly PaneId[], { view, scene, choice }: Inputs): PaneSlot {
+  const hasSubject = view.whyNot !== null || (view.selection !== null && view.selection.kind !== 'event');
+  const panes: PaneId[] = choice.isDebuggerOpen
+    ? ['story', 'code', 'spaceTime', 'list-whatIfs']
+    : ['story', 'spaceTime'];
+  if (open.includes('rules')) panes.push('rules');
+  if (choice.isDebuggerOpen && hasSubject) panes.push('details');
+
+  const leftOpen = choice.sidePanes.filter((pane) => pane === 'details');
+  const [active = 'story'] = [...view.tabs, scene.primaryPane, ...leftOpen]
+    .map((name) => (name === 'details' && !hasSubject ? 'code' : name))
+    .flatMap((name) => panes.filter((pane) => pane === name));
+  return { panes, active, isClosable: false };
 }
 
 /** The small protocols have no values to watch. */

@@ -6,7 +6,7 @@ import type { AppState } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { restoreFocusTo } from '../store/view/open-menu.ts';
 import type { PaneChoice, PaneId } from '../store/view/pane-choice.ts';
-import { LIST_PANES, PICTURE_PANES, SIDE_PANES } from '../store/view/pane-choice.ts';
+import { LIST_PANES, PICTURE_PANES, SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
 import {
   chooseDiagram,
   choosePanes,
@@ -41,6 +41,18 @@ export function bringTabToFront(name: string): void {
   reorderTabs(withTabsInFront(name));
 }
 
+/** Leaving the details closes them, so that the next scene does not open with them. */
+export function selectDebuggerTab(pane: PaneId): void {
+  if (getPaneChoice(appStore.getState(), false).sidePanes.includes('details')) closePane('details');
+  bringTabToFront(pane);
+}
+
+/** Opens a list at the foot of the debugger in place of the other. Null closes both. */
+export function showListInStrip(list: PaneId | null): void {
+  const others = appStore.getState().tabs.filter((name) => !STRIP_PANES.some((pane) => pane === name));
+  reorderTabs(list === null ? others : [list, ...others]);
+}
+
 /** Shows a pane, and opens the debugger if the pane belongs to it. */
 export function openPane(pane: PaneId): void {
   const state = appStore.getState();
@@ -69,8 +81,8 @@ export function closePane(pane: PaneId): void {
 
 /** Returns whether a pane is the active one of its slot. */
 export function isPaneInView(state: AppState, pane: PaneId): boolean {
-  const { main, beside, debugger: areas } = getLayout(state);
-  return (areas === null ? [main, ...beside] : [areas.story, areas.table]).some(({ active }) => active === pane);
+  const { main, beside, tabs } = getLayout(state);
+  return [main, ...beside, tabs].some((slot) => slot?.active === pane);
 }
 
 /** Closing the debugger closes its panes too, except for those that the scene shows. */
@@ -80,7 +92,7 @@ export function toggleDebugger(): void {
   const isDebuggerOpen = !isDebugging;
   // A phone shows one pane at a time. Elsewhere the story is in front unless the scene has a diagram of its own.
   const first = screen === 'phone' || screen === 'sideways' ? 'story' : 'logs';
-  const isOwn = (name: string): boolean => [...DEBUGGER_PANES, ...LIST_PANES, 'rules'].includes(name);
+  const isOwn = (name: string): boolean => [...DEBUGGER_PANES, ...LIST_PANES, 'code', 'rules'].includes(name);
   editPanes(({ sidePanes }) => ({ isDebuggerOpen, sidePanes: sidePanes.filter((pane) => !isOwn(pane)) }), {
     tabs: isDebuggerOpen ? withTabsInFront(first) : state.tabs.filter((name) => !isOwn(name)),
     table: null,

@@ -125,9 +125,8 @@ function measureScreen(): ScreenSize {
 
 /** Stores the window's size class. It comes from media queries, so that it agrees with the style sheets at any zoom. */
 export function measureViewport(): void {
-  const isRoomy = matches('(min-width: 1100px) and (min-height: 620px)');
   const isTall = matches('(min-height: 600px)');
   const isVeryTall = matches('(min-height: 900px)');
-  const viewport = { screen: measureScreen(), isTall, isVeryTall, isRoomy };
+  const viewport = { screen: measureScreen(), isTall, isVeryTall };
   if (!shallow(viewport, appStore.getState().viewport)) resizeViewport(viewport);
 }

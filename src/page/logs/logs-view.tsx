@@ -69,6 +69,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const isAloneWithScript = useAppState(
     (state) => (state.scriptDraft !== null || isScriptPresented(state)) && getLayout(state).main.active === 'logs',
   );
+  const { column } = useLayout();
   const isFollowing = useAppState((state) => state.followedServers.length > 0);
   // A newcomer cannot yet tell the roles from the shapes in the debugger's small ring.
   const isFirstRun = useAppState((state) => state.source.kind === 'first');
@@ -80,7 +81,8 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     columns: {
       ...(!isDebugging && omitColumns(scenario.view?.omits)),
       ...((isAlone || isAloneWithScript) && { role: true }),
-      ...(isDebugging && { term: true, commitIndex: true }),
+      ...(isDebugging && { term: true }),
+      ...(isDebugging && column === 'debugger' && { commitIndex: true }),
       progress,
       ...requestColumns(useAppStateShallow(listSceneColumns)),
       ...useAppState((state) => state.columns),
@@ -211,19 +213,17 @@ function Logs({ width, height }: Size) {
       {hasPaneControls && grid.hasCountLine && picture.tallies?.pairLine !== 'counts' && (
         <ColumnsMenu grid={grid} zoom={zoom} columns={columns} />
       )}
-      {hasTools && (
-        <div className="log-tools">
-          {lastFrom > 1 && (
-            <input
-              type="range"
-              aria-label={text.firstInSight}
-              min={1}
-              max={lastFrom}
-              value={grid.first}
-              onChange={({ target }) => setFrom(Number(target.value))}
-            />
-          )}
-        </div>
+      {hasTools && lastFrom > 1 && (
+        <label className="log-tools">
+          {text.firstInSight}
+          <input
+            type="range"
+            min={1}
+            max={lastFrom}
+            value={grid.first}
+            onChange={({ target }) => setFrom(Number(target.value))}
+          />
+        </label>
       )}
     </div>
   );

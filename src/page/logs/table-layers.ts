@@ -13,7 +13,7 @@ export function getShownTableLayers(state: AppState): TableLayers | undefined {
 
 /** Whether the ring can do without its lists of members. A question keeps them, since they may be its premises. */
 export function showsVotersAsSeats(state: AppState): boolean {
-  const { beside, debugger: areas } = getLayout(state);
-  const hasTable = [...beside, areas?.table].some((slot) => slot?.active === 'logs');
+  const { beside } = getLayout(state);
+  const hasTable = beside.some((slot) => slot.active === 'logs');
   return hasTable && !isAwaitingAnswer(state) && (getShownTableLayers(state)?.tallies?.shown ?? 0) > 0;
 }

@@ -19,7 +19,7 @@ import { getWorldAtCursor } from '../store/hooks.ts';
 import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
 import { appStore, chooseTiedStop, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import type { AppState, Branch, RunCursor } from '../store/types.ts';
-import { type DebuggerArea, SIDE_PANES } from '../store/view/pane-choice.ts';
+import { SIDE_PANES } from '../store/view/pane-choice.ts';
 import type { ViewFieldIn, ViewState } from '../store/view/view.ts';
 import { showLinkedPanes, showWhyNotAnswer } from '../store/view/view-actions.ts';
 
@@ -42,25 +42,20 @@ export function getScreen(): LinkScreen {
 }
 
 /** In a link, a pane is open if it is among the tabs. A frame names its panes in `view` instead. */
-function toLinkScreen({ view, panes, tabs, maximised, selection, whyNot }: LinkedView): LinkScreen {
+function toLinkScreen({ view, panes, tabs, selection, whyNot }: LinkedView): LinkScreen {
   const isOpen = panes?.isDebuggerOpen === true;
   const hasPanes = view.mode !== 'embed' && (isOpen || tabs.length > 0);
   return {
-    ...(hasPanes && { panes: { isOpen, tabs: [...tabs], maximised } }),
+    ...(hasPanes && { panes: { isOpen, tabs: [...tabs], maximised: null } }),
     ...(selection !== null && { selection }),
     ...(whyNot !== null && { whyNot }),
   };
 }
 
-/** Links of version 0.2 name five areas. */
-const AREAS_BY_LINK_NAME = new Map<string | null, DebuggerArea>([
-  ['story', 'story'],
-  ['now', 'now'],
-  ['event', 'event'],
-  ['cluster', 'now'],
-  ['servers', 'now'],
-  ['time', 'story'],
-  ['lists', 'story'],
+/** Released links may name a maximised area. Those of the picture need no tab, because it is always in sight. */
+const TABS_BY_MAXIMISED_AREA = new Map<string | null, string>([
+  ['event', 'details'],
+  ['time', 'spaceTime'],
 ]);
 
 /**
@@ -70,7 +65,9 @@ const AREAS_BY_LINK_NAME = new Map<string | null, DebuggerArea>([
 function toCurrentTabs(tabs: readonly string[], maximised: string | null): readonly string[] {
   const renamed = [...new Set(tabs.map((name) => (name === 'events' || name === 'list-events' ? 'story' : name)))];
   const others = renamed.filter((name) => name !== 'spaceTime');
-  if (maximised === 'time') return ['spaceTime', ...others];
+  const successor = TABS_BY_MAXIMISED_AREA.get(maximised);
+  if (successor !== undefined) return [...new Set([successor, ...renamed])];
+  if (maximised === 'story') return [...new Set([...renamed.filter((name) => name !== 'details'), 'story'])];
   if (!tabs.includes('events') || tabs[0] === 'spaceTime') return renamed;
   // A list was in front of the events regardless of their order.
   const list = tabs.find((name) => name.startsWith('list-'));
@@ -85,10 +82,9 @@ function showPanes({ isOpen, tabs, maximised }: NonNullable<LinkScreen['panes']>
     isDebuggerOpen: isOpen,
     sidePanes: SIDE_PANES.filter((pane) => [...tabs, ...sidePanes].includes(pane)),
   };
-  const area = AREAS_BY_LINK_NAME.get(maximised) ?? null;
   const contents = { tabs: toCurrentTabs(tabs, maximised) };
 
-  showLinkedPanes(panes, area, tabs.includes('logs') ? { ...contents, table: 'unfolded' } : contents);
+  showLinkedPanes(panes, tabs.includes('logs') ? { ...contents, table: 'unfolded' } : contents);
 }
 
 /** Returns the cursor of either compared branch at the current branch's moment. */

@@ -2,19 +2,20 @@ import type { Layout } from '../layout/layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane } from '../loading/feature-slot.tsx';
 import { ActionBar } from '../menus/action-bar.tsx';
-import { createFixedSlot, DebuggerButton, DebuggerPanes, PaneRegion } from './panels.tsx';
+import { useAppState } from '../store/hooks.ts';
+import { createFixedSlot, DebuggerButton, PaneRegion } from './panels.tsx';
 
-/** Takes the place of the live picture while two what-ifs are compared. */
+/** Takes the place of the live picture while two what-ifs are compared outside the debugger. */
 export default function ComparisonPicture({ layout }: { readonly layout: Layout }) {
-  const { screen, debugger: areas } = layout;
-  const comparison = <FeaturePane id="comparison" />;
+  const { screen } = layout;
+  const hasQuestion = useAppState((state) => state.whyNot !== null);
 
   return (
-    <div className={`live live-${screen} live-comparison${areas === null ? '' : ' live-workbench'}`}>
+    <div className={`live live-${screen} live-comparison`}>
       <ErrorBoundary>
-        {areas === null ? comparison : <DebuggerPanes areas={areas} asks={null} story={comparison} />}
+        <FeaturePane id="comparison" />
       </ErrorBoundary>
-      {layout.hasComparisonAnswer && (
+      {hasQuestion && screen !== 'projector' && (
         <div className="comparison-answer">
           <PaneRegion slot={createFixedSlot('details')} />
         </div>

@@ -14,7 +14,7 @@ import { useLayout } from '../layout/use-layout.ts';
 import { LegendButton } from '../legend/legend-button.tsx';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
-import { lazyComponent } from '../loading/lazy-component.ts';
+import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { ActionBar } from '../menus/action-bar.tsx';
 import { getSceneSurvey } from '../scene/survey.ts';
 import { scriptRuntime } from '../script/open.ts';
@@ -25,7 +25,7 @@ import { useTexts } from '../store/texts.ts';
 import { unfoldTable } from '../store/view/view-actions.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
 import { countTableRows, FramedPicture } from './framed-picture.tsx';
-import { DebuggerButton, DebuggerPanes, PaneRegion, PaneTabs, ScriptButton } from './panels.tsx';
+import { DebuggerButton, PaneRegion, PaneTabs, ScriptButton } from './panels.tsx';
 
 /**
  * The main view: the headline, the cluster, and the panels and answers beside it. Desktop, presentation, phone and
@@ -33,6 +33,11 @@ import { DebuggerButton, DebuggerPanes, PaneRegion, PaneTabs, ScriptButton } fro
  */
 export default function LivePicture({ screen }: { readonly screen?: ScreenSize }) {
   const layout = useLayout(screen);
+  const showsLogAnswer = useShowsLogAnswer(layout);
+
+  // The table of verdicts takes the place of the debugger's tabs too.
+  if (layout.column === 'debugger')
+    return showsLogAnswer ? <StackedRun layout={layout} /> : <FramedRun layout={layout} />;
   if (layout.isComparison) return <ComparisonPicture layout={layout} />;
   return layout.column === null ? <StackedRun layout={layout} /> : <FramedRun layout={layout} />;
 }
@@ -42,6 +47,7 @@ const PremiseNote = lazyComponent(
   'component',
   () => null,
 );
+const DebuggerColumn = preload(lazyComponent(() => import('./debugger-column.tsx')));
 const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx'));
 
 function Footer({ layout }: { readonly layout: Layout }) {
@@ -87,19 +93,33 @@ function Spacers({ layout: { stage, screen } }: { readonly layout: Layout }) {
   );
 }
 
-function useShowsLogAnswer(): boolean {
-  return useAppState((state) => scriptRuntime.peek()?.showsLogAnswer(state) === true);
+function useShowsLogAnswer({ isComparison }: Layout): boolean {
+  return useAppState((state) => !isComparison && scriptRuntime.peek()?.showsLogAnswer(state) === true);
 }
 
 /** Words on the left, and the picture on the right. */
 function FramedRun({ layout }: { readonly layout: Layout }) {
-  const { screen, main, beside, premiseNote } = layout;
-  const showsLogAnswer = useShowsLogAnswer();
+  const { screen, main, beside, tabs, premiseNote } = layout;
+  const showsLogAnswer = useShowsLogAnswer(layout);
   const note = premiseNote === 'main' ? <PremiseNote /> : layout.table.canUnfold && <UnfoldTableButton />;
 
   return (
-    <div className={`live live-${screen} frame`} {...useSwipe()}>
-      <ReadingColumn />
+    <div
+      className={`live live-${screen} frame`}
+      data-column={layout.column}
+      data-debugging={layout.isDebugging}
+      {...useSwipe()}
+    >
+      {tabs === null ? (
+        <ReadingColumn />
+      ) : (
+        <ErrorBoundary>
+          <DebuggerColumn layout={layout} tabs={tabs}>
+            <Head isVisible={layout.hasHeadline} hasActions={layout.hasHeadline} />
+            <AnswerArea hasActions={false} />
+          </DebuggerColumn>
+        </ErrorBoundary>
+      )}
       <FramedPicture layout={layout}>
         {showsLogAnswer ? (
           <LogAnswerArea layout={layout} asks={null} />
@@ -137,10 +157,10 @@ function ReadingColumn() {
 
 /** The headline above the picture, and the answers below or beside it. */
 function StackedRun({ layout }: { readonly layout: Layout }) {
-  const { screen, main, beside, stage, debugger: areas } = layout;
+  const { screen, main, beside, stage } = layout;
   const rows = useAppState((state) => countTableRows(getWorldAtCursor(state)));
   const isSmallProtocol = useAppState((state) => state.scenario.lesson !== undefined);
-  const showsLogAnswer = useShowsLogAnswer();
+  const showsLogAnswer = useShowsLogAnswer(layout);
 
   const hasActions = layout.hasHeadline && !layout.isEnlarged;
   const isSmall = screen === 'phone' || screen === 'sideways';
@@ -149,8 +169,8 @@ function StackedRun({ layout }: { readonly layout: Layout }) {
 
   return (
     <div
-      className={`live live-${screen}${areas === null ? '' : ' live-workbench'}`}
-      data-slots={areas === null ? beside.length : undefined}
+      className={`live live-${screen}`}
+      data-slots={beside.length}
       data-subject={stage?.subject}
       data-answers={stage?.answers}
       data-long-logs={stage?.hasLongLogs}
@@ -158,15 +178,9 @@ function StackedRun({ layout }: { readonly layout: Layout }) {
       style={{ '--rows': rows, '--table-share': stage && `${stage.tableShare}%` } as CSSProperties}
       {...useSwipe()}
     >
-      <div className={layout.hasHeadline ? 'live-head' : 'live-head live-head-spoken'}>
-        <ErrorBoundary>
-          <Headline />
-          {hasActions && !isSmall && <HeadlineActions />}
-          <FeatureSlot at="head" />
-        </ErrorBoundary>
-      </div>
+      <Head isVisible={layout.hasHeadline} hasActions={hasActions && !isSmall} />
       {showsLogAnswer && <LogAnswerArea layout={layout} asks={asks} />}
-      {!showsLogAnswer && areas === null && (
+      {!showsLogAnswer && (
         <>
           <PaneRegion slot={main} isMain note={layout.premiseNote === 'main' && <PremiseNote />} />
           {!hasTabs && layout.table.canUnfold && <UnfoldTableButton />}
@@ -181,13 +195,20 @@ function StackedRun({ layout }: { readonly layout: Layout }) {
           {hasTabs && <PaneTabs slot={main} isMain />}
         </>
       )}
-      {!showsLogAnswer && areas !== null && (
-        <ErrorBoundary>
-          <DebuggerPanes areas={areas} asks={asks} />
-        </ErrorBoundary>
-      )}
       <Footer layout={layout} />
       <Spacers layout={layout} />
+    </div>
+  );
+}
+
+function Head({ isVisible, hasActions }: { readonly isVisible: boolean; readonly hasActions: boolean }) {
+  return (
+    <div className={isVisible ? 'live-head' : 'live-head live-head-spoken'}>
+      <ErrorBoundary>
+        <Headline />
+        {hasActions && <HeadlineActions />}
+        <FeatureSlot at="head" />
+      </ErrorBoundary>
     </div>
   );
 }

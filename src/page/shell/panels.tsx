@@ -1,11 +1,10 @@
-import { type CSSProperties, type ReactNode, useDeferredValue } from 'react';
-import { listLogRows } from '#picture/logs/log-facts.ts';
+import { type ReactNode, useDeferredValue } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../controls/button.tsx';
 import { TabList } from '../controls/tab-list.tsx';
 import { slideInFromRight, useEnterAnimation } from '../hooks/motion.ts';
-import type { Layout, PaneSlot } from '../layout/layout.ts';
+import type { PaneSlot } from '../layout/layout.ts';
 import { bringTabToFront, closePane, toggleDebugger } from '../layout/panes.ts';
 import { getProtocolPanes } from '../layout/protocol-panes.ts';
 import { useLayout } from '../layout/use-layout.ts';
@@ -15,7 +14,7 @@ import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { LogsView } from '../logs/logs-view.tsx';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { toggleScriptEditor } from '../script/open.ts';
-import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { useAppState } from '../store/hooks.ts';
 import { appStore, isRunLong } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
@@ -37,8 +36,6 @@ function ScenePicture() {
   return useAppState(isSmallProtocol) ? <ProtocolPicture /> : <SceneDiagram />;
 }
 
-const Debugger = preload(lazyComponent(() => import('./debugger-frame.tsx')));
-
 const SpaceTimeView = preload(lazyComponent(() => import('../diagrams/space-time-view.tsx')));
 
 function PaneContent({ id }: { readonly id: PaneId }) {
@@ -56,7 +53,7 @@ function PaneContent({ id }: { readonly id: PaneId }) {
   }
 }
 
-function useTitles(areShort = false): { readonly [P in PaneId]: string } {
+export function usePaneTitles(areShort = false): { readonly [P in PaneId]: string } {
   const { shell, protocols, pictures, branches } = useTexts();
   const picture = useAppState(getSceneDiagram);
   const drawing = useAppState(getProtocolPanes)?.drawing;
@@ -65,7 +62,7 @@ function useTitles(areShort = false): { readonly [P in PaneId]: string } {
     'list-breakpoints': shell.breakpoints,
     'list-watches': shell.watches,
     'list-whatIfs': branches.title,
-    ...(useAppState(isSmallProtocol) && { logs: protocols.processes }),
+    ...(useAppState(isSmallProtocol) && { logs: protocols.processes, code: shell.event }),
     ...(areShort && { spaceTime: shell.time, rules: shell.rulesTab }),
     picture: picture === 'none' ? '' : (areShort ? pictures.tabs : pictures.names)[picture],
     ...(drawing !== undefined && { picture: protocols.drawings[drawing] }),
@@ -94,7 +91,7 @@ export function PaneRegion({ slot, isMain = false, content, note }: RegionProps)
   // In a long run, defer mounting the content to an interruptible render. Not during playback, whose updates would keep
   // interrupting it.
   const isReady = useDeferredValue(true, appStore.getState().playing || !isRunLong());
-  const title = useTitles()[active];
+  const title = usePaneTitles()[active];
   const close = useTexts().shell.closePane(title);
   const { isDebugging } = useLayout();
   const box = useEnterAnimation<HTMLElement>(isMain || isDebugging ? null : 'opened', slideInFromRight);
@@ -120,7 +117,7 @@ export function PaneRegion({ slot, isMain = false, content, note }: RegionProps)
 }
 
 export function PaneTabs({ slot: { panes, active }, isMain = false }: SlotProps) {
-  const titles = useTitles(isMain);
+  const titles = usePaneTitles(isMain);
   return (
     <TabList
       label={useTexts().shell.views}
@@ -128,37 +125,6 @@ export function PaneTabs({ slot: { panes, active }, isMain = false }: SlotProps)
       active={active}
       controls={`view-${panes[0]}`}
       onSelect={bringTabToFront}
-    />
-  );
-}
-
-interface DebuggerProps {
-  readonly areas: NonNullable<Layout['debugger']>;
-  readonly asks: ReactNode;
-  /** Takes the place of the story, as a comparison does. */
-  readonly story?: ReactNode;
-}
-
-/** Fills the areas of the debugger. */
-export function DebuggerPanes({ areas, asks, story }: DebuggerProps) {
-  const rows = useAppState((state) => listLogRows(getWorldAtCursor(state)).length);
-  const { isDebugging } = useLayout();
-  const now = (
-    <div className="now" style={{ '--rows': rows } as CSSProperties}>
-      <div>
-        <PaneRegion slot={createFixedSlot('cluster')} />
-        <PaneRegion slot={areas.table} />
-      </div>
-    </div>
-  );
-
-  return (
-    <Debugger
-      story={<PaneRegion slot={areas.story} content={areas.story.active === 'story' ? story : undefined} />}
-      now={now}
-      event={isDebugging ? <PaneRegion slot={createFixedSlot('details')} /> : null}
-      side={areas.side}
-      asks={asks}
     />
   );
 }

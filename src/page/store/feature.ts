@@ -86,6 +86,10 @@ type RequestFor<K extends keyof DialogParams> = Extract<DialogRequest, { readonl
 export interface PaneProps extends Record<Exclude<PaneId, 'cluster' | 'picture' | 'logs' | 'spaceTime'>, object> {
   /** Two what-ifs side by side. */
   comparison: object;
+  /** The debugger's buttons for stepping and following. */
+  stepping: object;
+  /** A few lines on the current event. */
+  eventSummary: object;
   script: { readonly text: string };
   /** The verdicts on the logs of a script, in place of the cluster. */
   logAnswer: { readonly note: ReactNode };

@@ -379,7 +379,7 @@ function chooseSideColumns(
   if (context.sessionsWidth === 0) chosen.sessions = false;
   if (options.prefersRoles === true && letters <= MIN_COMMAND_LETTERS) chosen.role ??= true;
   // The commit bars show commitIndex too, and a narrow table has no space for three numbers.
-  if (hasProgress && context.width < NARROW_TABLE_WIDTH) chosen.commitIndex = false;
+  if (hasProgress && context.width < NARROW_TABLE_WIDTH) chosen.commitIndex ??= false;
   if (hasDiskVoteOnly) {
     chosen.term = false;
     chosen.votedFor = false;

@@ -39,6 +39,7 @@ export const linkScreenSchema = objectSchema({
     objectSchema({
       isOpen: booleanSchema,
       tabs: listSchema(32, textSchema(64)),
+      /** Written as null, because released versions require it. */
       maximised: v.nullable(textSchema(32)),
     }),
   ),

@@ -58,6 +58,8 @@ export const cluster = {
 export const shell = {
   rules: 'Raft on one page',
   rulesTab: 'Rules',
+  code: 'Code',
+  event: 'Event',
   cluster: 'Cluster',
   logs: 'Logs',
   story: 'Story',

@@ -95,10 +95,6 @@ const preVoteOutcomes: Partial<typeof outcomes> = {
 
 /** Texts for the debugger's workbench and its event pane. */
 export const workbench = {
-  areas: { story: 'Story', now: 'Now', event: 'Event', side: 'Now and Event panes' },
-  splits: { story: 'Story pane width', now: 'Height of the “Now” pane' },
-  maximise: (area: string) => `Maximise: ${area}`,
-  restore: 'Show all panes',
   idle: 'heartbeats and retries',
   receives: (receiver: string, kind: string, sender: string) => `${receiver} receives “${kind}” from ${sender}`,
   outcomes,

@@ -50,6 +50,8 @@ export const cluster: Texts['cluster'] = {
 export const shell: Texts['shell'] = {
   rules: '一页看懂 Raft',
   rulesTab: '规则',
+  code: '代码',
+  event: '事件',
   cluster: '集群',
   logs: '日志',
   events: '事件',

@@ -2,10 +2,6 @@ import type { Texts } from '../texts.ts';
 
 /** 调试工作台及其事件窗格。 */
 export const workbench: Texts['workbench'] = {
-  areas: { story: '故事', now: '此刻', event: '事件', side: '此刻与事件' },
-  splits: { story: '故事的宽度', now: '“此刻”的高度' },
-  maximise: (area) => `最大化：${area}`,
-  restore: '显示所有窗格',
   idle: '心跳和重试',
   receives: (receiver, kind, sender) => `${receiver} 收到来自 ${sender} 的“${kind}”`,
   outcomes: {

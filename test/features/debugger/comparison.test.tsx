@@ -185,19 +185,20 @@ describe('a link', () => {
   });
 
   it.each([
-    [['logs', 'spaceTime', 'events', 'details'], null, 'story', null],
-    [['details', 'list-whatIfs', 'events', 'logs', 'spaceTime'], 'lists', 'list-whatIfs', 'story'],
-    [['list-events', 'events', 'list-watches'], 'servers', 'story', 'now'],
-    [['logs', 'spaceTime', 'events', 'details'], 'time', 'spaceTime', 'story'],
-    [['spaceTime', 'logs', 'events', 'details'], 'event', 'spaceTime', 'event'],
-  ])(
-    'of five panes with the tabs %j, maximising %s, leads to their successors',
-    async (tabs, maximised, front, area) => {
-      const panes = { isOpen: true, tabs, maximised };
-      await reopen(await appendLinkScreen(await buildLinkHash(), { panes }, deflateCompression));
-      expect([getLayout(app()).debugger?.story.active, app().maximised]).toEqual([front, area]);
-    },
-  );
+    [['logs', 'spaceTime', 'events', 'details'], null, 'story'],
+    [['details', 'list-whatIfs', 'events', 'logs', 'spaceTime'], 'lists', 'list-whatIfs'],
+    [['list-events', 'events', 'list-watches'], 'servers', 'story'],
+    [['logs', 'spaceTime', 'events', 'details'], 'time', 'spaceTime'],
+    [['spaceTime', 'logs', 'events', 'details'], 'event', 'code'],
+    [['details', 'logs'], null, 'code'],
+    [['details', 'logs'], 'story', 'story'],
+    [['rules', 'logs'], 'story', 'rules'],
+    [['logs'], 'now', 'story'],
+  ])('of a release with the tabs %j, maximising %s, opens %s', async (tabs, maximised, front) => {
+    const panes = { isOpen: true, tabs, maximised };
+    await reopen(await appendLinkScreen(await buildLinkHash(), { panes }, deflateCompression));
+    expect(getLayout(app()).tabs?.active).toBe(front);
+  });
 
   it('carries the panes', async () => {
     act(() => openPane('list-watches'));
@@ -214,7 +215,7 @@ it('shows a comparison that is hidden behind the list of what-ifs', async () => 
   render(<WhatIfsPane />);
   expect(screen.getByText('a variant of original')).toBeInTheDocument();
   await userEvent.click(screen.getByRole('button', { name: en.branches.compareName('original') }));
-  expect(getLayout(app())).toMatchObject({ isComparison: true, debugger: { story: { active: 'story' } } });
+  expect(getLayout(app())).toMatchObject({ isComparison: true, tabs: { active: 'story' } });
 });
 
 it('does not call two runs the same before it has compared them', async () => {

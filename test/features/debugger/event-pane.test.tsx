@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished } from 'vitest';
 import { isClient } from '#engine/simulation/types.ts';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
+import FollowBar from '#features/debugger/story/follow-bar.tsx';
 import { toggleDebugger } from '#page/layout/panes.ts';
 import { type Feature, getFeatures, registerFeatures } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
@@ -79,9 +80,8 @@ it('marks the fields of a reply that Figure 2 does not have', () => {
 it('steps only through what the followed servers do and say to each other', async () => {
   await openSceneAt('repairing-logs');
   act(() => toggleDebugger());
-  render(<Inspector />);
-  await press('L');
-  await press('a');
+  render(<FollowBar />);
+  for (const server of ['L', 'a']) await userEvent.click(screen.getByLabelText(server));
 
   const visited: number[] = [];
   for (let presses = 0; presses < 8; presses++) {

@@ -29,11 +29,7 @@ type Given = Partial<ViewState> & {
 };
 
 function layOut(screen: ScreenSize, { scene, isTall = true, isVeryTall = false, ...view }: Given): Layout {
-  return computeLayout(
-    { ...createViewState(), ...view },
-    { ...SCENE, ...scene },
-    { screen, isTall, isVeryTall, isRoomy: isTall },
-  );
+  return computeLayout({ ...createViewState(), ...view }, { ...SCENE, ...scene }, { screen, isTall, isVeryTall });
 }
 
 /** Writes tabs as `a/*b`, where `b` is in front, and marks a pane that can be closed with `×`. */
@@ -42,9 +38,8 @@ function formatSlot({ panes, active, isClosable }: PaneSlot): string {
   return tabs.join('/') + (isClosable ? '×' : '');
 }
 
-function formatSlots({ main, beside, debugger: areas }: Layout): string {
-  if (areas !== null)
-    return `debugger: ${[areas.story, areas.table, areas.side ?? []].flat().map(formatSlot).join(' | ')}`;
+function formatSlots({ main, beside, tabs }: Layout): string {
+  if (tabs !== null) return `debugger: ${[tabs, main, ...beside].map(formatSlot).join(' | ')}`;
   return [formatSlot({ ...main, isClosable: false }), ...beside.map(formatSlot)].join(' | ');
 }
 
@@ -127,14 +122,14 @@ const CASES: readonly (readonly [string, Given, desktop: string, phone: string, 
   [
     'the debugger',
     DEBUGGER,
-    `debugger: *story/spaceTime/${LISTS} | logs`,
+    'debugger: *story/code/spaceTime/list-whatIfs | cluster | logs',
     `*cluster/story/spaceTime/details/rules/${LISTS} | logs`,
     `${ALL_TABS}/${LISTS}`,
   ],
   [
     'the debugger in a low window',
     { ...DEBUGGER, isTall: false },
-    `debugger: *story/spaceTime/${LISTS} | logs | *logs/details`,
+    'debugger: *story/code/spaceTime/list-whatIfs | cluster | logs',
     `${ALL_TABS}/${LISTS}`,
     `${ALL_TABS}/${LISTS}`,
   ],
@@ -191,7 +186,7 @@ it.each<[string, Given, landscape: string, portrait: string]>([
 it("the debugger has a scene's diagram and the rules as tabs", () => {
   const panes = { isDebuggerOpen: true, sidePanes: ['rules'] } as const;
   expect(formatSlots(layOut('laptop', { ...DIAGRAM, panes }))).toBe(
-    `debugger: *story/spaceTime/${LISTS}/rules | *picture/logs`,
+    'debugger: *story/code/spaceTime/list-whatIfs/rules | cluster | *picture/logs',
   );
 });
 
@@ -234,7 +229,7 @@ it.each<[string, ScreenSize, Given, Partial<Layout>]>([
     'a comparison with a question',
     'wide',
     { whyNot: { kind: 'anyLeader' }, scene: { isComparing: true } },
-    { isComparison: true, hasComparisonAnswer: true },
+    { isComparison: true, column: null },
   ],
 ])('%s has its controls', (_, screen, given, expected) => {
   expect(layOut(screen, given)).toMatchObject(expected);

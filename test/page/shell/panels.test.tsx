@@ -7,13 +7,16 @@ import LivePicture from '#page/shell/live-picture.tsx';
 import { appStore } from '#page/store/store.ts';
 import { readStoredView } from '#page/store/view/view.ts';
 import { en } from '#texts/en/index.ts';
-import { openDefaultRun, openSceneAt } from '../page.tsx';
+import { openDefaultRun, openSceneAt, seekToFirstEvent, select } from '../page.tsx';
 
-const { cluster, logs, spaceTime, story, details } = en.shell;
-const WORKBENCH = [story, cluster, logs, details];
+const { cluster, logs, spaceTime, story, code, details } = en.shell;
+const WORKBENCH = [story, cluster, logs];
 const all = en.actionBar.debugger;
 
-const shown = () => [...document.querySelectorAll('.region')].map((region) => region.getAttribute('aria-label'));
+const shown = () =>
+  [...document.querySelectorAll('.region:not([style*="display: none"])')].map((region) =>
+    region.getAttribute('aria-label'),
+  );
 const press = (name: string) => userEvent.click(screen.getByRole('button', { name }));
 
 it('shows the table unless the scene folds it, and one click brings it back', async () => {
@@ -34,7 +37,7 @@ it.each(['details', 'spaceTime', 'rules'] as const)(
     openDefaultRun();
     render(<LivePicture />);
     act(() => openPane(pane));
-    await waitFor(() => expect(shown()).toEqual([pane === 'details' ? story : en.shell[pane], cluster, logs, details]));
+    await waitFor(() => expect(shown()).toEqual([pane === 'details' ? code : en.shell[pane], cluster, logs]));
     await press(all);
     expect(shown()).toEqual([cluster, logs]);
     await openSceneAt('two-leaders');
@@ -103,16 +106,19 @@ it('brings a panel to the front of the slot that it shares with another', () => 
   expect(shown()).toEqual([cluster, logs, details]);
 });
 
-it.each([{ open: ['events'] }, { closed: ['logs'] }, { closed: ['spaceTime'] }, { closed: [], first: 'details' }])(
-  'opens the workbench for the stored choice %j',
-  async (kept) => {
-    localStorage.setItem('raftlight.panels', JSON.stringify(kept));
-    appStore.setState(readStoredView());
-    openDefaultRun();
-    render(<LivePicture screen="laptop" />);
-    await waitFor(() => expect(shown()).toEqual(WORKBENCH));
-  },
-);
+it.each([
+  [{ open: ['events'] }, story],
+  [{ open: ['details', 'events'] }, code],
+  [{ closed: ['details'] }, story],
+  [{ closed: ['spaceTime'] }, code],
+  [{ closed: [], first: 'details' }, code],
+])('opens the debugger for the stored choice %j, at %s', async (kept, tab) => {
+  localStorage.setItem('raftlight.panels', JSON.stringify(kept));
+  appStore.setState(readStoredView());
+  openDefaultRun();
+  render(<LivePicture screen="laptop" />);
+  await waitFor(() => expect(shown()).toEqual([tab, cluster, logs]));
+});
 
 it('ignores a damaged stored choice', () => {
   localStorage.setItem('raftlight.panels', JSON.stringify({ open: 7 }));
@@ -120,4 +126,43 @@ it('ignores a damaged stored choice', () => {
   openDefaultRun();
   render(<LivePicture />);
   expect(shown()).toEqual([cluster, logs]);
+});
+
+it('tells the current event below the details, and returns to the tab that they covered', async () => {
+  openDefaultRun();
+  seekToFirstEvent('VoteDecided');
+  openPane('spaceTime');
+  render(<LivePicture />);
+
+  select({ kind: 'server', id: 2 });
+  await userEvent.click(await screen.findByRole('tab', { name: details }));
+  expect(shown()).toEqual([details, cluster, logs]);
+  await waitFor(() => expect(document.querySelector('.event-summary')).toHaveTextContent('RequestVote'));
+
+  select(null);
+  expect(shown()).toEqual([spaceTime, cluster, logs]);
+});
+
+it("opens a link's list at the foot, where it stays while the tabs change", async () => {
+  const { breakpoints, watches } = en.shell;
+  openDefaultRun();
+  showScreen({ panes: { isOpen: true, tabs: ['list-breakpoints', 'logs'], maximised: null } });
+  render(<LivePicture />);
+
+  await userEvent.click(await screen.findByRole('tab', { name: code }));
+  expect(shown()).toEqual([code, breakpoints, cluster, logs]);
+  await press(watches);
+  expect(shown()).toEqual([code, watches, cluster, logs]);
+  await press(watches);
+  expect(shown()).toEqual([code, cluster, logs]);
+});
+
+it('has Event in place of Code, and no watches, for a small protocol', async () => {
+  await openSceneAt('global-state');
+  openPane('story');
+  render(<LivePicture />);
+
+  const tabs = await screen.findAllByRole('tab');
+  expect(tabs.map((tab) => tab.textContent)).toEqual([story, en.shell.event, spaceTime, en.branches.title]);
+  expect(screen.queryByRole('button', { name: en.shell.watches })).toBeNull();
 });

@@ -8,16 +8,16 @@ import type { ClusterHost } from '#engine/cluster/types.ts';
 import { HistoryList } from '#page/cards/history-list.tsx';
 import { Button } from '#page/controls/button.tsx';
 import { InspectorHeader, NameValueSection } from '#page/controls/inspector/inspector-components.tsx';
-import { useDeferredIfRunIsLong, useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { useDeferredIfRunIsLong } from '#page/hooks/displayed-step.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '#page/store/hooks.ts';
-import { appStore, findVisibleStep } from '#page/store/store.ts';
+import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { Selection } from '#page/store/view/view-types.ts';
 import { EventPanel } from '../event/event-panel.tsx';
-import { FollowBar } from '../story/follow-bar.tsx';
+import FollowBar from '../story/follow-bar.tsx';
 import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import { ClientPanel } from './client-panel.tsx';
 import { LinkPanel, MessagePanel } from './message-panel.tsx';
@@ -31,7 +31,7 @@ export default function Inspector() {
   const selection = useDeferredIfRunIsLong(useAppState((state) => state.selection));
   const question = useAppState((state) => state.whyNot);
   const box = useRef<HTMLElement>(null);
-  const { isDebugging } = useLayout();
+  const { isDebugging, column } = useLayout();
 
   // Scroll to the top when the subject changes. Stepping keeps the scroll position, so a value can be followed.
   const subject = question ?? selection;
@@ -47,26 +47,17 @@ export default function Inspector() {
         <WhyNotPanel key={JSON.stringify(question)} question={question} />
       ) : (
         <>
-          {isDebugging && <FollowBar />}
+          {isDebugging && column === null && <FollowBar />}
           {selection !== null && selection.kind !== 'event' && (
             <p className="text-buttons insp-back">
               <Button onClick={() => appStore.getState().select(null)}>{inspector.back}</Button>
             </p>
           )}
-          {selection === null ? <CurrentEvent /> : <Selected selection={selection} />}
+          {selection === null ? <EventPanel /> : <Selected selection={selection} />}
         </>
       )}
     </aside>
   );
-}
-
-function CurrentEvent() {
-  const { timeline, step: cursorStep } = useDisplayedStep();
-  const step = useAppState((state) => findVisibleStep(state, cursorStep, -1));
-  const i = useAppState(({ selection }) =>
-    selection?.kind === 'event' && selection.step === step ? selection.i : null,
-  );
-  return <EventPanel timeline={timeline} step={step} i={i} />;
 }
 
 function Selected({ selection }: { readonly selection: Selection }) {
@@ -86,7 +77,7 @@ function Selected({ selection }: { readonly selection: Selection }) {
     case 'entry':
       return <EntryPanel index={selection.index} term={selection.term} />;
     case 'event':
-      return <CurrentEvent />;
+      return <EventPanel />;
     default:
       return assertNever(selection);
   }

@@ -91,15 +91,17 @@ function OpenStory() {
   return (
     <div className="story-pane">
       {hasPaneControls && (
-        <div className="story-tools text-buttons">
-          <EventSearchField search={search} />
-          <label>
-            <input type="checkbox" checked={showsEvery} onChange={() => showEveryEvent(!showsEvery)} />
-            {workbench.everyEvent}
-          </label>
+        <div className="story-head">
+          <StoryContext subjectStep={subjectStep} />
+          <div className="story-tools text-buttons">
+            <EventSearchField search={search} />
+            <label>
+              <input type="checkbox" checked={showsEvery} onChange={() => showEveryEvent(!showsEvery)} />
+              {workbench.everyEvent}
+            </label>
+          </div>
         </div>
       )}
-      {hasPaneControls && <StoryContext subjectStep={subjectStep} />}
       <StoryView
         story={story}
         step={step}

@@ -1,7 +1,8 @@
 import { persistedValue } from '../persisted.ts';
 
-/** The debugger's lists. They are tabs beside the story. */
-export const LIST_PANES = ['list-breakpoints', 'list-watches', 'list-whatIfs'] as const;
+/** The lists at the foot of the debugger. On a phone they are tabs. */
+export const STRIP_PANES = ['list-breakpoints', 'list-watches'] as const;
+export const LIST_PANES = [...STRIP_PANES, 'list-whatIfs'] as const;
 
 /** What a region of the page can show. `picture` is the diagram that some scenes bring. These names appear in links. */
 export type PaneId =
@@ -10,12 +11,10 @@ export type PaneId =
   | 'logs'
   | 'spaceTime'
   | 'story'
+  | 'code'
   | 'details'
   | 'rules'
   | (typeof LIST_PANES)[number];
-
-/** The areas of the debugger. */
-export type DebuggerArea = 'story' | 'now' | 'event';
 
 /** The panes that belong to the picture. All others belong to the debugger. */
 export const PICTURE_PANES: readonly PaneId[] = ['picture', 'logs'];

@@ -3,7 +3,7 @@ import type { ColumnChoices } from '#picture/logs/logs.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';
-import type { DebuggerArea, PaneChoice } from './pane-choice.ts';
+import type { PaneChoice } from './pane-choice.ts';
 import type { FeatureViewField, ViewState } from './view.ts';
 import type { QueryKind } from './view-types.ts';
 
@@ -14,11 +14,11 @@ export type PaneContents = Pick<ViewState, 'tabs'> & Partial<Pick<ViewState, 'ta
 
 /** Shows the panes that the user has chosen, which ends the first visit. */
 export function choosePanes(panes: PaneChoice, contents: PaneContents): void {
-  appStore.setState({ panes, maximised: null, firstVisit: false, ...contents });
+  appStore.setState({ panes, firstVisit: false, ...contents });
 }
 
-export function showLinkedPanes(panes: PaneChoice, maximised: DebuggerArea | null, contents: PaneContents): void {
-  appStore.setState({ panes, maximised, ...contents });
+export function showLinkedPanes(panes: PaneChoice, contents: PaneContents): void {
+  appStore.setState({ panes, ...contents });
 }
 
 export function showEveryEvent(everyEvent: boolean): void {
@@ -31,11 +31,6 @@ export function followServers(followedServers: readonly number[]): void {
 
 export function reorderTabs(tabs: readonly string[]): void {
   appStore.setState({ tabs });
-}
-
-/** Lets one area fill the debugger. Null shows all areas again. */
-export function maximiseArea(area: DebuggerArea | null): void {
-  appStore.setState({ maximised: area });
 }
 
 export function foldTable(): void {

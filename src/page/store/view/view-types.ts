@@ -140,8 +140,6 @@ export interface Viewport {
   readonly isTall: boolean;
   /** Whether it has the height for both of them below a script. */
   readonly isVeryTall: boolean;
-  /** Whether the debugger's three panes fit side by side. */
-  readonly isRoomy: boolean;
 }
 
 export type QueryKind = 'breakpoints' | 'watches' | 'properties';

@@ -6,7 +6,7 @@ import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { Persisted } from '../persisted.ts';
-import type { DebuggerArea, PaneChoice } from './pane-choice.ts';
+import type { PaneChoice } from './pane-choice.ts';
 import { persistedPanes } from './pane-choice.ts';
 import type { Preferences } from './preferences.ts';
 import { persistedPreferences } from './preferences.ts';
@@ -40,7 +40,6 @@ export interface ViewState {
   readonly panes: PaneChoice | null;
   /** The tabs that were brought to the front, most recent first. Unknown names are ignored. */
   readonly tabs: readonly string[];
-  readonly maximised: DebuggerArea | null;
 
   readonly preferences: Preferences;
   /** The panes that the user has left open, for the next scene and the next visit. */
@@ -107,7 +106,6 @@ const VIEW_FIELDS = {
   whyNot: { home: 'link', initial: null },
   panes: { home: 'link', initial: null, isPerScene: true },
   tabs: { home: 'link', initial: [], isPerScene: true },
-  maximised: { home: 'link', initial: null, isPerScene: true },
 
   preferences: { home: 'storage', persisted: persistedPreferences },
   savedPanes: { home: 'storage', persisted: persistedPanes },
@@ -116,7 +114,7 @@ const VIEW_FIELDS = {
   diagram: { home: 'nowhere', initial: null, isPerScene: true },
   timestamps: { home: 'nowhere', initial: null, isPerScene: true },
   columns: { home: 'nowhere', initial: {} },
-  viewport: { home: 'nowhere', initial: { screen: 'wide', isTall: true, isVeryTall: true, isRoomy: true } },
+  viewport: { home: 'nowhere', initial: { screen: 'wide', isTall: true, isVeryTall: true } },
   isOpeningLink: { home: 'nowhere', initial: false },
   dialog: { home: 'nowhere', initial: null },
   menu: { home: 'nowhere', initial: null },
