@@ -6,6 +6,7 @@ import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
 import { findLowContrastText } from './low-contrast.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
+import { runPaletteCommand } from './palette.ts';
 import { openFirstVisit, openMoment, setTheme } from './raftlight.ts';
 import { entryTarget, linkTarget, messageTarget, type PageTarget, serverTarget } from './targets.ts';
 

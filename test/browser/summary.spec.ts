@@ -6,7 +6,7 @@ import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorPosition, getCursorStep, openPage } from './raftlight.ts';
 
-const { summary, inspector } = en;
+const { summary } = en;
 
 const summaryPanel = (page: Page) => page.getByRole('region', { name: en.shell.rules });
 const clause = (page: Page, label: string) => summaryPanel(page).getByRole('button', { name: label });

@@ -382,7 +382,9 @@ function createSlot(panes: readonly PaneId[], { view, scene, choice, given, want
   const needsLogs = scene.asksForTap || scene.premises?.hasLogs === true;
   const isPrimaryNeeded = !scene.isSmallProtocol && (scene.primaryPane !== 'logs' || needsLogs);
   const needed = given[0] ?? (isPrimaryNeeded ? scene.primaryPane : undefined);
-  const [active = 'cluster'] = [...view.tabs, needed, ...panes].flatMap((name) =>
+  // Without the debugger's column, the details have the checks of the event.
+  const requested = view.tabs.map((name) => (name === 'code' ? 'details' : name));
+  const [active = 'cluster'] = [...requested, needed, ...panes].flatMap((name) =>
     panes.filter((pane) => pane === name),
   );
   const isUsers = active === 'picture' ? view.diagram !== null : !wanted.includes(active);

@@ -183,6 +183,7 @@ async function selectServer(page: Page): Promise<void> {
   await page.locator('.story-row').first().waitFor();
   await page.locator('.cluster-drawing [data-server="2"]').click();
   await page.keyboard.press('Escape');
+  await page.getByRole('tab', { name: en.shell.details }).click();
 }
 
 async function planCourse(page: Page): Promise<void> {

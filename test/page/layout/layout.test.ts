@@ -240,3 +240,7 @@ it('on a phone, a script has the ring below it only if the screen is very tall',
   expect(formatSlots(layOut('phone', { scene }))).toBe('logs');
   expect(formatSlots(layOut('phone', { scene, isVeryTall: true }))).toBe('cluster | logs');
 });
+
+it('a link to Code opens the details on a phone', () => {
+  expect(layOut('phone', { ...DEBUGGER, tabs: ['code'] }).main.active).toBe('details');
+});

@@ -100,7 +100,7 @@ function Examples() {
   };
 
   return (
-    <div className="text-buttons">
+    <div className="text-buttons query-examples">
       <span>{useFeatureTexts(getDebuggerTexts).dialogs.breakpoints.examples}</span>
       {examples.map((example) => (
         <Button key={example} onClick={() => add(example)}>
