@@ -6,7 +6,7 @@ import { anyOf, patternOf } from '../text-patterns.ts';
 import { saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorStep, openPage } from './raftlight.ts';
-import { locateMark, locateRow } from './story-pane.ts';
+import { locateMark, locateRow, ON_SENTENCE } from './story-pane.ts';
 
 /**
  * Follows the walkthrough in docs/guides/debugging.md, using the keys and labels that it names. With PICTURES set, also
@@ -56,9 +56,9 @@ test('the bug hunt in docs/guides/debugging.md works as documented', { tag: '@re
       return cause.count();
     })
     .toBe(1);
-  await cause.click();
+  await cause.click({ position: ON_SENTENCE });
   await page.locator('.answer').first().click();
-  await cause.click();
+  await cause.click({ position: ON_SENTENCE });
   await page.getByRole('tab', { name: en.shell.code }).click();
   await expect(page.locator('.handler-wrong[data-rule]')).toContainText('currentTerm 4 ≠ entryTerm 2');
   await picture(page, '1-cause');

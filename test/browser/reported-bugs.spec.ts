@@ -7,7 +7,7 @@ import { en } from '../english.ts';
 import { ANY, patternOf, startingWith } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { openPage } from './raftlight.ts';
-import { dragTo, listRowSentences, locateRow } from './story-pane.ts';
+import { dragTo, listRowSentences, locateRow, ON_SENTENCE } from './story-pane.ts';
 
 /** Bugs from public reports, each made by pointing: from a new cluster to a link with the bug beside the fix. */
 
@@ -148,7 +148,7 @@ test('nats-server 7955: a new leader commits an entry of an older term by counti
   await user.onLane('S1', SEND);
   await user.onLane('S1', menus.crash);
   await user.listEveryEvent();
-  await user.click(locateRow(page, patternOf(en.story.logs.withholds.cannotKnow)));
+  await user.click(locateRow(page, patternOf(en.story.logs.withholds.cannotKnow)), ON_SENTENCE);
   await user.click(page.getByRole('tab', { name: en.shell.code }));
   await user.click(page.locator('.handler li[data-rule=commitRule]').getByRole('button', { name: workbench.flip }));
   await user.click(page.getByRole('tab', { name: en.shell.story }));
