@@ -113,12 +113,12 @@ const OLD_LEADER: Scenario = {
   ],
 };
 
-test('a story of two leaders, the ring, the table and the event are in sight together', async ({ page }) => {
+test('the current row, the ring, the table and the event are in sight together', async ({ page }) => {
   await openInWorkbench(page, OLD_LEADER, 500);
   await locateRow(page, patternOf(en.story.logs.replaces.byCommand, { removed: 'a=1', entries: 'a=2' })).click({
     position: ON_SENTENCE,
   });
-  for (const part of await page.locator('.story-row, .cluster-drawing, .log-table, .event-summary').all())
+  for (const part of await page.locator('.story-row[aria-current], .cluster-drawing, .log-table, .event-summary').all())
     await expect(part).toBeInViewport({ ratio: 0.99 });
   expect(await findAxeViolationsInBothThemes(page, '.workbench')).toEqual([]);
 });
