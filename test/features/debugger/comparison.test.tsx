@@ -258,7 +258,7 @@ describe('what was changed', () => {
 
     const added = received.added(en.pins.at(fillTemplate(en.actions.crash.sentence, { server: 'S2' }), '600'));
     await expect.poll(readChanges).toContain(added);
-    await userEvent.click(screen.getByRole('button', { name: side.goThereName('main') }));
+    await userEvent.click(screen.getByRole('button', { name: side.goThereName('original') }));
     await expect.poll(readChanges).toContain(added);
   });
 
