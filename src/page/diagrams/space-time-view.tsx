@@ -64,7 +64,7 @@ import { getTimestampMode } from '../scene/diagram-options.ts';
 import { getHiddenValues, getRequestedView, getStopFocus } from '../scene/focus.ts';
 import { getDisplayedQuestion, isAwaitingAnswer, isQuestionAhead } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
 import { getCurrentNamer, useHostNamer, useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
@@ -135,7 +135,7 @@ const FUTURE_HIDDEN: HiddenValues = { ...NOTHING_HIDDEN, outcomes: true };
 function hidesFuture(state: AppState): boolean {
   // The labels of a small protocol's later events would lie among those that an answer compares.
   if (state.scenario.lesson !== undefined && getDisplayedQuestion(state) !== null) return true;
-  return !getLayout(state).showsFuture || isAwaitingAnswer(state) || isQuestionAhead(state) || isAboutBars(state);
+  return isPresentationMode(state) || isAwaitingAnswer(state) || isQuestionAhead(state) || isAboutBars(state);
 }
 
 function useDiagram(size: Size, showsIdle: boolean) {

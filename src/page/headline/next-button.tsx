@@ -30,7 +30,7 @@ export default function NextButton() {
     isEnd: isAtSceneEnd(state),
     stage: getDisplayedQuestion(state)?.stage,
     playing: state.playing,
-    source: getLayout(state).offersNextScene ? state.source : null,
+    source: getLayout(state).shell === 'embed' ? null : state.source,
     view: state.view,
   }));
   if (stage === 'asked' || (stage === 'running' && playing)) return null;

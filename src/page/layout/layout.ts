@@ -87,9 +87,6 @@ export interface Layout {
   readonly isEnlarged: boolean;
   /** Whether panes have toolbars and take the arrow keys, which otherwise belong to the speaker's clicker. */
   readonly hasPaneControls: boolean;
-  /** Whether diagrams show what comes after the cursor. */
-  readonly showsFuture: boolean;
-  readonly offersNextScene: boolean;
   readonly hasCompactActionBar: boolean;
   /** Whether the safety status stands beside the action bar. */
   readonly hasSafetyStatus: boolean;
@@ -191,8 +188,6 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     isDebugging: choice.isDebuggerOpen,
     isEnlarged: isPresenting,
     hasPaneControls: !isPresenting,
-    showsFuture: !isPresenting,
-    offersNextScene: !isFrame,
     ...describeFoot(inputs),
     hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide'),
     table: describeTable(hasDebugger || open.includes('logs'), inputs),

@@ -208,7 +208,7 @@ it.each<[string, ScreenSize, Given, Partial<Layout>]>([
     'a presentation',
     'projector',
     { ...PRESENTED, ...DEBUGGER },
-    { shell: 'presentation', column: null, isDebugging: false, showsFuture: false, hasPaneControls: false },
+    { shell: 'presentation', column: null, isDebugging: false, hasPaneControls: false },
   ],
   [
     'the story so far',
@@ -216,12 +216,7 @@ it.each<[string, ScreenSize, Given, Partial<Layout>]>([
     { ...PRESENTED, overlay: { ...createViewState().overlay, showsStory: true } },
     { hasHeadline: false, hasLowTimeline: false },
   ],
-  [
-    'a frame',
-    'tablet',
-    frame(),
-    { shell: 'embed', hasDebuggerButton: true, hasLowTimeline: true, offersNextScene: false },
-  ],
+  ['a frame', 'tablet', frame(), { shell: 'embed', hasDebuggerButton: true, hasLowTimeline: true }],
   ['a frame with given panes', 'tablet', frame('logs'), { hasDebuggerButton: false }],
   ['a route', 'wide', { ...PRESENTED, route: { place: 'learn', part: '' }, isOpeningLink: true }, { shell: 'place' }],
   ['a link that is opening', 'wide', { ...PRESENTED, isOpeningLink: true }, { shell: 'opening' }],

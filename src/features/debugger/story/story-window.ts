@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
-import { getLayout } from '#page/layout/use-layout.ts';
 import { getActiveQuestion, isQuestionAhead } from '#page/scene/quiz.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
+import { isPresentationMode } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { findEventfulStep } from '#story/navigation.ts';
 import { BLOCK_STEPS, listStoryRows } from '#story/rows.ts';
@@ -25,7 +25,7 @@ export interface StoryWindow {
 /** Returns whether a story may go on beyond the cursor. It would give away the answer to any question ahead. */
 export function canTellFuture(state: AppState): boolean {
   const isRevealing = getActiveQuestion(state)?.stage === 'running';
-  return !state.isChoosing && getLayout(state).showsFuture && !isRevealing && !isQuestionAhead(state);
+  return !state.isChoosing && !isPresentationMode(state) && !isRevealing && !isQuestionAhead(state);
 }
 
 /** Returns the steps from the block before a step to the block after it. */
