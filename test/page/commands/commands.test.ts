@@ -178,6 +178,7 @@ describe('entry and cluster commands', () => {
     applyActions({ do: 'tell', address: 101, order });
     seekToMs(500);
     find({ kind: 'entry', index: 1, term: 1 }, 'firstEvent').run();
+    while (app().progress !== null) appStore.playhead.frame(0);
     expect(factTypesAtCursor()).toContain('EntriesAppended');
     const { hosts } = world();
     const holders = hosts.filter(({ state }) => state.kind === 'server' && state.raft.log.lastIndex === 1);
