@@ -194,9 +194,10 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   };
 }
 
+/** A scene without questions has a sentence or two at each stop, which is not worth a column. */
 function hasReadingColumn({ scene, screen, isPresenting, isFrame }: Inputs): boolean {
   const isLarge = screen === 'laptop' || screen === 'wide';
-  return isLarge && !isPresenting && !isFrame && (scene.needs !== null || scene.isExercise);
+  return isLarge && !isPresenting && !isFrame && (scene.needs?.hasQuestions === true || scene.isExercise);
 }
 
 function placePremiseNote(main: PaneSlot, { scene, screen }: Inputs): Layout['premiseNote'] {

@@ -11,13 +11,16 @@ export interface PictureSplit {
 }
 
 const RING: Size = { width: 330, height: 270 };
+/** Up to three servers stand in two rows. */
+const TRIANGLE: Size = { width: 330, height: 200 };
 /** For a scene that is about the ring, and for a task, whose moves are made there. */
 const LARGE_RING: Size = { width: 440, height: 380 };
 const DIAGRAM: Size = { width: 600, height: 380 };
 
 /** Without a scene, the table gets room for about six entries. */
 const TABLE_WIDTH = 600;
-const ROW_HEIGHT = 32;
+/** The debugger accepts flatter cells than a scene. */
+const ROW_HEIGHTS = { debugger: 32, scene: 42 };
 /** The table's header, its counts and its caption. */
 const TABLE_MARGINS = 100;
 
@@ -26,9 +29,14 @@ const MIN_SHARE = 0.3;
 /** Returns the size at which a pane is easy to read, in px. */
 export function getPreferredSize(pane: PaneId, rows: number, { stage, column }: Layout): Size {
   const isTask = column === 'reading' && stage === null;
-  if (pane === 'cluster') return isTask || stage?.subject === 'cluster' ? LARGE_RING : RING;
+  if (pane === 'cluster') {
+    if (isTask || stage?.subject === 'cluster') return LARGE_RING;
+    return stage !== null && rows <= 3 ? TRIANGLE : RING;
+  }
   if (pane !== 'logs') return DIAGRAM;
-  return { width: stage?.tableWidth ?? TABLE_WIDTH, height: rows * ROW_HEIGHT + TABLE_MARGINS };
+
+  const rowHeight = column === 'debugger' ? ROW_HEIGHTS.debugger : ROW_HEIGHTS.scene;
+  return { width: stage?.tableWidth ?? TABLE_WIDTH, height: rows * rowHeight + TABLE_MARGINS };
 }
 
 /** Puts two panes beside or above each other, whichever makes them larger. */

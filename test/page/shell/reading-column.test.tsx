@@ -43,3 +43,9 @@ it('shows the ring of a scene about logs only once the user wants to act', async
   await userEvent.click(screen.getByRole('button', { name: en.actionBar.unfold }));
   expect(screen.getByRole('region', { name: en.shell.cluster })).toBeVisible();
 });
+
+it('leaves the whole width to a scene without questions', async () => {
+  await openSceneAt('class-is-the-cluster');
+  render(<LivePicture />);
+  expect(document.querySelector('.reading-column')).toBeNull();
+});
