@@ -20,7 +20,7 @@ const DIAGRAM: Size = { width: 600, height: 380 };
 /** Without a scene, the table gets room for about six entries. */
 const TABLE_WIDTH = 600;
 /** The debugger accepts flatter cells than a scene. */
-const ROW_HEIGHTS = { debugger: 32, scene: 42 };
+const ROW_HEIGHTS = { debugger: 32, scene: 38 };
 /** The table's header, its counts and its caption. */
 const TABLE_MARGINS = 100;
 

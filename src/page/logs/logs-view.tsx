@@ -144,11 +144,13 @@ function Logs({ width, height }: Size) {
   const zoom = getZoom({ width, height }, rowCount, layout);
   const toolbarHeight = hasTools ? TOOLBAR_HEIGHT : 0;
   const size = { width: width / zoom, height: (height - toolbarHeight) / zoom };
-  // In these cases the ring is too small to show the terms.
+  // In these cases the ring can be too small to show the terms.
   const isSqueezed = screen === 'phone' && height < rowCount * PHONE_ROW_HEIGHT + PHONE_MARGINS;
   const isAboveAnswers =
     stage?.answers === 'below' && layout.main.active === 'cluster' && (screen === 'phone' || isEnlarged);
-  const columns = isSqueezed || isAboveAnswers ? { term: true, ...options.columns } : (options.columns ?? {});
+  const isBesideColumn = layout.column === 'reading' && layout.main.active === 'cluster';
+  const columns =
+    isSqueezed || isAboveAnswers || isBesideColumn ? { term: true, ...options.columns } : (options.columns ?? {});
   const picture = drawLogs({ ...options, columns, from, fullestWorld, omitsKey: isEnlarged }, size);
   const { grid, rows, lastIndex } = picture;
   const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
