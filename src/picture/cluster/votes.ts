@@ -51,7 +51,9 @@ export function addVoteAnnotations(
     // A large ring has no need to give up words for the sake of an arrow.
     const acceptable =
       layout.ring.detail.tally === 'sentence' ? fitting.filter(({ tag }) => tag === fitting[0]?.tag) : fitting;
-    const clear = acceptable.find((option) => isClearOfLanes(option, listLanesOfHost(layout, candidate.id)));
+    // In a narrow ring, a tag on the inside also reaches the lanes between other servers.
+    const lanes = layout.servers.flatMap((id) => listLanesOfHost(layout, id));
+    const clear = acceptable.find((option) => isClearOfLanes(option, lanes));
     // The shortest tag barely leaves its server's outline, so it is never left out.
     const chosen = clear ?? fitting[0] ?? at(options, tags.length - 1);
 
