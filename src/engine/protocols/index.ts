@@ -33,7 +33,10 @@ interface SmallProtocolJson {
 
 type RandomFunction = ProtocolSetting['draw'];
 
-/** Converts a scenario's small protocol from process names to addresses. `names` lists the process names in address order. */
+/**
+ * Converts a scenario's small protocol from process names to addresses. `names` lists the process names in address
+ * order.
+ */
 export function resolveProtocolSetting(
   { numbers = {}, start = {}, events = [] }: SmallProtocolJson,
   names: readonly string[],

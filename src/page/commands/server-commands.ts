@@ -260,8 +260,8 @@ function membershipCommands(host: ClusterHost, context: CommandContext): readonl
 }
 
 /**
- * An action that a small protocol process can be told to perform. `what` is its name in the protocol, and `toOthers` means that
- * it needs a target process.
+ * An action that a small protocol process can be told to perform. `what` is its name in the protocol, and `toOthers`
+ * means that it needs a target process.
  */
 interface ProtocolAction {
   readonly what: string;

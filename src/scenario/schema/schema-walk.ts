@@ -2,7 +2,8 @@ import { formatJsonPath, type JsonPath, type ScenarioProblem } from '../problem.
 import type { JsonSchema } from './schema-builders.ts';
 
 /**
- * The metadata that the schema builders (src/scenario/schema/schema-builders.ts) attach to a schema, in addition to its validation.
+ * The metadata that the schema builders (src/scenario/schema/schema-builders.ts) attach to a schema, in addition to its
+ * validation.
  */
 export interface SchemaNode {
   /** The properties of an object schema. */

@@ -1,7 +1,8 @@
 import type { ProtocolTexts } from './index.ts';
 
 /**
- * Filled in when the first small protocol loads (src/texts/protocols/load.ts), so that Raft-only pages do not download these texts.
+ * Filled in when the first small protocol loads (src/texts/protocols/load.ts), so that Raft-only pages do not download
+ * these texts.
  */
 export const protocolTexts = {} as ProtocolTexts;
 
