@@ -150,7 +150,7 @@ const SHARED_LINKS = [
     hash: '#/run/v2.pVRNj9owEP0rkfeaA7GBQKRWCmyPe6I3ysExA7FIHGSbLu2K_96xN9nmY0uQKiGFGb95M37jmTci8koKMCR5I_xgQZOE0ElG58sFkJDoi8Kj7ZaFLCTp-luakl24jaIQfyRdPafpM9ntbiEBdZQKSILug1RH0GctlUWyBeMLKuII5nNGOQgkNQIU17LyOYWVlc9R599YOJNkEpI9npODBvgN32WJhWEg6J--wk2ElvXehEABnoTcwg5HNMJBH-CgIxzsAY5FzbHX1RnhJRjDj-Bv8XVDn2gfv7yHZ0N8hGKJQoKXe-2UEVVZcrVH04ANroHzeUpzyUppe0r26eIafFH_pX5zbaG5yUdSNle2_PSRLq-MfbhNkxbBSy1YRzrqpBskptFYHHMtGsbRf_YIE0VPbBDA7gdMBwHTewGfvAI6G23bQ0rOR2k-f_O7kCiwr5U-ubEuuAUlfr3gYFPcDhozFPKYWz-VRmh5th6GO-N99kUO4mQupVs_PHaVFtzYvw-88NuFumpb0JjHsy40bqCsB52wLO5Clw102oNm8aELpR-sM3fPojLGl43_LVytnzOnjkmCNFgF6x8qDV6lMu7rZlFaE1y_RN500wB4svIIlL-J9TLIfTNfBc-gQCP1HXr305Z_1fKzln-NrXCkdeG3Pw.869c90dd?show=q1YqTi7KLCjxycxLVbIyrQUAe53e3610',
     selector: '.work:has(.cm-line) [data-server="1"][aria-label*="crashed"]',
   },
-  { what: 'a demonstration', hash: '#/experiment/bug-commitOldTerm', selector: '.counterexample-cause' },
+  { what: 'a demonstration', hash: '#/experiment/bug-commitOldTerm', selector: '.counterexample-picture svg' },
 ];
 
 /** Runs in the page. */

@@ -213,15 +213,15 @@ test('neither fonts nor optional code compete with the scripts that the page wai
 test.describe('before the app runs', () => {
   test.use({ viewport: PHONE });
 
-  for (const [kind, hash, file] of [
+  for (const [kind, hash, ...files] of [
     ['scene', '#/scene/split-vote', /\/scenes\/split-vote-.{8}\.js/],
     ['run', '#/run?do=crash-S2@300ms&at=400ms', /\/links-.*\.js/],
     ['script', '#/run?script=S1%20wins', /\/script-pane-.*\.js/],
-    ['demonstration', '#/experiment/bug-voteTwice', /\/demonstration-page-.*\.js/],
+    ['demonstration', '#/experiment/bug-voteTwice', /\/demonstration-page-.*\.js/, /\/mistake-diff-.*\.js/],
   ] as const) {
     test(`a link to a ${kind} says what is opening, and requests its files`, async ({ page }) => {
       const letGo = await holdBack(page, '**/assets/index-*.js');
-      const requested = page.waitForRequest(file);
+      const requested = Promise.all(files.map((file) => page.waitForRequest(file)));
       await page.goto(`./${hash}`, { waitUntil: 'commit' });
       await expect(page.locator('#opening span:visible')).toHaveText(html.opening[kind]);
       await requested;
