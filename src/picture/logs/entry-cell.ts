@@ -204,6 +204,8 @@ function listsMembers(command: string): boolean {
  */
 function abbreviateCommand(command: string, maxLetters: number, isConfiguration: boolean): string {
   if (countDisplayColumns(command) <= maxLetters) return command;
+  // "no…" would read as a refusal.
+  if (command === 'no-op') return 'noop'.length <= maxLetters ? 'noop' : '';
   // Shorten a numbered command such as `C1 #2` to `C1#2`, or to `C1` if that is still too long.
   const [, owner = '', number] = /^(.+) (#\d+)$/.exec(command) ?? [];
   if (number !== undefined)

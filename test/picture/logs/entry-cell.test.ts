@@ -27,6 +27,13 @@ it('ends a command that is cut in an ellipsis', () => {
   expect(listLabels('city=lisbon', 60)).toEqual(['1', 'city=…']);
 });
 
+it('never cuts a no-op down to “no…”', () => {
+  const layouts = new Set<string>();
+  for (let width = 20; width <= 100; width++) layouts.add(listLabels('no-op', width).join(' '));
+
+  expect([...layouts]).toEqual(['1', '1 noop', '1 no-op']);
+});
+
 it.each([false, true])('gives every look an edge in its term’s colour (receding: %s)', (isDimmed) => {
   const draw = (look: EntryLook) => drawEntryCell({ width: 50, height: 30, term: 3, command: '', look, isDimmed });
 
