@@ -43,5 +43,7 @@ test('the bug hunt in docs/guides/debugging.md works as documented', { tag: '@re
   await editor.getByText(quotedInDoc('break: matchWholeLog')).click({ clickCount: 3 });
   await page.keyboard.press('Backspace');
   await expect(page.locator('[data-change="wrong"]')).toHaveCount(0);
-  await expect(page.locator('.code-view')).toBeVisible();
+  await editor.getByText(quotedInDoc('S1 sends a heartbeat to S2'), { exact: true }).click();
+  await expect(page.locator('.code-path')).toContainText('on AppendEntriesReply');
+  await expect(page.locator('.code-path')).not.toContainText('0 → 1');
 });

@@ -11,6 +11,14 @@ import { createRandomRun, listInputs } from './random-inputs.ts';
 const trace = (handled: HandledInput) => traceInput(getListing(handled.config, handled.spec), handled);
 const toKey = ({ id, code }: Line) => `${id} ${code}`;
 
+function requirePath(handled: HandledInput, seed: number) {
+  const path = trace(handled);
+  if (!('reason' in path)) return path;
+
+  const switches = Object.entries(handled.config).flatMap(([name, value]) => (value === true ? name : []));
+  throw new Error(`seed ${seed} has no path: ${JSON.stringify({ ...path, switches, input: handled.input })}`);
+}
+
 /** A seed has about 670 inputs, and 16 consecutive ones cover all combinations of the switches. */
 const SEEDS = Array.from({ length: sampleSize(64, 320) }, (_, index) => firstSeed() + index);
 
@@ -25,10 +33,7 @@ it('agrees with the engine on every line, and would not with any condition negat
     for (const line of lines) if (line.statement.kind !== 'declaration') unreached.add(toKey(line));
 
     for (const handled of listInputs(timeline)) {
-      const path = trace(handled);
-      if ('reason' in path) throw new Error(`seed ${seed}, step ${handled.input.step}: ${JSON.stringify(path)}`);
-
-      for (const id of path.visitedIds) {
+      for (const id of requirePath(handled, seed).visitedIds) {
         const key = keys.get(id) ?? '';
         if (!inputsByLine.has(key)) inputsByLine.set(key, []);
         inputsByLine.get(key)?.push(handled);
@@ -73,8 +78,7 @@ it.each(Object.keys(BUG_PATCHES) as BrokenRuleName[])(
 
     for (let seed = 1; seed <= minSeeds || (!hasMattered && seed <= MAX_SEEDS); seed++) {
       for (const handled of listInputs(createRandomRun(seed, { broken: [name] }, NEEDED_SWITCHES[name]))) {
-        const path = trace(handled);
-        if ('reason' in path) throw new Error(`seed ${seed}, step ${handled.input.step}: ${JSON.stringify(path)}`);
+        requirePath(handled, seed);
         hasMattered ||= 'reason' in traceInput(getListing(handled.config), handled);
       }
     }

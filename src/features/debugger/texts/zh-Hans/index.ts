@@ -163,7 +163,7 @@ const watches: (typeof english)['watches'] = {
 
 const workbench: (typeof english)['workbench'] = {
   event: (step) => `事件 ${step}`,
-  lineEvent: (line, step) => `第 ${line} 行，事件 ${step}`,
+  lineEvent: (line, step) => `脚本第 ${line} 行，事件 ${step}`,
   message: (kind, sender) => `来自 ${sender} 的“${kind}”`,
   checks: '检查与变化',
   notInFigure: (figure) => `* Raft 论文的图 ${figure} 中没有这些字段。`,
