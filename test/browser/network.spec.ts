@@ -389,17 +389,18 @@ for (const isFramed of [false, true]) {
     const frame = isFramed ? await frameIn(page) : page.mainFrame();
     const user = await branchedIn(page, frame);
     await user.command(menus.breakpoints);
-    const condition = frame.getByRole('tabpanel').getByRole('textbox');
+    const breakpoints = frame.getByRole('region', { name: en.shell.breakpoints });
+    const condition = breakpoints.getByRole('textbox');
     await condition.fill('any(role == "leader")');
     await condition.press('Enter');
-    await expect(frame.getByRole('tabpanel').getByText('any(role == "leader")')).toBeVisible();
+    await expect(breakpoints.getByText('any(role == "leader")')).toBeVisible();
     await leaveWorkbench(user);
     const before = await user.kept();
     const expectSame = async (): Promise<void> => {
       await waitUntilIdle(frame);
       await expect.poll(() => user.kept()).toEqual(before);
       await user.command(menus.breakpoints);
-      await expect(frame.getByRole('tabpanel')).toContainText('any(role == "leader")');
+      await expect(breakpoints).toContainText('any(role == "leader")');
       await leaveWorkbench(user);
     };
     const reload = frame.getByRole('button', { name: en.missing.reload }).first();

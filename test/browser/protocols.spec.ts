@@ -51,7 +51,7 @@ test('a Raft page loads no code of the small protocols', { tag: '@release' }, as
   const loaded: string[] = [];
   page.on('request', (request) => {
     // `process-state` is a few accessors that the shared cluster drawing uses.
-    if (/\/(?:lesson|process(?!-state)|paxos|chord|clock-chart|cluster-marks)/.test(request.url()))
+    if (/\/(?:protocol|process(?!-state)|paxos|chord|clock-chart|cluster-marks)/.test(request.url()))
       loaded.push(request.url());
   });
   await openScenePage(page, '#/scene/figure-3-8');

@@ -171,7 +171,9 @@ test('a script in a playlist is presented line by line, and leads on to the next
   await expect(page.locator('.presentation .region-logs')).toBeVisible();
 
   await page.keyboard.press('ArrowRight');
-  await expect(page.locator('.headline-main')).toHaveText('S2 appends x=1');
+  await expect(page.locator('.headline-main')).toHaveText(
+    fillTemplate(en.scriptTexts.stops.lineFails, { line: 'S2 appends x=1' }),
+  );
   await expect(page.locator('.headline')).toContainText(
     fillTemplate(en.scriptTexts.remarks.notLeader, { server: 'S2' }),
   );
