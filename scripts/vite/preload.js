@@ -59,8 +59,7 @@ function listEditorFiles(hash) {
 
 async function planStages(hash) {
   if (hash.length <= 2 && history.state === null) return [FIRST_SCRIPTS, [FONT], listFiles('links')];
-  if (hash.startsWith('#/experiment/bug-'))
-    return [listFiles('links', 'demonstration'), [FONT, ...listFiles('harm')], listFiles('cause')];
+  if (hash.startsWith('#/experiment/bug-')) return [listFiles('links', 'demonstration'), [FONT, ...listFiles('cause')]];
 
   if (/[?&]script=/.test(hash)) return [listFiles('links', 'parser'), listEditorFiles(hash)];
 

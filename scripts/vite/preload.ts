@@ -12,7 +12,6 @@ const PARTS: { readonly [part: string]: readonly string[] } = {
   editor: ['src/features/editor/script-pane.tsx'],
   debugger: ['src/page/shell/debugger-column.tsx', 'src/features/debugger/story/story-pane.tsx'],
   demonstration: [ROUTE_PAGE, 'src/features/find-run/view/demonstration-page.tsx'],
-  harm: ['src/features/find-run/view/harm-picture.tsx'],
   cause: ['src/features/debugger/code/mistake-diff.tsx', 'src/features/learn/causes/code-check.tsx'],
   '#/learn': [ROUTE_PAGE, 'src/features/learn/learn-page.tsx'],
   '#/teach': [ROUTE_PAGE, 'src/features/learn/teach-page.tsx'],

@@ -2,15 +2,13 @@ import './counterexample-view.css';
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
 import { useElementSize } from '#page/hooks/use-size.ts';
 import { otherRunPictureProps } from '#page/input/pointing.ts';
-import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { useTexts } from '#page/store/texts.ts';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import type { ComparedRuns } from '../describe/compared-runs.ts';
 import { layOutComparison } from '../picture/draw-counterexample.ts';
 import { ComparedLanes, SIDES, type Side } from './compared-lanes.tsx';
-
-const HarmPicture = lazyComponent(() => import('./harm-picture.tsx'), 'rest');
+import { HarmPicture } from './harm-picture.tsx';
 
 interface Props {
   readonly runs: ComparedRuns;

@@ -15,7 +15,7 @@ interface Props {
 const DEFAULT_SIZE = { width: 560, height: 0 };
 
 /** The picture of a counterexample's harm. */
-export default function HarmPicture({ runs: { scenario, own }, step, zoom }: Props) {
+export function HarmPicture({ runs: { scenario, own }, step, zoom }: Props) {
   const texts = useTexts();
   const [box, size] = useElementSize<HTMLDivElement>(DEFAULT_SIZE);
   const { timeline } = own.story;
