@@ -42,6 +42,22 @@ test('the listing stands still during playback', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
+  test('a demonstration renders its harm together with its diff, and before its lanes', async ({ page }) => {
+    await page.addInitScript(() => {
+      const has = (selector: string) => document.querySelector(selector) !== null;
+      new MutationObserver((_, observer) => {
+        if (!has('.counterexample-harm')) return;
+        observer.disconnect();
+        const parts = ['.counterexample-picture', '.code-diff', '.counterexample-run'];
+        document.body.dataset['firstParts'] = parts.filter(has).join(' ');
+      }).observe(document, { childList: true, subtree: true });
+    });
+    await page.goto('#/experiment/bug-countUnwritten');
+
+    await expect(page.locator('body')).toHaveAttribute('data-first-parts', '.counterexample-picture .code-diff');
+    await expect(page.locator('.counterexample-run')).toBeVisible();
+  });
+
   test('a demonstration shows its diff at once, and a tap leads to the wrong line', async ({ page }) => {
     await page.goto('#/experiment/bug-answerOwnLength');
     await expect(page.getByRole('figure', { name: en.listing.diff })).toBeInViewport({ ratio: 1 });

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
-import type { PaneProps } from '../store/feature.ts';
-import { type FeatureSlotProps, useFeatures } from '../store/feature.ts';
+import { type FeatureSlotProps, getFeatures, type PaneProps, useFeatures } from '../store/feature.ts';
 import { LoadingPlaceholder } from './error-boundary.tsx';
+import { isLazy } from './lazy-component.ts';
 
 /** Renders the components that the features contribute to the slot named by `at`. */
 export function FeatureSlot<P extends keyof FeatureSlotProps>({
@@ -15,6 +15,12 @@ export function FeatureSlot<P extends keyof FeatureSlotProps>({
     // biome-ignore lint/suspicious/noArrayIndexKey: the list of features never changes
     return Component && <Component key={index} {...slotProps} />;
   });
+}
+
+/** Loads a slot's lazy components, so that they appear in its first render. One that fails is retried at that render. */
+export async function preloadSlot(at: keyof FeatureSlotProps): Promise<void> {
+  const components = getFeatures().map(({ slots }): object | undefined => slots?.[at]);
+  await Promise.allSettled(components.filter(isLazy).map(({ load }) => load()));
 }
 
 /** Renders the pane `id` of the feature that owns it, and a placeholder until the features have loaded. */

@@ -44,6 +44,10 @@ export function lazyComponent<P extends object>(
 
 type LazyComponent<P> = FunctionComponent<P> & { readonly load: () => Promise<void> };
 
+export function isLazy(component: object | undefined): component is LazyComponent<never> {
+  return component !== undefined && 'load' in component;
+}
+
 const preloaders: (() => Promise<void>)[] = [];
 
 /** Registers a frequently used lazy component for `preloadAll`. */

@@ -2,7 +2,7 @@ import './demonstration-page.css';
 import { useEffect, useMemo, useState } from 'react';
 import { type BrokenRuleName, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
 import { Button } from '#page/controls/button.tsx';
-import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { FeatureSlot, preloadSlot } from '#page/loading/feature-slot.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import { RouteLink } from '#page/shell/top-bar.tsx';
 import { useAppState } from '#page/store/hooks.ts';
@@ -14,6 +14,7 @@ import {
   toSymptomPart,
   translateDemonstration,
 } from '#scenario/library/demonstrations.ts';
+import { whileBusy } from '#scheduler/busy.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { playDemonstration } from '../demonstration.ts';
 import type { ComparedRuns } from '../describe/compared-runs.ts';
@@ -65,9 +66,16 @@ function usePlayedDemonstration(demonstration: Demonstration, language: string):
 
   useEffect(() => {
     const controller = new AbortController();
-    void runWork(playDemonstration(demonstration, texts, language), { signal: controller.signal }).then((result) => {
-      if (result !== undefined) setPlayed(result);
-    });
+    const { signal } = controller;
+    const play = async (): Promise<void> => {
+      // On a phone, a diff that arrived later would push the harm's picture down.
+      const causeLoaded = preloadSlot('cause');
+      const result = await runWork(playDemonstration(demonstration, texts, language), { signal });
+      await causeLoaded;
+      if (result !== undefined && !signal.aborted) setPlayed(result);
+    };
+
+    void whileBusy(play());
     return () => controller.abort();
   }, [demonstration, texts, language]);
   return played;
