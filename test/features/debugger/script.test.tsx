@@ -12,9 +12,10 @@ import { showEveryEvent } from '#page/store/view/view-actions.ts';
 import { getScriptScale } from '#picture/space-time/time-scale.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
 import { compileScript } from '#script/compile.ts';
-import { en } from '#texts/en/index.ts';
 import { findScriptLine, isScaffoldingStep } from '#timeline/source-map.ts';
+import { en } from '../../english.ts';
 import { app, seekStep, timeline } from '../../page/page.tsx';
+import { ANY, startingWith } from '../../text-patterns.ts';
 
 const STALE =
   'servers: A B C\nwith: reads=local\nA wins\nA commits x=1\nA is isolated\nB wins\nB commits x=2\nA reads x';
@@ -56,7 +57,7 @@ it('steps over scaffolding, unless every event is on', () => {
 it('shows the last real event of a line, and steps no further than the script', () => {
   seekStep(lastStep());
   render(<Inspector />);
-  expect(screen.getByRole('heading', { name: /Line 8/ })).toBeDefined();
+  expect(screen.getByRole('heading', { name: startingWith(en.workbench.lineEvent(8, ANY)) })).toBeDefined();
   expect(document.body).not.toHaveTextContent(/timer/);
 
   act(() => app().stepForward());
