@@ -109,12 +109,14 @@ it.each(SEEDS)('the history of an entry agrees with the states of run %i', (seed
   const context = { timeline, name: formatAddress, texts: en };
   const worlds = Array.from({ length: timeline.steps + 1 }, (_, step) => timeline.worldAt(step));
   const states = worlds.map(listRaftStates);
+  const writesOldTerms = timeline.spec.broken.includes('entryOfOldTerm');
 
   // The entries of a moment in the middle, so that some are removed or compacted by the end.
   const middle = Math.floor(timeline.steps / 2);
   for (const { id, log } of states[middle] ?? []) {
     const { lastIndex: index, lastTerm: term } = log;
     const has = (raft: Server | undefined) => raft?.log.entryAt(index)?.term === term;
+    const isAuthor = (raft: Server) => raft.role === 'leader' && (raft.currentTerm === term || writesOldTerms);
     if (index === log.baseIndex) continue;
 
     for (const now of [middle, timeline.steps]) {
@@ -131,8 +133,7 @@ it.each(SEEDS)('the history of an entry agrees with the states of run %i', (seed
       for (const { kind, step } of milestones) {
         const isTrue = {
           created:
-            past[step]?.some((raft) => has(raft) && raft.role === 'leader' && raft.currentTerm === term) === true &&
-            past[step - 1]?.some(has) === false,
+            past[step]?.some((raft) => has(raft) && isAuthor(raft)) === true && past[step - 1]?.some(has) === false,
           stored: copy?.step === step && copy.after === true,
           removed: copy?.step === step && copy.after === false,
           locked: step <= now && isOnMajority(step) && past[step]?.some(knows) === false,
