@@ -6,6 +6,7 @@ import { narrator } from '#page/scene/narration.ts';
 import { registerFeatures } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
 import { createViewState } from '#page/store/view/view.ts';
+import { resetBusy } from '#scheduler/busy.ts';
 
 // Simulates a large screen with a mouse. Modules query this when they load, so it is set before the imports.
 vi.hoisted(() => {
@@ -38,6 +39,7 @@ afterEach(async () => {
   const { language, languageOfLink, speed } = appStore.getInitialState();
   appStore.setState({ ...createViewState(), playing: false, breakpoints: [], language, languageOfLink, speed });
   await vi.dynamicImportSettled();
+  resetBusy();
 });
 
 // jsdom lacks these methods of dialogs, popovers, scrolling, ranges and SVG elements.

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Work } from '#base/work.ts';
-import { markBusy, onBusyChange, whenIdle, whileBusy } from '#scheduler/busy.ts';
+import { markBusy, onBusyChange, resetBusy, whenIdle, whileBusy } from '#scheduler/busy.ts';
 import { runWork } from '#scheduler/run-work.ts';
 
 function* workForever(): Work {
@@ -35,4 +35,20 @@ it('keeps background work waiting until the last operation has ended', async () 
   endSecond();
   await waiting;
   expect(start).toHaveBeenCalledOnce();
+});
+
+it('ignores an operation from before a reset', async () => {
+  const endAbandoned = markBusy();
+  resetBusy();
+  await whenIdle();
+
+  const changes: boolean[] = [];
+  onBusyChange((isBusy) => changes.push(isBusy));
+  const end = markBusy();
+  endAbandoned();
+  expect(changes).toEqual([true]);
+
+  end();
+  expect(changes).toEqual([true, false]);
+  onBusyChange(null);
 });
