@@ -17,7 +17,7 @@ export function FeatureSlot<P extends keyof FeatureSlotProps>({
   });
 }
 
-/** Loads a slot's lazy components, so that they appear in its first render. One that fails is retried at that render. */
+/** Loads a slot's lazy components, so that they appear in its first render. Failed loads are retried on render. */
 export async function preloadSlot(at: keyof FeatureSlotProps): Promise<void> {
   const components = getFeatures().map(({ slots }): object | undefined => slots?.[at]);
   await Promise.allSettled(components.filter(isLazy).map(({ load }) => load()));

@@ -22,11 +22,11 @@ interface Props {
   readonly sides: readonly Side[];
   readonly headings: Readonly<Record<Side, string>>;
   readonly isHidden: boolean;
-  /** Switches to a run, where only one fits. */
+  /** Called when the user picks a run, on a screen that is too narrow for both. */
   readonly onChoose: (side: Side) => void;
 }
 
-/** The lines of a counterexample beside its lanes and those of Raft's run. */
+/** Renders a counterexample's steps as text, next to lane diagrams of the faulty run and of the correct one. */
 export function ComparedLanes({ runs, layout, zoom, first, sides, headings, isHidden, onChoose }: Props) {
   const texts = useTexts();
   const lines = runs.lines.slice(first);

@@ -46,7 +46,7 @@ export function CounterexampleView({
   const width = Math.floor(size.width / zoom);
   const layout = useMemo(() => layOutComparison(runs, width, isAlwaysCompared), [runs, width, isAlwaysCompared]);
 
-  // The lanes take longest to render, so a harm that stands above them is painted first.
+  // The lanes are slow to render. If the harm is shown above them, defer them so that it is painted first.
   const startsWithHarm = cause !== undefined;
   const showsLanes = useDeferredValue(true, !startsWithHarm);
 
