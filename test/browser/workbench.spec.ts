@@ -6,6 +6,7 @@ import { en } from '../english.ts';
 import { ANY, patternOf, startingWith } from '../text-patterns.ts';
 import { findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
+import { pressUntil } from './idle.ts';
 import { createMomentLink } from './moments.ts';
 import { runPaletteCommand } from './palette.ts';
 import {
@@ -220,7 +221,7 @@ test('T shows the story so far in a presentation, and → goes on by rows', asyn
 async function flipNext(page: Page, outcome: string): Promise<void> {
   await page.getByRole('tab', { name: en.shell.code }).click();
   const check = page.locator('.handler li').filter({ hasText: outcome });
-  for (let presses = 0; presses < 40 && (await check.count()) === 0; presses++) await stepForward(page);
+  await pressUntil(page, 'Shift+ArrowRight', async () => (await check.count()) > 0);
   await check.getByRole('button', { name: workbench.flip }).click();
   await expect(page.locator('.handler-wrong')).toContainText(workbench.againstRaft);
 }
