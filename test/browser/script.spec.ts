@@ -331,7 +331,7 @@ test('what was clicked opens as a script, which can be changed and shared', { ta
 test('a broken rule is found by what it does, and a mistake in the last line shows after a pause', async ({ page }) => {
   await openPage(page, toHash('servers: A B C'));
   await getEditor(page).press('ControlOrMeta+End');
-  await page.keyboard.type('\nbreak: every candidate');
+  await page.keyboard.type('\nbreak: more than once');
   await page.getByRole('option').filter({ hasText: en.brokenRules.voteTwice }).click();
   await expect(getLines(page).last()).toHaveText('break: voteTwice');
 

@@ -37,7 +37,7 @@ function isAboutVote(effect: Effect): boolean {
 
 /** Votes and election timers. */
 export const BROKEN_ELECTION_RULES = {
-  /** A follower votes for every candidate that asks, even if it has voted in this term already. */
+  /** A follower grants its vote even if it has voted for another candidate in this term. */
   voteTwice: {
     breaks: 'oneVotePerTerm',
     falls: ['termsAndVotes', 'electionSafety'],

@@ -28,7 +28,7 @@ export function ruleAndSource(rule: RuleName): string {
 
 /** What servers do instead, for each rule that can be broken on purpose. */
 export const brokenRules = {
-  voteTwice: 'A follower votes for every candidate that asks',
+  voteTwice: 'A follower can vote more than once in a term',
   longerLogWins: 'The longer log gets the vote, regardless of the term of its last entry',
   voteInNewerTermOnly: 'A server votes only for candidates with a newer term',
   refuseOutsiders: 'A server refuses candidates outside its own configuration, whatever their term',

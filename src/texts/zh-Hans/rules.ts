@@ -171,7 +171,7 @@ export function ruleAndSource(rule: RuleName): string {
 
 /** 每条可以有意违反的规则被违反时，服务器怎么做。 */
 export const brokenRules = {
-  voteTwice: '跟随者投票给每个向它拉票的候选人',
+  voteTwice: '跟随者可以在一个任期内多次投票',
   longerLogWins: '服务器投票给日志更长的候选人，不看最后一个条目的任期',
   voteInNewerTermOnly: '服务器只投票给任期比自己更新的候选人',
   refuseOutsiders: '不论任期如何，服务器都拒绝自己配置之外的候选人',

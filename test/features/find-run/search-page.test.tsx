@@ -149,7 +149,7 @@ it('removes the events that the state does not depend on', async () => {
 });
 
 it.each([
-  ['broken every candidate', startingWith(en.brokenRules.voteTwice)],
+  ['broken more than once', startingWith(en.brokenRules.voteTwice)],
   [en.findRun.buttonShort, startingWith(searchLabels.anyRule)],
 ])('is found by the words that people type: %s', async (words, found) => {
   expect(await getFirstPaletteResult(words)).toMatch(found);

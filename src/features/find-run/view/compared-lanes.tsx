@@ -22,7 +22,7 @@ interface Props {
   readonly sides: readonly Side[];
   readonly headings: Readonly<Record<Side, string>>;
   readonly isHidden: boolean;
-  /** Called when the user picks a run, on a screen that is too narrow for both. */
+  /** Called when the user picks a run, on a screen that is too narrow for both runs. */
   readonly onChoose: (side: Side) => void;
 }
 
