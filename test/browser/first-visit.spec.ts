@@ -4,7 +4,7 @@ import { en } from '#texts/en/index.ts';
 import { atLevel } from '../level.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
-import { getCursorPosition, getPageScenario, openFirstVisit } from './raftlight.ts';
+import { getCursorPosition, getPageScenario, openFirstVisit, openPage } from './raftlight.ts';
 import { findClickPoint, messageTarget } from './targets.ts';
 
 /** What a first visit shows without a click, how few clicks each action takes, and what shows before the app runs. */
@@ -233,4 +233,17 @@ test.describe('before the app runs', () => {
         await expect(page.locator('.topbar-title')).toHaveAttribute('data-tagline', en.topbar.subtitle);
     });
   }
+});
+
+test('on a phone, the "not Raft" warning replaces the tagline', async ({ page }) => {
+  const readTagline = () =>
+    page.locator('.topbar-title').evaluate((title) => getComputedStyle(title, '::after').content);
+  await page.setViewportSize({ width: 360, height: 740 });
+
+  await openPage(page, '#/run?at=1s');
+  await expect.poll(readTagline).toContain(en.topbar.subtitle);
+
+  await openPage(page, '#/run?break=voteTwice&at=1s');
+  await expect(page.locator('.topbar-not-raft')).toBeVisible();
+  expect(await readTagline()).toBe('none');
 });
