@@ -9,10 +9,10 @@ import { appStore } from '#page/store/store.ts';
 import { getStops } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { app, timeline } from '../page.tsx';
+import { Tab } from '../tab.ts';
 import type { Input } from './inputs.ts';
 import { playInput, pressKey } from './play-input.ts';
 import { finishPresentation, observe } from './rules.tsx';
-import { Tab } from './tab.ts';
 
 /** Short sequences in which two features meet, with what each must lead to. */
 

@@ -4,10 +4,10 @@ import { scriptRuntime } from '#page/script/open.ts';
 import { appStore } from '#page/store/store.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { app } from '../page.tsx';
+import { Tab } from '../tab.ts';
 import { FIRST_ADDRESS, INPUTS, type Input, STEPS } from './inputs.ts';
 import { playInput } from './play-input.ts';
 import { observe } from './rules.tsx';
-import { Tab } from './tab.ts';
 
 const SEQUENCES = sampleSize(2, 150, 12);
 const FRAME_MS = 100;

@@ -18,8 +18,8 @@ import { serverCount } from '#scenario/types.ts';
 import { listDecisionsAt } from '#timeline/decisions.ts';
 import { findMovable, planMove } from '#timeline/editing/move.ts';
 import { app, timeline, world } from '../page.tsx';
+import type { Tab } from '../tab.ts';
 import { choose, type Input } from './inputs.ts';
-import type { Tab } from './tab.ts';
 
 /** Plays an input through the commands that the page's menus and keys run. One that is not on offer does nothing. */
 

@@ -3,6 +3,7 @@ import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { narrator } from '#page/scene/narration.ts';
 import { scriptRuntime } from '#page/script/open.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
+import { Tab } from '../tab.ts';
 import { FIRST_ADDRESS, INPUTS, type Input } from './inputs.ts';
 import { playInput } from './play-input.ts';
 import {
@@ -14,7 +15,6 @@ import {
   type Observation,
   observe,
 } from './rules.tsx';
-import { Tab } from './tab.ts';
 
 /** Plays random sequences of inputs, and checks the page's five rules after each input that has changed anything. */
 

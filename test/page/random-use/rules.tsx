@@ -16,8 +16,8 @@ import { getDraft } from '#page/store/script/script-drafts.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { app, timeline, world } from '../page.tsx';
+import type { Tab } from '../tab.ts';
 import { pressKey } from './play-input.ts';
-import type { Tab } from './tab.ts';
 
 /** The five things that hold after any sequence of inputs (docs/contributing/architecture.md). */
 

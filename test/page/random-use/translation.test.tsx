@@ -7,9 +7,9 @@ import { imitateTranslation } from '../../imitate-translation.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { app } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
+import { Tab } from '../tab.ts';
 import { choose, FIRST_ADDRESS, INPUTS, type Input, STEPS } from './inputs.ts';
 import { playInput, pressKey } from './play-input.ts';
-import { Tab } from './tab.ts';
 
 /** Renders the whole page twice from one store, translates one copy, and compares their texts after each input. */
 

@@ -1,19 +1,14 @@
-import { beforeEach, expect, it } from 'vitest';
-import { startUrlSync } from '#page/sharing/url-sync.ts';
+import { expect, it, onTestFinished } from 'vitest';
 import { appStore } from '#page/store/store.ts';
-import { whenIdle } from '#scheduler/busy.ts';
 import { en } from '#texts/en/index.ts';
-import { resetAppStore } from '../reset-store.ts';
-
-beforeEach(() => {
-  resetAppStore({ raftlight: 1, servers: 3 });
-  appStore.setState({ notice: null });
-});
+import { Tab } from '../tab.ts';
 
 async function openAndReadNotice(hash: string) {
-  history.replaceState(null, '', hash);
-  await startUrlSync(() => expect.unreachable('the link did not open'), false);
-  await whenIdle();
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  await tab.load(hash);
+
+  expect(appStore.getState().firstVisit, 'whether the default run opened instead').toBe(false);
   return appStore.getState().notice?.text;
 }
 
@@ -26,9 +21,11 @@ it('says that a link ran differently if a removal completes a round, even after 
   expect(await openAndReadNotice(linkToRemoval('P Q', 'readIndex'))).toBe(en.links.runCorrected);
 });
 
-it('says nothing if no round waited for the removal', async () => {
-  expect(await openAndReadNotice(linkToRemoval('P Q R', 'readIndex'))).toBeUndefined();
-  expect(await openAndReadNotice(linkToRemoval('P Q', 'log'))).toBeUndefined();
+it.each([
+  ['P Q R', 'readIndex'],
+  ['P Q', 'log'],
+])('says nothing if no round waited for the removal: servers %s, reads=%s', async (servers, reads) => {
+  expect(await openAndReadNotice(linkToRemoval(servers, reads))).toBeUndefined();
 });
 
 it('says so if the leader gives up a learner that is up to date but down', async () => {

@@ -8,7 +8,7 @@ import { offerResultLink, openRoute, parseRouteHash, setRouteQuery } from '#page
 import { defaultScenario } from '#scenario/defaults.ts';
 import { en } from '#texts/en/index.ts';
 import { app, openSceneAt, renderDialog, renderRoute } from '../page.tsx';
-import { Tab } from '../random-use/tab.ts';
+import { Tab } from '../tab.ts';
 
 const { share } = en.dialogs;
 

@@ -1,10 +1,10 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { openScenarioFile } from '#page/sharing/share.ts';
-import { startUrlSync } from '#page/sharing/url-sync.ts';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
 import { consecutive, exactly, patternOf, startingWith } from '../../text-patterns.ts';
 import { resetAppStore } from '../reset-store.ts';
+import { Tab } from '../tab.ts';
 
 const readNotice = (): string => appStore.getState().notice?.text ?? '';
 
@@ -37,7 +37,10 @@ it.each([
     ),
   ],
 ])('the link %s opens with its notice', async (hash, notice) => {
-  history.replaceState(null, '', hash);
-  await startUrlSync(() => expect.unreachable('the link did not open'), false);
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  await tab.load(hash);
+
+  expect(appStore.getState().firstVisit, 'whether the default run opened instead').toBe(false);
   expect(readNotice()).toMatch(notice);
 });

@@ -12,7 +12,7 @@ import { appendLinkOriginal, parseLink, withoutLinkOriginal } from '#scenario/li
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, renderDialog, seekToMs, timeline, world } from '../page.tsx';
-import { Tab } from '../random-use/tab.ts';
+import { Tab } from '../tab.ts';
 
 const { received } = en.branches;
 const RUN = '#/run?servers=3&do=crash-S2@300ms,restart-S2@500ms&at=600ms';
