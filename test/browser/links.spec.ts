@@ -5,6 +5,7 @@ import { en } from '#texts/en/index.ts';
 import { sampleCases } from '../level.ts';
 import { patternOf } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { createInputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
 import {
@@ -85,19 +86,35 @@ test('a link whose state the current engine computes differently opens with a wa
   expect(await getCursorStep(page)).toBe(7);
 });
 
-/** Returns everything that must be preserved: the branches, their actions and the cursor. */
-async function sessionOf(page: Page): Promise<unknown> {
-  const here = {
-    ...(await getCursorPosition(page)),
-    hash: await getStateHash(page),
-    scenario: await getPageScenario(page),
-  };
+/** Returns what must be preserved of the current branch: its cursor, its state and its actions. */
+async function readBranch(page: Page): Promise<unknown> {
+  return { ...(await getCursorPosition(page)), hash: await getStateHash(page), scenario: await getPageScenario(page) };
+}
+
+async function expectBranch(page: Page, branch: unknown): Promise<void> {
+  await expect.poll(() => readBranch(page)).toEqual(branch);
+}
+
+/** Switching branches can add history entries, so a test must go back and forward before it calls this. */
+async function expectBothBranches(page: Page, whatIf: unknown, original: unknown): Promise<void> {
+  await expectBranch(page, whatIf);
   await page.keyboard.press('o');
-  const { branch } = await getCursorPosition(page);
-  const there = { branch, hash: await getStateHash(page), scenario: await getPageScenario(page) };
+  await expectBranch(page, original);
   await page.keyboard.press('o');
-  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(here.branch);
-  return { here, there };
+  await expectBranch(page, whatIf);
+}
+
+/** Opens a run, steps back and crashes a server, which starts a what-if. Each branch has its own history entry. */
+async function createWhatIf(page: Page): Promise<{ original: unknown; whatIf: unknown }> {
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300));
+  for (let back = 0; back < 6; back++) await page.keyboard.press('Shift+ArrowLeft');
+  await expectSettled(page);
+  const original = await readBranch(page);
+
+  await createInputMethod('pointer', page).choose(serverTarget(2), en.menus.crash);
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
+  await expectSettled(page);
+  return { original, whatIf: await readBranch(page) };
 }
 
 /** Waits for the URL, which is updated after a short delay. */
@@ -125,43 +142,29 @@ test('an action during playback updates the URL immediately', { tag: '@release' 
 test('a history entry that is an object instead of a string is restored in full', { tag: '@release' }, async ({
   page,
 }) => {
-  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300));
-  await page.keyboard.press('Shift+ArrowLeft');
-  await expectSettled(page);
-  await createInputMethod('pointer', page).choose(serverTarget(2), en.menus.crash);
-  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
-  await expectSettled(page);
-  const session = await sessionOf(page);
+  const { original, whatIf } = await createWhatIf(page);
   await page.evaluate(() => history.replaceState(JSON.parse(String(history.state)), ''));
+
   await page.goBack();
-  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(1);
+  await expectBranch(page, original);
   await page.goForward();
-  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
-  expect(await sessionOf(page)).toEqual(session);
+  await expectBothBranches(page, whatIf, original);
 });
 
 test('reload, back and forward lose nothing, not even branches', async ({ page }) => {
-  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300));
-  const before = await getStateHash(page);
-  for (let back = 0; back < 6; back++) await page.keyboard.press('Shift+ArrowLeft');
-  await expectSettled(page);
-  const inPast = await getStateHash(page);
-  await createInputMethod('pointer', page).choose(serverTarget(2), en.menus.crash);
-  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
-  await expectSettled(page);
-  const session = await sessionOf(page);
-  await expectSettled(page);
+  const { original, whatIf } = await createWhatIf(page);
   await page.reload();
-  await page.locator('[data-server]').first().waitFor();
-  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
-  expect(await sessionOf(page)).toEqual(session);
-  await expectSettled(page);
+  await waitUntilIdle(page);
+  await expectBranch(page, whatIf);
+
   await page.goBack();
-  await expect.poll(async () => (await getCursorPosition(page)).branch, 'back: before the crash').toBe(1);
-  expect([before, inPast]).toContain(await getStateHash(page));
+  await expectBranch(page, original);
   await page.goForward();
-  await expect.poll(async () => (await getCursorPosition(page)).branch, 'forward: after it').toBe(2);
-  expect(await sessionOf(page)).toEqual(session);
+  await expectBothBranches(page, whatIf, original);
+
+  await page.reload();
+  await waitUntilIdle(page);
+  await expectBothBranches(page, whatIf, original);
   const last = await getCursorStep(page);
   expect((await getEventsBetween(page, last - 1, last)).map(({ type }) => type)).toContain('Crashed');
 });
