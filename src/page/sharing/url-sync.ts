@@ -1,6 +1,8 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { findUnusedLinkInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
+import { FIRST_ENGINE_VERSION, parseLinkIncrementally } from '#scenario/links/link.ts';
 import type { LinkScreen } from '#scenario/links/link-screen.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { describeLinkMistakes, summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts, loadTexts, withTranslations } from '#texts/index.ts';
@@ -426,16 +428,20 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
 
   const text = notices.filter(Boolean).join(' ');
   if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });
-  else if (isOpen) void reportCorrectedRun(navigation);
+  else if (isOpen) void reportCorrectedRun(hash, navigation);
 }
 
 /** Says so if an earlier version ran the open link differently. The scenes of the library are not affected. */
-async function reportCorrectedRun(navigation: Navigation): Promise<void> {
+async function reportCorrectedRun(hash: string, navigation: Navigation): Promise<void> {
   const state = appStore.getState();
   if (state.source.kind === 'scene') return;
 
   const isCorrected = await runWork(isCorrectedRun(currentTimeline(state).spec, state.cursor.step));
-  if (isCorrected && !navigation.isSuperseded())
+  if (!isCorrected) return;
+
+  const link = await runWork(parseLinkIncrementally(hash, deflateCompression));
+  const isKnownToBeNew = link.ok && link.value.kind === 'run' && link.value.engine > FIRST_ENGINE_VERSION;
+  if (!isKnownToBeNew && !navigation.isSuperseded())
     state.setNotice({ kind: 'info', text: getTexts(state.language).links.runCorrected });
 }
 

@@ -41,7 +41,9 @@ import {
  */
 
 /** Increased, with a recorded decision, only when the engine runs a published scenario differently. */
-const ENGINE_VERSION = 1;
+const ENGINE_VERSION = 2;
+/** Written by all releases up to 0.9.0, and assumed for a list link, which names no engine. */
+export const FIRST_ENGINE_VERSION = 1;
 const LINK_VERSION = 1;
 /**
  * The version of links with separately packed step choices. A page that does not understand them must reject the whole
@@ -372,7 +374,7 @@ async function parseListLink(received: string, compression: Compression): Promis
   if (ref.own === undefined) return ok({ ...common, kind: 'scene', scene: ref.id, variant: ref.variant, position });
   const { scenario } = ref.own;
   await loadProtocol(scenario);
-  const run = { scenario, position: position ?? { step: 0, offsetUs: 0 }, engine: ENGINE_VERSION, branch: null };
+  const run = { scenario, position: position ?? { step: 0, offsetUs: 0 }, engine: FIRST_ENGINE_VERSION, branch: null };
   return ok({ ...common, ...run, kind: 'run', ownScene: ref.id });
 }
 

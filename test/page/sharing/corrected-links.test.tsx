@@ -1,4 +1,7 @@
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
+import { hash64 } from '#base/hash.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
 import { Tab } from '../tab.ts';
@@ -32,4 +35,25 @@ it('says so if the leader gives up a learner that is up to date but down', async
   const script =
     'with: catchUpRounds=2\nS1 wins\nS1 commits k=1\nS1 adds S4 as a learner\ntime passes\nS4 crashes\nS1 tries to promote S4';
   expect(await openAndReadNotice(`#/run?script=${encodeURIComponent(script)}`)).toBe(en.links.runCorrected);
+});
+
+function withEngine(hash: string, engine: number): string {
+  const [prefix, packed = ''] = hash.split('.');
+  const payload = JSON.parse(inflateRawSync(Buffer.from(packed, 'base64url')).toString()) as object;
+  const changed = deflateRawSync(JSON.stringify({ ...payload, engine })).toString('base64url');
+  return `${prefix}.${changed}.${hash64(changed).slice(0, 8)}`;
+}
+
+it('warns about a shared link only if an older engine may have made it', async () => {
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  await tab.load(linkToRemoval('P Q', 'readIndex'));
+  const [shared] = await Promise.all([buildLinkHash(), tab.settle()]);
+
+  await tab.visit(withEngine(shared, 1));
+  expect(appStore.getState().notice?.text).toBe(en.links.runCorrected);
+
+  appStore.getState().setNotice(null);
+  await tab.visit(shared);
+  expect(appStore.getState().notice).toBeNull();
 });
