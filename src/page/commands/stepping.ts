@@ -4,6 +4,8 @@ import type { TraceEvent } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
 import { findLogDivergence } from '#scenario/conditions/values.ts';
+import { findProducingStep } from '#story/origins.ts';
+import { findStoryStep } from '#story/rows.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
@@ -36,17 +38,34 @@ export function stepOver(): void {
   seekAhead((lastChecked) => findNextStepOfHost(index, host, lastChecked + 1));
 }
 
-/** Seeks to the first step at which a consequence of the current event returns to its host, such as a response. */
+/**
+ * Seeks to the arrival of the reply with which the current event answers a request. For any other event, seeks to the
+ * first step at which a consequence returns to its host.
+ */
 export function stepOut(): void {
   const { step } = appStore.playhead.settle();
   const state = appStore.getState();
   const timeline = currentTimeline(state);
 
   const loss = findLossOfAllMessages(timeline, step);
-  if (loss === undefined) return seekAhead(() => findFirstCausalReply(timeline.index, step));
+  if (loss === undefined) return seekAhead(() => findReplyStep(timeline, step));
 
   const texts = getTexts(state.language);
   pauseWithNotice(texts.dialogs.breakpoints.noReply(describeEvent(loss, getCurrentNamer(state), texts, null).sentence));
+}
+
+function findReplyStep(timeline: Timeline, step: number): number | null {
+  const { transit, sent = [] } = findStoryStep(timeline, step) ?? {};
+  const asker = transit?.envelope.from;
+  const sendsReply = sent.some(({ to, message }) => to === asker && message.type.endsWith('Response'));
+  if (!sendsReply) return findFirstCausalReply(timeline.index, step);
+
+  // The reply may wait for the disk, and leave in a later step.
+  const lastStep = Math.min(timeline.steps, step + MAX_FLIGHT_STEPS);
+  const arrival = listMessageTransits(timeline, step, lastStep)
+    .filter(({ envelope, fate }) => fate === 'arrived' && envelope.to === asker)
+    .find(({ envelope }) => findProducingStep(timeline, envelope)?.step === step);
+  return arrival?.endStep ?? null;
 }
 
 /**

@@ -40,6 +40,21 @@ it('steps out to the first response to a sent message', () => {
   });
 });
 
+it.each([0, 4])('steps out of a request to the arrival of its reply, with writes of %i ms', (writeMs) => {
+  resetAppStore({ ...SCENARIO, disks: { writeMs } });
+  const timeline = currentTimeline(appStore.getState());
+  timeline.extendTo({ steps: 20 });
+  let voteStep = 1;
+  while (!timeline.eventsOf(voteStep).some(({ fact }) => fact.type === 'VoteDecided')) voteStep++;
+
+  appStore.getState().seekStep(voteStep);
+  stepOut();
+  expect(timeline.eventsOf(cursor())[0]?.fact).toMatchObject({
+    type: 'MessageReceived',
+    envelope: { from: hostAt(voteStep), message: { type: 'RequestVoteResponse' } },
+  });
+});
+
 it('reports when there is no response', () => {
   resetAppStore({ raftlight: 1, servers: 3, timers: { frozen: true } });
   stepOut();
