@@ -1,4 +1,5 @@
 import { createWeakCache, weakMemoize } from '#base/memoize.ts';
+import { parseAddress } from '#engine/cluster/names.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
 import { findScriptLine, getScriptLineText, isWithinScript } from '#timeline/source-map.ts';
@@ -27,4 +28,10 @@ export function getNamerAt(scenario: Scenario, spec: ClusterSpec, step: number):
     };
     return Object.assign(createHostNamer(scenario), { script });
   });
+}
+
+/** Rules and conditions see a server as its ID, such as `S3`. Returns its label, and any other value unchanged. */
+export function relabelHost(value: string, name: HostNamer): string {
+  const address = parseAddress(value);
+  return address === null ? value : name(address);
 }

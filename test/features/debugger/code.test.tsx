@@ -220,6 +220,12 @@ it('marks the lines of a switch as its own, and a custom rule as wrong', () => {
   expect(find('[data-change="wrong"]')).toHaveTextContent('if votes >= 2:');
 });
 
+it('calls the servers by their names in the values of a custom rule', () => {
+  showScript('rule vote: votedFor == none', 'B wins');
+  seekToFirstEvent('VoteDecided');
+  expect(document.body).toHaveTextContent('candidateId B, lastLogIndex 0');
+});
+
 const CONCEALING = {
   secret: () => {
     openDefaultRun({ broken: ['voteTwice', 'refusalKeepsTimer'], secret: true });

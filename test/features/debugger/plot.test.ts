@@ -32,3 +32,8 @@ test('a thousand changes in a pixel are drawn once', () => {
   const points = Array.from({ length: 1000 }, (_, index) => ({ atUs: index, value: index }));
   expect(buildStepPlotPath(points, SIZE, 1_000_000).split('L').length).toBeLessThan(5);
 });
+
+test('numbers keep their order after a missing value, which lies below them', () => {
+  const points = [null, 8, 7].map((value, index) => ({ atUs: index * 250, value }));
+  expect(buildStepPlotPath(points, SIZE, 1000)).toBe('M0,17L25,17L25,3L50,3L50,10L100,10L100,10');
+});

@@ -16,8 +16,8 @@ export function timeToPlotX({ width }: Size, endUs: number, atUs: number): numbe
 }
 
 /**
- * Returns the SVG path of a step plot. Numbers and booleans are plotted by value; otherwise each distinct value gets
- * its own level, in order of appearance. Points within half a pixel of each other are merged.
+ * Returns the SVG path of a step plot. Numbers and booleans are plotted by value. Any other value, such as `none`, gets
+ * its own level below them, in order of appearance. Points within half a pixel of each other are merged.
  */
 export function buildStepPlotPath(points: readonly PlotPoint[], size: Size, endUs: number): string {
   const levels = createLevelScale(points);
@@ -36,8 +36,16 @@ export function buildStepPlotPath(points: readonly PlotPoint[], size: Size, endU
 
 function createLevelScale(points: readonly PlotPoint[]): (value: PlotPoint['value']) => number {
   const values = [...new Set(points.map(({ value }) => value))];
-  const areNumeric = values.every((value) => typeof value === 'number' || typeof value === 'boolean');
-  return (value) => (areNumeric ? Number(value) : values.indexOf(value));
+  const numbers = values.filter(isNumeric).map(Number);
+  const others = values.filter((value) => !isNumeric(value));
+
+  const lowestNumber = numbers.length === 0 ? 0 : Math.min(...numbers);
+  const lowestLevel = lowestNumber - others.length;
+  return (value) => (isNumeric(value) ? Number(value) : lowestLevel + others.indexOf(value));
+}
+
+function isNumeric(value: PlotPoint['value']): boolean {
+  return typeof value === 'number' || typeof value === 'boolean';
 }
 
 /** The bar for one operation, from call to return. `start` and `end` are fractions of the width. */

@@ -3,6 +3,7 @@ import type { Pass, Visit } from '#listing/language/interpreter.ts';
 import { type Detail, isList, isTable, type Value } from '#listing/language/values.ts';
 import type { HandledInput } from '#listing/path/replay.ts';
 import { Log } from '#raft/log.ts';
+import { relabelHost } from '#texts/host-namer.ts';
 import type { ListingTexts } from '#texts/listing.ts';
 import type { HostNamer } from '#texts/types.ts';
 
@@ -70,7 +71,7 @@ function formatWithIndex(value: Value, context: ValueContext): string {
 function formatValue(value: Value, context: ValueContext): string {
   const format = (inner: Value): string => formatValue(inner, context);
 
-  if (typeof value !== 'object' || value === null) return String(value ?? 'none');
+  if (typeof value !== 'object' || value === null) return relabelHost(String(value ?? 'none'), context.name);
   if (value instanceof Log) return context.texts.listing.entryCount(value.lastIndex);
   if (isTable(value)) return `{${[...value].map(([key, item]) => `${format(key)}:${format(item)}`).join(' ')}}`;
   if (isList(value)) {

@@ -9,9 +9,10 @@ import { useFollowUp } from '#page/scene/follow-up.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { isAudienceWindow, isPresentationMode } from '#page/store/store.ts';
-import { useFeatureTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getRuleCompletions, type ParsedRule, parseRule } from '#scenario/conditions/rule.ts';
 import { findCustomDeviation } from '#story/custom-rules.ts';
+import { relabelHost } from '#texts/host-namer.ts';
 import { listDecisionsAt } from '#timeline/decisions.ts';
 import { formatInput, formatInputs } from '../describe.ts';
 import { EXERCISES, isClauseMissing, listDecidingInputs, NAIVE_RULES } from '../model/exercises.ts';
@@ -256,6 +257,7 @@ interface InputTableProps {
 }
 
 function InputTable({ editor, asked }: InputTableProps) {
+  const nameHost = useHostNamer();
   const { rules } = useFeatureTexts(getRuleTexts);
   const { name, source } = editor;
   const parsed = parseRule(name, source);
@@ -276,7 +278,7 @@ function InputTable({ editor, asked }: InputTableProps) {
               {input}
             </th>
             <td>{meanings[input]}</td>
-            <td>{asked !== null && formatInput(asked.inputs[input])}</td>
+            <td>{asked !== null && relabelHost(formatInput(asked.inputs[input]), nameHost)}</td>
           </tr>
         ))}
       </tbody>

@@ -1,6 +1,7 @@
 import { groupBy } from '#base/arrays.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { StoryNote } from '#story/facts/notes.ts';
+import { relabelHost } from '../../host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../../template.ts';
 import { describeViolationDetails } from '../violations.ts';
 import {
@@ -89,13 +90,14 @@ function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextCon
 function describeCustomRule(
   { kind, deviation }: Extract<StoryNote, { kind: 'customAnswer' | 'raftAnswer' }>,
   subjects: Subjects,
-  { texts }: StoryTextContext,
+  { texts, name: nameHost }: StoryTextContext,
 ): string | undefined {
   const { name, inputs, answer, tests } = deviation;
   const { customRules } = texts.story;
-  const listed = tests.map(({ withValues, fails }) =>
-    fails ? fillTemplate(customRules.fails, { test: withValues }) : withValues,
-  );
+  const listed = tests.map(({ withValues, fails }) => {
+    const test = withValues.replace(/\w+/g, (word) => relabelHost(word, nameHost));
+    return fails ? fillTemplate(customRules.fails, { test }) : test;
+  });
   const values = { ...inputs, ...subjects, tests: listed.join(customRules.between) } as TemplateValues;
 
   if (kind === 'customAnswer') {
