@@ -123,7 +123,7 @@ export const RAFT_NOTES = {
   FlowChanged: { follower: addressField, to: textField<FlowState>('probe', 'replicate', 'snapshot') },
   /** The leader waits for an answer before it sends more. */
   WindowFull: { follower: addressField, decision },
-  StaleRejectionIgnored: { from: addressField, decision },
+  StaleRejectionIgnored: { from: addressField, decision: decisionBy<'rejectionRule' | 'pipelineRollbackRule'>() },
 
   // Snapshots
   /** A server begins to save a snapshot. */

@@ -88,7 +88,7 @@ class ShivizWriter {
       const host = hosts.find(({ address }) => address === server);
       const principal = pickPrincipalEvent(events);
       if (host === undefined || principal === null) continue;
-      const sentence = describeEvent(principal, formatAddress, texts, null).sentence.replace(/\s+/g, ' ');
+      const sentence = describeEvent(principal, formatAddress, texts, null, events).sentence.replace(/\s+/g, ' ');
       const clock = JSON.stringify(this.clockAfter(formatAddress(server), events));
       this.sink.write(`${sentence} [${formatHostState(host)} atUs=${run.nowUs}]\n${formatAddress(server)} ${clock}\n`);
     }

@@ -1,10 +1,9 @@
-import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
 import { createWeakCache, weakMemoize } from '#base/memoize.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { findNarratedFact } from '#story/narrated-fact.ts';
 import { Pacer } from '#story/pace.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
+import { describeEventInRun } from '#texts/describe/events/events.ts';
 import { describeHeadline, type HeadlineText } from '#texts/describe/story/headline.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
@@ -19,7 +18,7 @@ export { describeViolationDetails } from '#texts/describe/violations.ts';
 export { countSceneTallyColumns, getRingLayer, getTableLayers } from './moment-view.ts';
 
 export function describeRunEvent(timeline: Timeline, event: TraceEvent, texts: Texts, name: HostNamer): string {
-  return describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event)).sentence;
+  return describeEventInRun(timeline, event, name, texts).sentence;
 }
 
 export interface FactText extends HeadlineText {

@@ -79,7 +79,7 @@ const whys = {
   followerLacksEntry:
     'The follower has no matching entry at index {prevLogIndex}, so the logs start to differ further back. {who} tries an earlier index.',
   olderRequestRejected:
-    'The rejection is for index {prevLogIndex}, but {who}’s nextIndex is now {nextIndex}, so it belongs to an earlier request.',
+    'A rejection counts only if it is about the index just before nextIndex. {who}’s nextIndex is now {nextIndex}, and this rejection is about index {prevLogIndex}.',
   matchIsKnown: '{who} knows that the logs match up to index {matchIndex}, so this rejection is stale.',
   entryOfOwnTerm:
     '{stored} of {voters} servers store index {index}, and the entry is from the leader’s own term {currentTerm}. So every future leader will have this entry and all earlier ones.',

@@ -90,6 +90,8 @@ export const eventSentences = {
   StaleResponseIgnored: '{from}’s reply arrives too late to matter, so {who} ignores it.',
 
   logsMatch: '{who} hears from its leader {leader}. Their logs match up to index {prevLogIndex}.',
+  logsMatchWithEntries:
+    '{who} hears from its leader {leader}. With the request’s entries, their logs match up to index {lastIndex}.',
   hearsFromLeader: '{who} hears from its leader {leader}.',
   logsDiffer: '{who}’s log differs from {leader}’s at index {prevLogIndex}, so {who} appends nothing.',
   LogTruncated:
@@ -110,7 +112,10 @@ export const eventSentences = {
   probes: '{who} sends {follower} one request at a time until it knows which entries have arrived.',
   WindowFull:
     'The limit on in-flight requests to {follower} has been reached. {who} sends the next request once {follower} acknowledges an earlier one.',
-  StaleRejectionIgnored: '{from} rejects an older request. {who} has since sent newer ones, so it ignores the reply.',
+  StaleRejectionIgnored:
+    '{from}’s rejection is about index {prevLogIndex}. {who} has moved on to index {checkedIndex}, so it ignores the reply.',
+  confirmedEntryRejected:
+    '{from}’s rejection is about index {prevLogIndex}. {who} believes that {from} has this entry, so it ignores the reply.',
   refusedInTransfer: '{who} is transferring leadership and does not accept commands until the transfer ends.',
   refusedWithoutLeader: '{who} is not the leader and does not know who is, so it rejects the command.',
   refusedByFollower: '{who} is not the leader, so it redirects the client to {leader}.',

@@ -94,7 +94,7 @@ export const eventTitles = {
   replicates: '{who} sends to {follower} without waiting for replies',
   probes: '{who} sends {follower} one request at a time',
   WindowFull: '{who} waits for {follower}',
-  StaleRejectionIgnored: '{who} ignores a stale rejection from {from}',
+  StaleRejectionIgnored: '{who} ignores a rejection from {from}',
   CommandRefused: '{who} rejects a command',
   OrderRefused: '{who} rejects an instruction',
   Applied: '{who} applies index {index}',

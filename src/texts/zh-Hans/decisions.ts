@@ -67,7 +67,7 @@ const whys = {
   followerLacksEntry:
     '跟随者在索引 {prevLogIndex} 处没有吻合的条目，所以日志在更早的地方就开始不同。{who} 改试更早的索引。',
   olderRequestRejected:
-    '拒绝针对索引 {prevLogIndex}，但 {who} 的 nextIndex 现在是 {nextIndex}。所以它应答的是较旧的请求。',
+    '只有针对 nextIndex 前一个索引的拒绝才算数。{who} 的 nextIndex 现在是 {nextIndex}，而这个拒绝针对索引 {prevLogIndex}。',
   matchIsKnown: '{who} 知道日志到索引 {matchIndex} 为止一致，所以这个拒绝是旧的。',
   entryOfOwnTerm:
     '{voters} 台服务器中有 {stored} 台存有索引 {index}，条目属于领导者自己的任期 {currentTerm}。所以更晚任期的领导者都不会缺少它，也不会缺少它之前的内容。',

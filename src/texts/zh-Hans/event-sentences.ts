@@ -80,6 +80,7 @@ export const eventSentences = {
   StaleResponseIgnored: '{from} 的应答来得太迟，已无意义，所以 {who} 忽略它。',
 
   logsMatch: '{who} 收到领导者 {leader} 的消息。两者的日志到索引 {prevLogIndex} 为止一致。',
+  logsMatchWithEntries: '{who} 收到领导者 {leader} 的消息。算上请求中的条目，两者的日志到索引 {lastIndex} 为止一致。',
   hearsFromLeader: '{who} 收到领导者 {leader} 的消息。',
   logsDiffer: '{who} 的日志在索引 {prevLogIndex} 处与 {leader} 的不一致，所以 {who} 什么也不追加。',
   LogTruncated: '{who} 从索引 {fromIndex} 起移除 {count} 个条目，因为领导者在那里有别的条目。',
@@ -97,7 +98,9 @@ export const eventSentences = {
   replicates: '{who} 知道 {follower} 的日志止于何处，所以不等应答就继续发送。',
   probes: '{who} 一次只发给 {follower} 一个请求，直到知道哪些条目已到达。',
   WindowFull: '发往 {follower} 的在途请求已达上限。{follower} 确认其中一个之后，{who} 再发下一个。',
-  StaleRejectionIgnored: '{from} 拒绝的是较旧的请求。{who} 此后发过别的请求，所以忽略这个应答。',
+  StaleRejectionIgnored:
+    '{from} 的拒绝针对索引 {prevLogIndex}。{who} 已转而检查索引 {checkedIndex}，所以忽略这个应答。',
+  confirmedEntryRejected: '{from} 的拒绝针对索引 {prevLogIndex}。{who} 认为 {from} 已有这个条目，所以忽略这个应答。',
   refusedInTransfer: '{who} 正在移交领导权，移交结束之前不接受命令。',
   refusedWithoutLeader: '{who} 不是领导者，也不知道谁是，所以拒绝这条命令。',
   refusedByFollower: '{who} 不是领导者，所以让客户端去找 {leader}。',

@@ -94,7 +94,7 @@ export const eventTitles = {
   replicates: '{who} 不等应答就继续发给 {follower}',
   probes: '{who} 一次只发给 {follower} 一个请求',
   WindowFull: '{who} 等待 {follower}',
-  StaleRejectionIgnored: '{who} 忽略 {from} 的旧拒绝',
+  StaleRejectionIgnored: '{who} 忽略 {from} 的拒绝',
   CommandRefused: '{who} 拒绝一条命令',
   OrderRefused: '{who} 拒绝一道指令',
   Applied: '{who} 应用索引 {index}',

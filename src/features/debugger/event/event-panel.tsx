@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
 import { getCitedRule } from '#engine/cluster/cited-rule.ts';
 import { Button } from '#page/controls/button.tsx';
 import { InspectorHeader, InspectorSection } from '#page/controls/inspector/inspector-components.tsx';
@@ -12,7 +11,7 @@ import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
+import { describeEventInRun } from '#texts/describe/events/events.ts';
 import { ConsistencyViolationNote } from '../inspector/client-panel.tsx';
 import { type DebuggerTextContext, getDebuggerTexts } from '../texts/index.ts';
 import { describeArrival, useCurrentEvent } from './current-event.ts';
@@ -61,7 +60,7 @@ export function EventDetails() {
   const { timeline, step, event, isSelected } = useCurrentEvent();
   if (event === null) return <p className="insp-note">{texts.inspector.startHint}</p>;
 
-  const { sentence, ruling } = describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event));
+  const { sentence, ruling } = describeEventInRun(timeline, event, name, texts);
   const arrival = describeArrival({ timeline, step }, hidden, { texts, name });
   // The checks of a handler have their own links to their rules.
   const showsChecks = !hidden.outcomes && (ruling !== null || arrival !== null);

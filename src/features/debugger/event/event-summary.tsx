@@ -1,10 +1,9 @@
 import './handler.css';
-import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
+import { describeEventInRun } from '#texts/describe/events/events.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { describeArrival, useCurrentEvent } from './current-event.ts';
 
@@ -19,7 +18,7 @@ export default function EventSummary() {
   if (event === null) return <p className="event-summary">{texts.inspector.startHint}</p>;
   if (hidesAnswer) return <p className="event-summary">{texts.workbench.checksHidden}</p>;
 
-  const { title, sentence, ruling } = describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event));
+  const { title, sentence, ruling } = describeEventInRun(timeline, event, name, texts);
   return (
     <p className="event-summary">
       <b>{describeArrival({ timeline, step }, hidden, { texts, name }) ?? title}</b> {ruling?.why ?? sentence}

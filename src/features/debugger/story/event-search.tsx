@@ -186,7 +186,7 @@ export function parseEventSearch(
   if (words.length === 0) return { search: null, problem: null };
 
   if (!CONDITION_SYNTAX.test(value) && value.trim() !== 'logsDiffer') {
-    const scan = new WordScan(timeline, words, (event) => getSearchText(event, texts, name));
+    const scan = new WordScan(timeline, words, (event, earlier) => getSearchText(event, earlier, texts, name));
     const glance = new SamplingSearch(timeline, EVERY_EVENT, (step) => {
       let hits: ListedEvent[] = [];
       timeline.visitEvents(step, step, (_, events) => (hits = scan.findHits(events.slice(0, EVENT_BATCH_SIZE))));
@@ -208,8 +208,13 @@ function createSearch(scan: EventSearch['scan'], glance: SamplingSearch): EventS
   return { scan, glance, toListed: ({ step, i }) => ({ step, i: scan.query.usesEvents ? i : -1 }) };
 }
 
-function getSearchText(event: TraceEvent, texts: DebuggerTexts, name: HostNamer): string {
-  const { title, sentence } = describeEvent(event, name, texts, null);
+function getSearchText(
+  event: TraceEvent,
+  earlier: readonly TraceEvent[],
+  texts: DebuggerTexts,
+  name: HostNamer,
+): string {
+  const { title, sentence } = describeEvent(event, name, texts, null, earlier);
   return `#${event.step} ${event.fact.type} ${title} ${sentence}`.toLowerCase();
 }
 
@@ -232,13 +237,17 @@ const EVENT_BATCH_SIZE = 1000;
 class WordScan extends QueryScan {
   readonly hits: ListedEvent[] = [];
   private readonly words: readonly string[];
-  private readonly getSearchText: (event: TraceEvent) => string;
+  private readonly getSearchText: (event: TraceEvent, earlier: readonly TraceEvent[]) => string;
   /** Events after step `readTo` that are replayed but not yet searched, and the hits among those already searched. */
   private readonly unread: TraceEvent[] = [];
   private readonly found: ListedEvent[] = [];
   private readTo = -1;
 
-  constructor(timeline: Timeline, words: readonly string[], getSearchText: (event: TraceEvent) => string) {
+  constructor(
+    timeline: Timeline,
+    words: readonly string[],
+    getSearchText: (event: TraceEvent, earlier: readonly TraceEvent[]) => string,
+  ) {
     super(timeline, EVERY_EVENT);
     this.words = words;
     this.getSearchText = getSearchText;
@@ -262,8 +271,9 @@ class WordScan extends QueryScan {
   }
 
   findHits(events: readonly TraceEvent[]): ListedEvent[] {
-    return events.flatMap((event) => {
-      const searchText = this.getSearchText(event);
+    return events.flatMap((event, position) => {
+      const earlierInStep = events.slice(Math.max(0, position - event.i), position);
+      const searchText = this.getSearchText(event, earlierInStep);
       return this.words.every((word) => searchText.includes(word)) ? { step: event.step, i: event.i } : [];
     });
   }

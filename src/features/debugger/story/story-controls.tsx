@@ -14,7 +14,7 @@ import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { findMarkAt } from '#picture/marks/drawn-marks.ts';
 import { getLaneX } from '#picture/story/layout.ts';
 import { listRowsOf } from '#story/story.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
+import { describeEvent, describeEventInRun } from '#texts/describe/events/events.ts';
 import { StepMark } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
@@ -206,7 +206,7 @@ interface LineProps extends EventLine, Pick<Props, 'onPress'> {
 const Line = memo(function Line({ timeline, step, i, top, bottom, event, isCurrent, onPress }: LineProps) {
   const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
-  const { title = '', sentence = '' } = event === null ? {} : describeEvent(event, name, texts, null);
+  const { title = '', sentence = '' } = event === null ? {} : describeEventInRun(timeline, event, name, texts);
   const isViolation = (timeline.index.marks(step) & StepMark.violation) !== 0;
 
   const go = (): void => {

@@ -101,6 +101,7 @@ function splitIntoChapters(rows: readonly StoryRow[]): readonly (readonly StoryR
 /** Describes which invariant the next event violates, and what happens in it. */
 function describeDecisiveStep(found: NarratedFoundRun, texts: SearchTexts): readonly string[] {
   const what = describeDecisiveEvent(found.goal, found, found.name, texts, true);
-  const event = pickPrincipalEvent(found.timeline.eventsOf(found.step));
-  return event === null ? [what] : [what, describeEvent(event, found.name, texts, null).sentence];
+  const events = found.timeline.eventsOf(found.step);
+  const event = pickPrincipalEvent(events);
+  return event === null ? [what] : [what, describeEvent(event, found.name, texts, null, events).sentence];
 }

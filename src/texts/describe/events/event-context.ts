@@ -1,4 +1,4 @@
-import type { Fact, FactType } from '#engine/cluster/types.ts';
+import type { Fact, FactType, WireMessage } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { fillTemplate, type PlaceholderNames, type TemplateValues } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
@@ -9,6 +9,8 @@ import type { toTemplateValues } from '../template-values.ts';
 export interface EventTextContext extends TextContext {
   readonly who: string;
   readonly self: Address | null;
+  /** The message that the event's step handles. */
+  readonly received?: WireMessage | undefined;
 }
 
 type Title = keyof Texts['eventTitles'];

@@ -1,5 +1,6 @@
-import type { RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts';
+import { getGuaranteeCaveatsAt, type RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts';
 import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getProtocolFormatters } from '../../protocols/formatters.ts';
 import { fillTemplateUnchecked } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
@@ -38,24 +39,35 @@ const describers: {
 const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof Texts['eventSentences']>([
   ...(['wins', 'committed', 'commitLearnt', 'logsMatch', 'MatchAdvanced', 'MatchKept', 'TargetCaughtUp'] as const),
   ...(['NextIndexLowered', 'roundConfirmed', 'ReadIndexGiven', 'readIndex', 'lease', 'StaleRequestRefused'] as const),
+  'logsMatchWithEntries',
 ]);
 
 /**
  * Describes what happened in an event and, if a rule decided it, why. `doubts` is set if the run is not correct Raft.
+ * The sentence about an accepted AppendEntries also needs `stepEvents`, the trace events of the same step.
  */
 export function describeEvent(
   event: Pick<TraceEvent, 'server' | 'fact'>,
   name: HostNamer,
   texts: Texts,
   doubts: RaftGuaranteeCaveats | null,
+  stepEvents: readonly TraceEvent[] = [],
 ): EventText {
   const { server, fact } = event;
-  const context: EventTextContext = { self: server, who: server === null ? '' : name(server), name, texts };
+  const arrival = stepEvents.map((each) => each.fact).find((each) => each.type === 'MessageReceived');
+  const received = arrival?.envelope.message;
+  const context: EventTextContext = { self: server, who: server === null ? '' : name(server), name, texts, received };
+
   const [title, sentence] =
     fact.type === 'Did'
       ? getProtocolFormatters().describeProtocolEvent(fact, context)
       : describeFact(fact, context, doubts);
   return { title, sentence, ruling: explainDecision(fact, context, doubts) };
+}
+
+/** Describes an event with all that its run says about it. */
+export function describeEventInRun(timeline: Timeline, event: TraceEvent, name: HostNamer, texts: Texts): EventText {
+  return describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event), timeline.eventsOf(event.step));
 }
 
 function describeFact(

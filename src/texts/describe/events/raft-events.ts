@@ -37,9 +37,14 @@ export const raftEventDescribers = {
     });
   },
 
-  ConsistencyChecked: ({ leader, matched, decision }, { name }) => {
+  ConsistencyChecked: ({ leader, matched, decision }, { name, received }) => {
     const values = { leader: name(leader), prevLogIndex: decision.values.prevLogIndex };
     if (!matched) return chooseEventText('logsDiffer', values);
+
+    if (received?.type === 'AppendEntriesRequest' && received.entries.count > 0) {
+      const lastIndex = values.prevLogIndex + received.entries.count;
+      return chooseEventText('logsMatch', { ...values, lastIndex }, 'logsMatchWithEntries');
+    }
     return chooseEventText('logsMatch', values, values.prevLogIndex === 0 ? 'hearsFromLeader' : 'logsMatch');
   },
   LogTruncated: ({ fromIndex, removed: { length } }, { texts }) => {
@@ -72,6 +77,15 @@ export const raftEventDescribers = {
       follower: name(follower),
       indexes: formatIndexRange(firstIndex, firstIndex + count - 1, texts),
     }),
+  StaleRejectionIgnored: ({ from, decision }, { name }) => {
+    const { prevLogIndex } = decision.values;
+    const checkedIndex = decision.rule === 'rejectionRule' ? decision.values.nextIndex - 1 : prevLogIndex;
+    const values = { from: name(from), prevLogIndex, checkedIndex };
+    if (checkedIndex !== prevLogIndex) return chooseEventText('StaleRejectionIgnored', values);
+
+    // This need not be an old reply: the follower may have lost its disk since it acknowledged the entry.
+    return chooseEventText('StaleRejectionIgnored', values, 'confirmedEntryRejected');
+  },
   FlowChanged: ({ follower, to }, { name }) =>
     chooseEventText(to === 'replicate' ? 'replicates' : 'probes', { follower: name(follower) }),
   CommandRefused: ({ leaderHint, decision }, { name }) => {
