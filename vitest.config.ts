@@ -7,7 +7,6 @@ const DOM_TESTS = [FORMATS_TEST, 'test/page/**/*.test.ts', '{test,plugins}/**/*.
 
 const inDom = {
   environment: './test/dom-environment.ts',
-  expect: { poll: { timeout: 120_000 } }, // generous, for slow machines
   setupFiles: ['test/setup.ts'],
 };
 
@@ -52,14 +51,17 @@ export default defineConfig(({ mode }) => {
   const defaultLevel = mode === 'full' || mode === 'heavy' ? 'ci' : 'quick';
   const level = process.env['TEST_LEVEL'] ?? defaultLevel;
   const projects = PARTS[mode] ?? ALL_TESTS;
+  // How long `findBy`, `waitFor` and `expect.poll` wait. At the desk a failure should show soon; CI may be overloaded.
+  const waitMs = level === 'quick' && !process.env['CI'] ? 10_000 : 120_000;
 
   const shared = {
-    env: { TEST_LEVEL: level }, // read by test/level.ts
+    env: { TEST_LEVEL: level, TEST_WAIT_MS: String(waitMs) }, // read by test/level.ts and test/setup.ts
+    expect: { poll: { timeout: waitMs } },
     // Tests run in virtual time, so a busy machine's speed must not decide their result.
     testTimeout: level === 'release' ? 1_200_000 : 300_000,
     hookTimeout: 300_000,
     experimental: { fsModuleCache: true }, // keeps the transformed modules between runs
-    isolate: false, // each worker loads the modules only once; test/setup.ts resets the state that the page's tests share
+    isolate: false, // each worker loads the modules only once; test/setup.ts starts a new page for each test
     execArgv: V8_FLAGS,
   };
 

@@ -1,45 +1,35 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
-import { FEATURES } from '#features/list.ts';
-import { narrator } from '#page/scene/narration.ts';
-import { registerFeatures } from '#page/store/feature.ts';
-import { appStore } from '#page/store/store.ts';
-import { createViewState } from '#page/store/view/view.ts';
-import { resetBusy } from '#scheduler/busy.ts';
+import { startTestPage, stopTestPage } from './page/test-page.ts';
 
-// Simulates a large screen with a mouse. Modules query this when they load, so it is set before the imports.
+// Simulates a large screen with a mouse, and with reduced motion, so that a step completes immediately. Modules query
+// this when they load, so it is set before the imports.
 vi.hoisted(() => {
   Object.assign(window, {
     matchMedia: (query: string) => ({
-      matches: !/coarse|prefers|forced/.test(query),
+      matches: !/coarse|dark|forced/.test(query),
       addEventListener: () => undefined,
       removeEventListener: () => undefined,
     }),
   });
 });
 
-await narrator.load();
-registerFeatures(FEATURES);
+configure({ asyncUtilTimeout: Number(process.env['TEST_WAIT_MS']) });
 
-// A generous timeout, because a panel loads when it is first shown and the machine may be busy.
-configure({ asyncUtilTimeout: 120_000 });
+beforeEach(() => startTestPage());
 
-// With reduced motion, a step completes immediately.
-beforeEach(() => {
-  appStore.playhead.reducedMotion = () => true;
-});
-
-// Test files share the page's modules and the DOM, including open dialogs, storage and pending imports. A lazy
-// component that loaded after the last test would find no DOM.
 afterEach(async () => {
   cleanup();
+  stopTestPage();
+
+  // The browser keeps these when a page ends.
   localStorage.clear();
   sessionStorage.clear();
-  const { language, languageOfLink, speed } = appStore.getInitialState();
-  appStore.setState({ ...createViewState(), playing: false, breakpoints: [], language, languageOfLink, speed });
+  history.replaceState(null, '', '/');
+
+  // A module that loaded after the last test would find no DOM.
   await vi.dynamicImportSettled();
-  resetBusy();
 });
 
 // jsdom lacks these methods of dialogs, popovers, scrolling, ranges and SVG elements.

@@ -1,4 +1,5 @@
 import type { AsyncWork, Work } from '#base/work.ts';
+import { onPageEnd } from './page-lifetime.ts';
 import { delay, runWork } from './run-work.ts';
 
 /** Builds an update. It is called only for updates that are sent. `spentMs` is the job's running time, without pauses. */
@@ -74,7 +75,7 @@ export function serveJobInWorker<Task extends object, Update>(job: BackgroundJob
 
 /**
  * Runs a job in a worker, or in time slices on the main thread if workers are unavailable. Reports no updates after
- * `stop`.
+ * `stop`, which the end of the page calls too.
  */
 export function startBackgroundJob<Task, Update>(
   loadingWorker: Promise<{ readonly default: new () => Worker }>,
@@ -104,9 +105,9 @@ export function startBackgroundJob<Task, Update>(
 
   return {
     setPaused: (isPaused) => void running.then(({ setPaused }) => setPaused?.(isPaused)),
-    stop: () => {
+    stop: onPageEnd(() => {
       isStopped = true;
       void running.then(({ stop }) => stop());
-    },
+    }),
   };
 }

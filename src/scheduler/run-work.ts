@@ -1,5 +1,6 @@
 import type { AsyncWork, Work } from '#base/work.ts';
 import { markBusy } from './busy.ts';
+import { setPageTimeout, unlessPageEnds } from './page-lifetime.ts';
 
 /** How long work may block rendering and input, in wall-clock milliseconds. */
 export const SLICE_MS = 10;
@@ -17,7 +18,7 @@ export function runSlice<Result, Progress>(
 
 /** Resolves in a later task, so that rendering, input and messages get their turn. */
 export function delay(ms = 0): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
+  return new Promise((resolve) => setPageTimeout(resolve, ms));
 }
 
 export interface RunOptions<Progress> {
@@ -31,7 +32,7 @@ export interface RunOptions<Progress> {
 
 /**
  * Runs work in time slices, the first of them at once. Resolves to its result, or to undefined if the signal aborts it.
- * Aborted work is left suspended, so that another call can resume it.
+ * Aborted work is left suspended, so that another call can resume it. Work also stops when the page ends.
  */
 export function runWork<Result, Progress>(
   work: Work<Result, Progress> | AsyncWork<Result, Progress>,
@@ -53,7 +54,7 @@ export async function runWork<Result, Progress>(
   const endBusy = markBusy();
   try {
     while (!isAborted()) {
-      const next = Symbol.asyncIterator in work ? await work.next() : runSlice(work, sliceMs);
+      const next = Symbol.asyncIterator in work ? await unlessPageEnds(work.next()) : runSlice(work, sliceMs);
       if (isAborted()) break;
       if (next.done === true) return next.value;
 
@@ -65,7 +66,7 @@ export async function runWork<Result, Progress>(
       }
 
       if (isAborted()) break;
-      await pause();
+      await unlessPageEnds(pause());
       sliceStartMs = performance.now();
     }
     return undefined;

@@ -41,6 +41,16 @@ export function getRaftState(id: number): Server {
 /** Returns the id of the current leader, or 0 if there is none. */
 export const currentLeaderId = () => [1, 2, 3, 4, 5].find((id) => getRaftState(id).role === 'leader') ?? 0;
 
+/** The page of a test starts with reduced motion. */
+export function allowMotion(): void {
+  appStore.playhead.reducedMotion = () => false;
+}
+
+/** Opens a scenario as the run of a first visit. */
+export function openRun(scenario: Scenario): void {
+  act(() => app().openScenario(scenario, { kind: 'first' }));
+}
+
 /** Opens the default scenario with the given overrides, outside the first-visit tutorial. */
 export function openDefaultRun(changes: Partial<Scenario> = {}, atMs = 0): void {
   const raft = { ...defaultScenario.raft, ...changes.raft };

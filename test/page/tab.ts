@@ -4,9 +4,8 @@ import { ok } from '#base/result.ts';
 import { openFirstVisitRun } from '#page/scene/first-run.ts';
 import { startUrlSync } from '#page/sharing/url-sync.ts';
 import { appStore } from '#page/store/store.ts';
-import { followUrlRoute } from '#page/store/view/page-actions.ts';
-import { parseRouteHash } from '#page/store/view/route.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
+import { startTestPage, stopTestPage } from './test-page.ts';
 
 interface Entry {
   readonly url: string;
@@ -25,8 +24,6 @@ const showEntry = ({ url, state }: Entry): void => History.prototype.replaceStat
 export class Tab {
   private entries: readonly Entry[] = [];
   private index = 0;
-  /** Each removes a listener of the page that is loaded. */
-  private cleanups: (() => void)[] = [];
 
   constructor() {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
@@ -42,8 +39,7 @@ export class Tab {
   }
 
   close(): void {
-    this.unload();
-    showEntry({ url: '/', state: null });
+    stopTestPage();
     Reflect.deleteProperty(history, 'pushState');
     Reflect.deleteProperty(history, 'replaceState');
     Reflect.deleteProperty(performance, 'now');
@@ -103,14 +99,14 @@ export class Tab {
     const state = appStore.getState();
     const result = await experiment();
 
-    this.unload();
     sessionStorage.clear();
+    await startTestPage();
     appStore.setState(state, true);
     // The page resets its panes when the run changes, so they are set once more.
     appStore.setState(state, true);
     appStore.playhead.refresh();
     this.write(index, entries[index] ?? { url: '/', state: null }, []);
-    await this.followHistory(true);
+    await Promise.all([startUrlSync(openFirstVisitRun, true), this.settle()]);
     [this.entries, this.index] = [entries, index];
     return result;
   }
@@ -121,43 +117,8 @@ export class Tab {
     showEntry(entry);
   }
 
-  private unload(): void {
-    for (const cleanup of this.cleanups.splice(0)) cleanup();
-    vi.clearAllTimers();
-    appStore.playhead.stopTask();
-  }
-
-  /** Does what src/page/main.tsx does, but leaves a first visit paused. */
   private async startPage(): Promise<void> {
-    this.unload();
-    // The modules are not loaded again, and some remember an `editId`.
-    appStore.setState({ ...appStore.getInitialState(), editId: appStore.getState().editId + 1 }, true);
-    appStore.playhead.refresh();
-    followUrlRoute(parseRouteHash(location.hash));
-    await this.followHistory(false);
+    await Promise.all([startTestPage({ followsAddress: true }), this.settle()]);
     await this.settle();
-  }
-
-  /** Starts the page's URL sync, and notes its listeners, which a real page loses when it unloads. */
-  private async followHistory(isStarted: boolean): Promise<void> {
-    const listen = addEventListener.bind(window);
-    const { subscribe } = appStore;
-    const listeners: [string, EventListener][] = [];
-    window.addEventListener = (type: string, listener: unknown) => {
-      listeners.push([type, listener as EventListener]);
-      listen(type, listener as EventListener);
-    };
-    appStore.subscribe = (listener) => {
-      const unsubscribe = subscribe(listener);
-      this.cleanups.push(unsubscribe);
-      return unsubscribe;
-    };
-    this.cleanups.push(() => {
-      for (const [type, listener] of listeners) removeEventListener(type, listener);
-    });
-
-    await Promise.all([startUrlSync(openFirstVisitRun, isStarted), this.settle()]);
-    window.addEventListener = listen;
-    appStore.subscribe = subscribe;
   }
 }

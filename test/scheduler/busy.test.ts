@@ -1,7 +1,10 @@
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Work } from '#base/work.ts';
-import { markBusy, onBusyChange, resetBusy, whenIdle, whileBusy } from '#scheduler/busy.ts';
+import { markBusy, onBusyChange, whenIdle, whileBusy } from '#scheduler/busy.ts';
+import { beginPageLifetime } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
+
+beforeEach(() => beginPageLifetime());
 
 function* workForever(): Work {
   for (;;) yield;
@@ -10,7 +13,6 @@ function* workForever(): Work {
 it('is busy until the last operation has ended, even if it fails or is aborted', async () => {
   const changes: boolean[] = [];
   onBusyChange((isBusy) => changes.push(isBusy));
-  onTestFinished(() => onBusyChange(null));
 
   const controller = new AbortController();
   const working = runWork(workForever(), { signal: controller.signal, sliceMs: 0 });
@@ -37,9 +39,9 @@ it('keeps background work waiting until the last operation has ended', async () 
   expect(start).toHaveBeenCalledOnce();
 });
 
-it('ignores an operation from before a reset', async () => {
+it('ignores an operation of an earlier page', async () => {
   const endAbandoned = markBusy();
-  resetBusy();
+  onTestFinished(beginPageLifetime());
   await whenIdle();
 
   const changes: boolean[] = [];
@@ -50,5 +52,4 @@ it('ignores an operation from before a reset', async () => {
 
   end();
   expect(changes).toEqual([true, false]);
-  onBusyChange(null);
 });

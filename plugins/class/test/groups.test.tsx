@@ -1,5 +1,5 @@
 import { act, render } from '@testing-library/react';
-import { afterEach, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { Headline } from '#page/headline/headline.tsx';
 import { openSceneByRef } from '#page/scene/playlist.ts';
 import { findOriginalSceneBranch } from '#page/store/current-run.ts';
@@ -20,7 +20,6 @@ import { ClassAnswers } from '../src/view/class-slots.tsx';
 import { en } from './texts.ts';
 
 beforeAll(() => loadTexts('en'));
-afterEach(() => classroomStore.setState(INITIAL_CLASSROOM_STATE));
 
 const headline = () => getGroupDecisionHeadline(appStore.getState(), classroomStore.getState());
 

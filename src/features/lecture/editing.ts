@@ -42,6 +42,7 @@ import {
   type StopJson,
   type TriggerJson,
 } from '#scenario/types.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { describeSceneProblem } from '#texts/describe/problems.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -56,7 +57,7 @@ export const BLANK_QUESTION = { question: BLANK_TEXT, choices: [BLANK_TEXT, BLAN
 const MAX_TITLE_LENGTH = 200;
 
 /** The store's `editId` after the latest change of the scene. Null makes the next change an undo step of its own. */
-let sceneEditId: number | null = null;
+const lastSceneEdit = pageState<{ id: number | null }>(() => ({ id: null }));
 
 export function openSceneEditor(): void {
   if (isPresentationMode(appStore.getState())) exitPresentationMode();
@@ -156,7 +157,7 @@ export function addStopAtCursor(asks: boolean): void {
   const stop: StopJson = stops[index] ?? { ...getCursorPosition(), text: BLANK_TEXT };
   const edited = asks && stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : stop;
   const sorted = sortStops(currentTimeline(state), stops.toSpliced(index, 1, edited));
-  sceneEditId = null;
+  lastSceneEdit().id = null;
   if (edited !== stops[index] && !changeScene({ stops: sorted })) return;
   const focusRequests = (appStore.getState().sceneEditor?.focusRequests ?? 0) + 1;
   updateSceneEditor({ openStop: sorted.indexOf(edited), focusRequests });
@@ -178,7 +179,7 @@ export function moveStopToCursor(stop: StopJson, index: number): void {
   const moved = isPastReveal ? omit(placed, 'reveal') : placed;
 
   const sorted = sortStops(currentTimeline(state), getStops(state.scenario).with(index, moved));
-  sceneEditId = null;
+  lastSceneEdit().id = null;
   if (changeScene({ stops: sorted })) updateSceneEditor({ openStop: sorted.indexOf(moved) });
 }
 
@@ -191,11 +192,11 @@ function sortStops(timeline: Timeline, stops: readonly StopJson[]): readonly Sto
 
 /** Adding, moving or removing a stop begins an undo step, which the typing in its fields continues. */
 function applySceneEdit(state: AppState, scenario: Scenario): void {
-  const amends = state.editId === sceneEditId && getStops(scenario).length === getStops(state.scenario).length;
+  const amends = state.editId === lastSceneEdit().id && getStops(scenario).length === getStops(state.scenario).length;
   // The guesses may belong to stops that have changed.
   const edit = { scenario, source: toEditedOrigin(state), guesses: {}, firstGuesses: {}, dismissedStop: null };
   appStore.getState().reviseRun((_, now) => ({ ...now, ...edit }), amends);
-  sceneEditId = appStore.getState().editId;
+  lastSceneEdit().id = appStore.getState().editId;
 }
 
 /** Applies an edit to the open scenario. If the result is invalid, reports why and returns false. */

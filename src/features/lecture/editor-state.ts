@@ -1,3 +1,4 @@
+import { watchStore } from '#page/store/page-store.ts';
 import { closeScriptEditor } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
@@ -31,6 +32,6 @@ export function closeSceneEditor(): void {
 }
 
 // The two editors share one place.
-appStore.subscribe(({ scriptDraft, sceneEditor }) => {
+watchStore(appStore, ({ scriptDraft, sceneEditor }) => {
   if (scriptDraft !== null && sceneEditor !== undefined) closeSceneEditor();
 });

@@ -1,5 +1,6 @@
 import { getSourceSceneRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { watchStore } from '#page/store/page-store.ts';
 import { persistedValue } from '#page/store/persisted.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
@@ -56,4 +57,4 @@ function recordEdit(state: AppState, before: AppState): void {
     setUnsavedEdit(scene, JSON.stringify(toScenarioWithActions(scenario, currentTimeline(state))));
 }
 
-appStore.subscribe(recordEdit);
+watchStore(appStore, recordEdit);

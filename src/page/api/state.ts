@@ -7,6 +7,7 @@ export { createCommand, createRouteCommand } from '../store/command.ts';
 export { hasStops } from '../store/current-run.ts';
 export { type Feature, type FeatureSlotProps, notifyFeaturesChanged } from '../store/feature.ts';
 export { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+export { createPageStore, watchStore } from '../store/page-store.ts';
 export { getStorageKey } from '../store/persisted.ts';
 export { continueOnNewBranch, replaceBranchTimeline, schedulePause } from '../store/scene/scene-actions.ts';
 export { findStopByIndex, getStopAtCursor, getStopFinder } from '../store/scene/scene-stops.ts';

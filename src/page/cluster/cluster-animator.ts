@@ -19,6 +19,7 @@ import {
   nameMovingMessages,
   nameRestingMessages,
 } from '#picture/messages/message-names.ts';
+import { setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { shouldEase } from '../hooks/motion.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
@@ -119,7 +120,7 @@ export class ClusterAnimator {
 
   private showMessagesLater(): void {
     this.isRenderDeferred = true;
-    setTimeout(() => {
+    setPageTimeout(() => {
       this.isRenderDeferred = false;
       this.showMessages();
     });

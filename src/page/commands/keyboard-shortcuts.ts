@@ -1,3 +1,4 @@
+import { getPageSignal } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { getShortcutKey, isSymbolTypedWithAlt } from '../input/keyboard-layout.ts';
 import { getAnswerKeyHandler } from '../scene/quiz.ts';
@@ -8,12 +9,12 @@ import type { AppStore } from '../store/types.ts';
 import { listPageCommands } from './page-commands.ts';
 
 /**
- * Installs the global shortcuts and returns a cleanup function. A view that handles a key itself (such as the arrow
- * keys in the cluster, the logs or the timeline) opts out by calling preventDefault.
+ * Installs the global shortcuts. A view that handles a key itself (such as the arrow keys in the cluster, the logs
+ * or the timeline) opts out by calling preventDefault.
  */
-export function installKeyboardShortcuts(): () => void {
-  const controller = new AbortController();
-  const isFocusFromPointer = trackFocusOrigin(controller.signal);
+export function installKeyboardShortcuts(): void {
+  const signal = getPageSignal();
+  const isFocusFromPointer = trackFocusOrigin(signal);
   const onKeyDown = (event: KeyboardEvent): void => {
     const key = formatKey(event);
     const handle =
@@ -24,8 +25,7 @@ export function installKeyboardShortcuts(): () => void {
     // In presentation mode, ignore auto-repeat from a clicker button that is held down.
     if (!event.repeat || !isPresentationMode(appStore.getState())) handle();
   };
-  document.addEventListener('keydown', onKeyDown, { signal: controller.signal });
-  return () => controller.abort();
+  document.addEventListener('keydown', onKeyDown, { signal });
 }
 
 /** Tracks whether the pointer has placed the focus. `:focus-visible` cannot tell, since any key press turns it on. */

@@ -1,5 +1,6 @@
 import { encodeWorld } from '#engine/cluster/encode.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
+import { requestPageFrame, setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { type Language, listLanguages } from '#texts/index.ts';
 import { LANGUAGE_NAMES } from '#texts/languages.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
@@ -305,7 +306,7 @@ async function switchLanguage(language: Language): Promise<void> {
   await withLoadError('language', loadTextsForLanguage(language));
   // Setting `lang` triggers a font lookup. Switch the texts one frame later, since both are too slow for one frame.
   document.documentElement.lang = language;
-  requestAnimationFrame(() => setTimeout(() => appStore.getState().setPreferences({ language })));
+  requestPageFrame(() => setPageTimeout(() => appStore.getState().setPreferences({ language })));
 }
 
 /** Copies the current state as indented JSON. This is the input of `stateHash` (see docs/reference/traces.md). */

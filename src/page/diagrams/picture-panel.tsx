@@ -2,6 +2,7 @@ import './pictures.css';
 import { type ComponentType, type ReactNode, useEffect, useRef } from 'react';
 import { listLogRows } from '#picture/logs/log-facts.ts';
 import type { PictureName } from '#scenario/types.ts';
+import { requestPageFrame } from '#scheduler/page-lifetime.ts';
 import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../input/pointing.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
@@ -89,7 +90,7 @@ export function AutoFitBox({ className, children }: { readonly className: string
         if (box.scrollHeight <= box.clientHeight && box.scrollWidth <= box.clientWidth) return;
       }
     };
-    const sizes = new ResizeObserver(() => requestAnimationFrame(fit));
+    const sizes = new ResizeObserver(() => requestPageFrame(fit));
     const contents = new MutationObserver(fit);
     sizes.observe(box, { box: 'border-box' });
     contents.observe(box, { subtree: true, childList: true, characterData: true });

@@ -4,6 +4,7 @@ import { msToUs, parseDurationMs } from '#base/time.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import { requestPageFrame } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { describeMenuTarget, listCommands } from '../commands/commands.ts';
@@ -101,7 +102,7 @@ export default function CommandPaletteDialog() {
             ref={(element) => {
               if (row === current && element !== null && 'scrollIntoView' in element) {
                 // Deferred, because scrolling now would force a layout that the next frame does anyway.
-                requestAnimationFrame(() => element.scrollIntoView({ block: 'nearest' }));
+                requestPageFrame(() => element.scrollIntoView({ block: 'nearest' }));
               }
             }}
             onClick={() => runItem(item)}

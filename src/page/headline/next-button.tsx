@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { requestPageFrame } from '#scheduler/page-lifetime.ts';
 import { Button } from '../controls/button.tsx';
 import { getLayout } from '../layout/use-layout.ts';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
@@ -58,8 +59,6 @@ export default function NextButton() {
 function handFocusToAnswers(button: HTMLElement | null): () => void {
   return () => {
     if (document.activeElement !== button) return;
-    requestAnimationFrame(() =>
-      document.querySelector<HTMLElement>('fieldset.answers')?.focus({ preventScroll: true }),
-    );
+    requestPageFrame(() => document.querySelector<HTMLElement>('fieldset.answers')?.focus({ preventScroll: true }));
   };
 }

@@ -1,9 +1,10 @@
 import type { Point } from '#picture/layout/point.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 
 const DRAG_THRESHOLD_PX = 6;
 
 /** A drop changes the layout, which replaces the watcher before the click that ends the drag arrives. */
-let swallowClick = false;
+const nextClick = pageState(() => ({ isSwallowed: false }));
 
 export interface ServerDrag {
   readonly server: number;
@@ -32,7 +33,7 @@ export function watchServerDrag(
   const dragTo = ({ clientX, clientY }: PointerEvent): ServerDrag => ({ server, point: toDrawing(clientX, clientY) });
 
   const down = (event: PointerEvent): void => {
-    swallowClick = false;
+    nextClick().isSwallowed = false;
     const node = (event.target as Element).closest<SVGElement>('[data-server]');
     if (node === null || event.button !== 0 || !event.isPrimary) return;
     server = Number(node.dataset['server']);
@@ -49,7 +50,7 @@ export function watchServerDrag(
 
   const up = (event: PointerEvent): void => {
     if (isDragging) {
-      swallowClick = true;
+      nextClick().isSwallowed = true;
       onDrag(null);
       onDrop(dragTo(event));
     }
@@ -62,13 +63,13 @@ export function watchServerDrag(
   };
   const key = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || !isDragging) return;
-    swallowClick = true;
+    nextClick().isSwallowed = true;
     event.stopPropagation();
     cancel();
   };
   const click = (event: MouseEvent): void => {
-    if (swallowClick) event.stopPropagation();
-    swallowClick = false;
+    if (nextClick().isSwallowed) event.stopPropagation();
+    nextClick().isSwallowed = false;
   };
   // `touch-action` has no effect on the shapes inside an SVG.
   const preventScrolling = (event: TouchEvent): void => {

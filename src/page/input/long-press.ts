@@ -1,3 +1,4 @@
+import { setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { findSelectionForElement } from './pointing.ts';
 
@@ -30,7 +31,7 @@ export function watchLongPress(element: Element): () => void {
     cancel();
     if (!hasFired) return;
     hasFired = false;
-    window.setTimeout(stopSwallowing, CLICK_SUPPRESSION_MS);
+    setPageTimeout(stopSwallowing, CLICK_SUPPRESSION_MS);
   };
 
   const down = (event: Event): void => {

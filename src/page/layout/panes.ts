@@ -1,6 +1,7 @@
 import type { PanelQuestion } from '#analysis/preconditions/question.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { PictureName } from '#scenario/types.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { appStore, isPresentationMode, updateStoredField } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
@@ -138,20 +139,20 @@ export function showSceneDiagram(diagram: PictureName): void {
 }
 
 /** The elements that get the focus back when the answer or the list of next events closes. */
-const openers: Record<'whyNot' | 'choices', Element | null> = { whyNot: null, choices: null };
+const openers = pageState<Record<'whyNot' | 'choices', Element | null>>(() => ({ whyNot: null, choices: null }));
 
 /** Pauses playback and shows in the Details pane why something has not happened. */
 export function askWhyNot(whyNot: PanelQuestion): void {
   const { playing, pause } = appStore.getState();
   if (playing) pause();
   openPane('details');
-  openers.whyNot = document.activeElement;
+  openers().whyNot = document.activeElement;
   showWhyNotAnswer(whyNot);
 }
 
 export function closeWhyNotPanel(): void {
   hideWhyNotAnswer();
-  restoreFocusTo(openers.whyNot);
+  restoreFocusTo(openers().whyNot);
 }
 
 /** Pauses playback and lists all possible next events at the end of the story. */
@@ -159,11 +160,11 @@ export function startManualScheduling(): void {
   const { playing, pause } = appStore.getState();
   if (playing) pause();
   openPane('story');
-  openers.choices = document.activeElement;
+  openers().choices = document.activeElement;
   startChoosingEvents();
 }
 
 export function stopManualScheduling(): void {
   stopChoosingEvents();
-  restoreFocusTo(openers.choices);
+  restoreFocusTo(openers().choices);
 }

@@ -1,5 +1,6 @@
 import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
 import { whenIdle } from '#scheduler/busy.ts';
+import { pageState, unlessPageEnds } from '#scheduler/page-lifetime.ts';
 import { loadTexts, withTranslations } from '#texts/index.ts';
 import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../store/resource-loading.ts';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder } from './error-boundary.tsx';
@@ -16,16 +17,16 @@ export function lazyComponent<P extends object>(
   Fallback: ComponentType = LoadingPlaceholder,
 ): LazyComponent<P> {
   let Loaded: ComponentType<P> | null = null;
-  let loading: Promise<void> | null = null;
   const loadAll = async (): Promise<void> => {
     const [loaded] = await Promise.all([withTranslations(load()), loadTexts('en')]);
     Loaded = loaded.default;
   };
+  const loadOnce = pageState(() => loadWithRetry(resource, loadAll));
 
   const isInline = resource === 'component';
   const Loading = ({ onLoaded }: { readonly onLoaded: () => void }) => {
     useEffect(() => {
-      loading ??= loadWithRetry(resource, loadAll);
+      const loading = loadOnce();
       void (isInline || resource === 'dialog' ? withProgressBar(loading) : loading).then(onLoaded);
     }, [onLoaded]);
     const isMissing = useLoadFailures(({ resources }) => resources.has(loadAll));
@@ -63,6 +64,6 @@ export function preload<P>(component: LazyComponent<P>): LazyComponent<P> {
 export async function preloadAll(): Promise<void> {
   for (const load of preloaders) {
     await whenIdle();
-    await load().catch(() => undefined);
+    await unlessPageEnds(load()).catch(() => undefined);
   }
 }

@@ -10,6 +10,7 @@ import {
 } from 'react';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { Icon } from '#picture/svg/icons.tsx';
+import { requestPageFrame } from '#scheduler/page-lifetime.ts';
 import {
   createHealAllCommand,
   createPartitionCommand,
@@ -95,7 +96,7 @@ function useCommandContext(): CommandContext {
 function keepFocusInBar({ currentTarget: bar }: MouseEvent<HTMLElement>): void {
   const index = [...bar.querySelectorAll('button')].findIndex((button) => button.matches(':focus'));
   if (index === -1) return;
-  requestAnimationFrame(() => {
+  requestPageFrame(() => {
     if (document.activeElement !== document.body) return;
     const buttons = [...bar.querySelectorAll('button')];
     (buttons[index] ?? buttons.at(-1))?.focus();

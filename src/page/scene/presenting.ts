@@ -1,4 +1,5 @@
 import type { SceneRef } from '#scenario/library/playlist.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import type { SceneStop } from '#timeline/stop-finder.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
@@ -25,21 +26,21 @@ import { getAdjacentScene, openSceneByRef } from './playlist.ts';
 import { type ActiveQuestion, getActiveQuestion, REVEALED_WITHOUT_GUESS, revealAnswerWithoutGuess } from './quiz.ts';
 
 /** Further key presses are ignored while the next scene is loading. */
-let isLoadingScene = false;
+const nextScene = pageState(() => ({ isLoading: false }));
 
 async function openOnce(ref: SceneRef): Promise<void> {
-  isLoadingScene = true;
+  nextScene().isLoading = true;
   // The story was the recap of the scene that ends here.
   const showPicture = (): void => updateOverlay({ showsStory: false });
-  await openSceneByRef(ref, showPicture).finally(() => (isLoadingScene = false));
+  await openSceneByRef(ref, showPicture).finally(() => (nextScene().isLoading = false));
 }
 
 /** If a feature generated the current scene, opens the next one that it generates. */
 async function openNextGeneratedScene(): Promise<void> {
   const make = findNextSceneGenerator(appStore.getState().source);
-  if (make === null || isLoadingScene) return;
-  isLoadingScene = true;
-  await withLoadError('scene', make()).finally(() => (isLoadingScene = false));
+  if (make === null || nextScene().isLoading) return;
+  nextScene().isLoading = true;
+  await withLoadError('scene', make()).finally(() => (nextScene().isLoading = false));
 }
 
 /** Switches to presentation mode or to the speaker view, keeping the current position. */
@@ -57,14 +58,14 @@ export function exitPresentationMode(): void {
 }
 
 /** True if full screen was requested and has not been granted, whether still pending or denied. */
-let isFullScreenPending = false;
+const fullScreen = pageState(() => ({ isPending: false }));
 
 export function toggleFullScreen(): void {
-  isFullScreenPending = !document.fullscreenElement;
+  fullScreen().isPending = !document.fullscreenElement;
   if (!document.fullscreenEnabled) return;
-  const change = isFullScreenPending ? document.documentElement.requestFullscreen() : document.exitFullscreen();
+  const change = fullScreen().isPending ? document.documentElement.requestFullscreen() : document.exitFullscreen();
   const onGranted = (): void => {
-    isFullScreenPending = false;
+    fullScreen().isPending = false;
   };
   void change.then(onGranted, () => undefined);
 }
@@ -77,7 +78,7 @@ export function togglePresentationMode(): void {
   const state = appStore.getState();
   if (isEmbedded(state) || isAudienceWindow(state) || state.view.mode === 'speaker') toggleFullScreen();
   else if (!isPresentationMode(state)) startPresenting('presentation');
-  else if (document.fullscreenElement || isFullScreenPending) exitPresentationMode();
+  else if (document.fullscreenElement || fullScreen().isPending) exitPresentationMode();
   else toggleFullScreen();
 }
 
@@ -108,7 +109,7 @@ export function stepByStop(direction: 1 | -1): boolean {
  * Resolves once any following scene has loaded.
  */
 export async function advanceScene(): Promise<void> {
-  if (isLoadingScene) return;
+  if (nextScene().isLoading) return;
   const state = appStore.getState();
   if (!state.playing && isAtSceneEnd(state)) return openNextScene();
   const question = getActiveQuestion(state);
@@ -166,7 +167,7 @@ function skipToNextStop(): void {
  * Goes to the previous stop or, from the first stop, to the last one of the previous scene. Reopens a question there.
  */
 export async function rewindToPreviousStop(): Promise<void> {
-  if (isLoadingScene) return;
+  if (nextScene().isLoading) return;
   const { dismissedStop, playing, pause } = appStore.getState();
   // If playback is still at the stop that it started from, pause there instead of going back further.
   if (playing && getStopFinder(appStore.getState()).at(appStore.playhead.position()) !== null) {

@@ -1,5 +1,6 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { splitLines } from '#script/source-lines.ts';
 import type { LineEdit } from '#script/writing/edit-lines.ts';
 import { EXAMPLE_SCRIPTS, type ExampleName } from '#script/writing/examples.ts';
@@ -97,17 +98,17 @@ export function getScriptText({ scriptDraft, scenario }: AppState): string {
 }
 
 /** The store's `editId` after the latest keystroke. Until the caret moves by itself, typing is one edit. */
-let typedEditId: number | null = null;
+const lastTypedEdit = pageState<{ id: number | null }>(() => ({ id: null }));
 
 export function endTypedEdit(): void {
-  typedEditId = null;
+  lastTypedEdit().id = null;
 }
 
 /** Begins an edit of the script, or goes on with the one that is being typed. */
 function reviseScript(revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot): void {
   const { editId, reviseRun } = appStore.getState();
-  reviseRun(revise, editId === typedEditId);
-  typedEditId = appStore.getState().editId;
+  reviseRun(revise, editId === lastTypedEdit().id);
+  lastTypedEdit().id = appStore.getState().editId;
 }
 
 /** The same object for every keystroke, because a new origin resets the panes. */

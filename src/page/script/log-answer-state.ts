@@ -1,3 +1,4 @@
+import { pageState } from '#scheduler/page-lifetime.ts';
 import type { CompiledScript } from '#script/compile.ts';
 import { parseSetupLine } from '#script/setup/lines.ts';
 import { splitLines } from '#script/source-lines.ts';
@@ -39,14 +40,14 @@ export function showsLogAnswer(state: AppState): boolean {
 }
 
 /** The starting logs of the exercise whose answers the student has asked for. */
-let revealedLogs: string | null = null;
+const revealed = pageState<{ logs: string | null }>(() => ({ logs: null }));
 
 export function hidesAnswers(script: CompiledScript | null): boolean {
-  return script?.hidesAnswers === true && revealedLogs !== JSON.stringify(script.startingState);
+  return script?.hidesAnswers === true && revealed().logs !== JSON.stringify(script.startingState);
 }
 
 export function revealAnswers(script: CompiledScript): void {
-  revealedLogs = JSON.stringify(script.startingState);
+  revealed().logs = JSON.stringify(script.startingState);
   refreshViews();
 }
 

@@ -1,9 +1,11 @@
 import type { Scenario } from '#scenario/types.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import type { ExampleName } from '#script/writing/examples.ts';
 import { loadTexts } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { lateBindings } from '../store/late-bindings.ts';
 import { beginNavigation } from '../store/navigation.ts';
+import { watchStore } from '../store/page-store.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
 import { closeScriptEditor, isEditorShown } from '../store/script/script.ts';
 import { appStore, isPresentationMode, seekToCursor } from '../store/store.ts';
@@ -30,22 +32,22 @@ export async function loadScriptStops({ script }: Scenario): Promise<void> {
 }
 
 /** The user's inputs that wait for the chunk, in order. */
-const waitingInputs: ((runtime: ScriptRuntime) => void)[] = [];
+const waitingInputs = pageState<((runtime: ScriptRuntime) => void)[]>(() => []);
 
 /** Handles an input in a script: at once, or when the chunk has loaded. It means the same either way. */
 export function withScriptRuntime(handle: (runtime: ScriptRuntime) => void): void {
   const runtime = scriptRuntime.peek();
-  if (runtime !== null && waitingInputs.length === 0) return handle(runtime);
+  if (runtime !== null && waitingInputs().length === 0) return handle(runtime);
 
-  waitingInputs.push(handle);
-  if (waitingInputs.length === 1) void handleWaitingInputs();
+  waitingInputs().push(handle);
+  if (waitingInputs().length === 1) void handleWaitingInputs();
 }
 
 async function handleWaitingInputs(): Promise<void> {
   appStore.getState().pause();
   const { editId, cursor } = appStore.getState();
   const runtime = await withProgressBar(loadWithRetry('rest', scriptRuntime.load));
-  const inputs = waitingInputs.splice(0);
+  const inputs = waitingInputs().splice(0);
 
   // The inputs belong to the run and the moment in which they were made.
   if (appStore.getState().editId !== editId) return;
@@ -58,7 +60,7 @@ async function prepareScript(isNewlyOpened: boolean): Promise<void> {
   if (isNewlyOpened) await loadWithRetry('rest', runtime.reportOutdatedScript);
 }
 
-appStore.subscribe((state, before) => {
+watchStore(appStore, (state, before) => {
   if (state.scenario !== before.scenario && state.scenario.script !== undefined)
     void prepareScript(state.source !== before.source);
   followPlayback(state, before);

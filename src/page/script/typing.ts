@@ -1,3 +1,4 @@
+import { pageState, requestPageFrame } from '#scheduler/page-lifetime.ts';
 import { delay } from '#scheduler/run-work.ts';
 import { playStep } from '../scene/played-step.ts';
 import { prepareDraft, tryGetDraft } from '../store/script/script-drafts.ts';
@@ -14,11 +15,11 @@ interface PendingEdit {
   readonly controller: AbortController;
 }
 
-let pending: PendingEdit | null = null;
+const typing = pageState<{ pending: PendingEdit | null }>(() => ({ pending: null }));
 
 /** Returns the edit that the editor shows and the store does not have yet. */
 function getPending(): PendingEdit | null {
-  return pending?.base === appStore.getState().scriptDraft ? pending : null;
+  return typing().pending?.base === appStore.getState().scriptDraft ? typing().pending : null;
 }
 
 export function hasPendingEdit(): boolean {
@@ -26,7 +27,7 @@ export function hasPendingEdit(): boolean {
 }
 
 export async function waitForPaint(): Promise<void> {
-  await new Promise(requestAnimationFrame);
+  await new Promise(requestPageFrame);
   await delay();
 }
 
@@ -34,9 +35,9 @@ export async function waitForPaint(): Promise<void> {
 export async function scheduleEdit(edit: ScriptEdit): Promise<void> {
   // A half-typed line may leave the run alone, but not if an earlier edit of other lines has not reached it.
   const isTyping = edit.isTyping === true && getPending()?.edit.isTyping !== false;
-  pending?.controller.abort();
+  typing().pending?.controller.abort();
   const controller = new AbortController();
-  pending = { edit: { ...edit, isTyping }, base: appStore.getState().scriptDraft, controller };
+  typing().pending = { edit: { ...edit, isTyping }, base: appStore.getState().scriptDraft, controller };
 
   await waitForPaint();
   if (!controller.signal.aborted) await prepareDraft(edit.text, controller.signal);
@@ -48,8 +49,8 @@ export function finishPendingEdit(maxMs = Infinity): void {
   const edit = getPending()?.edit;
   if (edit !== undefined && tryGetDraft(edit.text, maxMs) === null) return;
 
-  pending?.controller.abort();
-  pending = null;
+  typing().pending?.controller.abort();
+  typing().pending = null;
   if (edit !== undefined) applyEdit(edit);
 }
 

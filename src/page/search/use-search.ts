@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import type { Language } from '#texts/index.ts';
 import { getFeatures, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -6,13 +7,13 @@ import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
 import type { SearchEntry } from '../store/search-entry.ts';
 import type { LibrarySearch, SearchResults } from './library-search.ts';
 
-const searches = new Map<Language, Promise<LibrarySearch>>();
+const searches = pageState(() => new Map<Language, Promise<LibrarySearch>>());
 
 async function createSearch(language: Language): Promise<LibrarySearch> {
   const { loadLibrarySearch } = await loadWithRetry('rest', () => import('./library-search.ts'));
   const search = await loadLibrarySearch(language, getFeatures());
   // The next search tries the missing texts again.
-  if (search.isPartial) searches.delete(language);
+  if (search.isPartial) searches().delete(language);
   return search;
 }
 
@@ -28,8 +29,8 @@ export function useLibrarySearch(
 
   useEffect(() => {
     if (!isActive) return;
-    const loading = searches.get(language) ?? withProgressBar(createSearch(language));
-    searches.set(language, loading);
+    const loading = searches().get(language) ?? withProgressBar(createSearch(language));
+    searches().set(language, loading);
     void loading.then((search) => setLoaded((others) => ({ ...others, [language]: search })));
   }, [isActive, language]);
 

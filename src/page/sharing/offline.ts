@@ -1,3 +1,4 @@
+import { delay } from '#scheduler/run-work.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
 
 /**
@@ -25,7 +26,7 @@ export async function reloadIfOutdated(): Promise<boolean> {
     // If no service worker controls the page, it came from the network and is up to date.
     if (navigator.serviceWorker.controller === null) return false;
     const registration = await navigator.serviceWorker.ready;
-    const timeout = new Promise((resolve) => setTimeout(resolve, UPDATE_CHECK_TIMEOUT_MS));
+    const timeout = delay(UPDATE_CHECK_TIMEOUT_MS);
     await withProgressBar(Promise.race([registration.update(), timeout]));
     const worker = registration.installing ?? registration.waiting;
     if (worker === null || !(await withProgressBar(activate(worker)))) return false;

@@ -1,3 +1,4 @@
+import { setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { buildScenarioFile } from './share.ts';
 
 /**
@@ -12,7 +13,7 @@ export function downloadFile(name: string, content: string | Blob, type = 'text/
   link.href = URL.createObjectURL(new Blob([content], { type }));
   link.download = name;
   link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), REVOKE_URL_DELAY_MS);
+  setPageTimeout(() => URL.revokeObjectURL(link.href), REVOKE_URL_DELAY_MS);
 }
 
 /** Downloads the current branch as a scenario file. */

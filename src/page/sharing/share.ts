@@ -33,6 +33,7 @@ import { loadProtocol } from '#scenario/protocols.ts';
 import { listQuestionParseErrors } from '#scenario/question.ts';
 import { finalServerCount, getStops, type Scenario, withStops } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
+import { onPageEnd } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { isScript } from '#script/detect.ts';
 import { describeQueryError, summarizeUnusedInput } from '#texts/describe/problems.ts';
@@ -353,9 +354,10 @@ async function* verifyFingerprint(step: number, fingerprint: string): AsyncWork<
 /** Resolves when the current long-running seek has finished or been cancelled. */
 export function waitForSeekToFinish(): Promise<void> {
   return new Promise((resolve) => {
-    const stop = appStore.subscribe((state) => {
+    const unsubscribe = appStore.subscribe((state) => {
       if (state.progress === null) finish();
     });
+    const stop = onPageEnd(unsubscribe);
     const finish = (): void => {
       stop();
       resolve();

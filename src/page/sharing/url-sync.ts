@@ -3,6 +3,7 @@ import { findUnusedLinkInput, withoutSecrets } from '#scenario/checks/unused-inp
 import { FIRST_ENGINE_VERSION, parseLinkIncrementally } from '#scenario/links/link.ts';
 import type { LinkScreen } from '#scenario/links/link-screen.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
+import { getPageSignal, onPageEnd, setPageTimeout, unlessPageEnds } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { describeLinkMistakes, summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts, loadTexts, withTranslations } from '#texts/index.ts';
@@ -81,7 +82,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   const follow = (): void => {
     if (isFollowing) return;
     isFollowing = true;
-    appStore.subscribe((now, before) => {
+    const unsubscribe = appStore.subscribe((now, before) => {
       // Close the route page (such as Learn) when the user changes the run behind it, through the menu or with a file.
       const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
       if (isChanged && entry.opening === null && now.route !== null) closeRoute();
@@ -89,6 +90,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
       if (!isSamePage(now.route, before.route)) update(isRunLong(now) ? 1 : 0);
       else if (mayChangeEntry(now, before)) update(URL_UPDATE_DELAY_MS);
     });
+    onPageEnd(unsubscribe);
   };
   const open = async (hash: string, state: EntryState | null): Promise<void> => {
     const pending: PendingNavigation = { fallbackBranches: null };
@@ -112,7 +114,8 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     if (appStore.getState().route !== null) appStore.getState().pause();
   };
 
-  addEventListener('popstate', (event) => {
+  const signal = getPageSignal();
+  const onPopState = (event: PopStateEvent): void => {
     const state = parseEntryState(event.state);
     const route = parseRouteHash(location.hash);
     const isSameRun = canKeepRun(route, state);
@@ -120,24 +123,34 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     if (!isSameRun) return void open(location.hash, state);
     appStore.getState().pause();
     if (state !== null) restoreFeatureFields(state.tools);
-  });
+  };
+  addEventListener('popstate', onPopState, { signal });
+
   // The address bar takes the focus when the user is about to copy the address.
-  addEventListener('blur', () => {
+  const onBlur = (): void => {
     if (!appStore.getState().playing) return;
     entry.isAddressWanted = true;
     update(0);
-  });
-  addEventListener('pagehide', (event) => {
+  };
+  addEventListener('blur', onBlur, { signal });
+
+  const onPageHide = (event: PageTransitionEvent): void => {
     if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(getUnloadState(), event);
-  });
+  };
+  addEventListener('pagehide', onPageHide, { signal });
+
   lateBindings.saveBeforeReload = () =>
     entry.opening === null && writeHistoryEntry(false, getUnloadState(), location.href);
+  onPageEnd(() => delete lateBindings.saveBeforeReload);
+
   // Show the linked run as soon as it is there, since seeking to its moment can take long.
   const stopWaiting = appStore.subscribe(({ branches }, before) => {
     if (branches === before.branches) return;
     finishOpeningLink();
     stopWaiting();
   });
+  onPageEnd(stopWaiting);
+
   const saved = loadUnloadState();
   // Drop what an earlier visit in this tab left, or a reload before the link has opened would restore it instead.
   if (saved === null) clearUnloadState();
@@ -146,7 +159,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   const noteInput = (): void => {
     mayHaveActed = true;
   };
-  for (const type of ['click', 'keydown']) addEventListener(type, noteInput, { capture: true, once: true });
+  for (const type of ['click', 'keydown']) addEventListener(type, noteInput, { capture: true, once: true, signal });
   if (isStarted && !hasUserProgress(saved)) entry.shown = appStore.getState();
   else await open(location.hash, state);
   follow();
@@ -205,7 +218,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
   entry.isAddressWanted = false;
   const needsLink = urlRoute === null ? !isWritten : appStore.getState().route === null;
   if (needsLink && progress === null && entry.opening === null) {
-    const hash = await buildCursorHash();
+    const hash = await unlessPageEnds(buildCursorHash());
     // If the run has changed meanwhile, writing would overwrite the old run's entry. Another update is scheduled.
     const now = appStore.getState();
     if (location.hash !== before || currentTimeline(now) !== timeline || now.editId !== editId) return;
@@ -268,11 +281,11 @@ function createSerialScheduler(work: () => Promise<void>): (delayMs: number) => 
     return work();
   };
   const queue = (): void => {
-    last = last.then(begin, begin);
+    last = unlessPageEnds(last).then(begin, begin);
   };
   return (delayMs) => {
     if (delayMs === 0) queue();
-    else if (!isScheduled) setTimeout(queue, delayMs);
+    else if (!isScheduled) setPageTimeout(queue, delayMs);
     isScheduled = true;
   };
 }

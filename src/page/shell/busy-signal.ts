@@ -1,4 +1,5 @@
 import { markBusy, onBusyChange } from '#scheduler/busy.ts';
+import { onPageEnd } from '#scheduler/page-lifetime.ts';
 import { appStore } from '../store/store.ts';
 
 /**
@@ -10,7 +11,7 @@ export function startBusySignal(): void {
 
   // A long seek is advanced by the frame loop, so it has no promise.
   let endSeek: (() => void) | null = null;
-  appStore.subscribe(({ progress }) => {
+  const unsubscribe = appStore.subscribe(({ progress }) => {
     if (progress !== null) {
       endSeek ??= markBusy();
     } else {
@@ -18,4 +19,5 @@ export function startBusySignal(): void {
       endSeek = null;
     }
   });
+  onPageEnd(unsubscribe);
 }

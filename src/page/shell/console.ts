@@ -1,5 +1,6 @@
 import { encodeWorld, stateHash } from '#engine/cluster/encode.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
+import { onPageEnd } from '#scheduler/page-lifetime.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 
@@ -35,4 +36,5 @@ export function installConsoleApi(): void {
       currentTimeline(appStore.getState()).eventsOf(step).map(traceEventToJson),
     scenario: () => toScenarioWithActions(appStore.getState().scenario, currentTimeline(appStore.getState())),
   };
+  onPageEnd(() => Reflect.deleteProperty(window, 'raftlight'));
 }

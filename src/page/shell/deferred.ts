@@ -1,4 +1,5 @@
 import './print.css';
+import { getPageSignal } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { openScenarioFile } from '../sharing/share.ts';
@@ -23,14 +24,16 @@ export { listenToEmbeddingPage } from './embedding/embed-host.ts';
 export function reportFailedLoads(): void {
   // Vite emits an event for each failed import and then throws the same error object.
   const failed = new WeakSet<Error>();
-  addEventListener('vite:preloadError', ({ payload }) => failed.add(payload));
-  addEventListener('unhandledrejection', (event) => {
+  addEventListener('vite:preloadError', ({ payload }) => failed.add(payload), { signal: getPageSignal() });
+
+  const onRejection = (event: PromiseRejectionEvent): void => {
     const resource = getFailedResource(event.reason, failed);
     if (resource === null) return;
     event.preventDefault();
     const { things, tryLater } = getTexts(appStore.getState().language).missing;
     appStore.getState().setNotice({ kind: 'problem', text: `${things[resource]} ${tryLater}` });
-  });
+  };
+  addEventListener('unhandledrejection', onRejection, { signal: getPageSignal() });
 }
 
 function getFailedResource(reason: unknown, failed: WeakSet<Error>): LoadableResource | null {
@@ -41,15 +44,18 @@ function getFailedResource(reason: unknown, failed: WeakSet<Error>): LoadableRes
 /** Opens files dropped anywhere on the page, as a scenario or with a feature that recognizes them. */
 export function listenToFileDrops(): void {
   const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
-  document.addEventListener('dragover', (event) => {
+  const onDragOver = (event: DragEvent): void => {
     if (carriesFile(event)) event.preventDefault();
-  });
-  document.addEventListener('drop', (event) => {
+  };
+  document.addEventListener('dragover', onDragOver, { signal: getPageSignal() });
+
+  const onDrop = (event: DragEvent): void => {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
     void openDroppedFiles(files);
-  });
+  };
+  document.addEventListener('drop', onDrop, { signal: getPageSignal() });
 }
 
 /**
@@ -65,8 +71,8 @@ async function openDroppedFiles(files: readonly File[]): Promise<void> {
   appStore.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
 }
 
-/** Applies what other tabs have stored. Returns a cleanup function. */
-export function syncStoredViewAcrossTabs(): () => void {
+/** Applies what other tabs have stored. */
+export function syncStoredViewAcrossTabs(): void {
   const follow = (): void => {
     if (isEmbedded(appStore.getState())) return;
     const { preferences: before, languageOfLink } = appStore.getState();
@@ -75,6 +81,5 @@ export function syncStoredViewAcrossTabs(): () => void {
     if (language === null || language === before.language || languageOfLink) return;
     void loadWithRetry('language', () => loadTextsForLanguage(language)).then(() => showInLanguage(language));
   };
-  addEventListener('storage', follow);
-  return () => removeEventListener('storage', follow);
+  addEventListener('storage', follow, { signal: getPageSignal() });
 }

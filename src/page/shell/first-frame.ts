@@ -1,3 +1,5 @@
+import { onPageEnd, setPageTimeout } from '#scheduler/page-lifetime.ts';
+
 /** The longest time for which the static frame covers an app whose parts are still loading. */
 const MAX_WAIT_MS = 1000;
 
@@ -5,14 +7,15 @@ const MAX_WAIT_MS = 1000;
 export function waitForCompletePicture(root: HTMLElement): Promise<void> {
   return new Promise((resolve) => {
     const finish = (): void => {
-      observer.disconnect();
-      clearTimeout(timer);
+      disconnect();
+      cancelTimer();
       resolve();
     };
     const observer = new MutationObserver(() => {
       if (root.querySelector('main .region') !== null && root.querySelector('main [data-coming]') === null) finish();
     });
-    const timer = setTimeout(finish, MAX_WAIT_MS);
+    const cancelTimer = setPageTimeout(finish, MAX_WAIT_MS);
+    const disconnect = onPageEnd(() => observer.disconnect());
     observer.observe(root, { childList: true, subtree: true });
   });
 }
@@ -28,10 +31,11 @@ export function removeOpeningNoticeWhenReady(root: HTMLElement): void {
     const isWaiting = root.querySelector('.shell-opening, .shell-place') !== null;
     if (isWaiting && root.querySelector('main > :not([hidden])') === null) return;
 
-    observer.disconnect();
+    disconnect();
     document.getElementById('opening')?.remove();
     document.documentElement.removeAttribute('data-opening');
   });
+  const disconnect = onPageEnd(() => observer.disconnect());
   observer.observe(root, { childList: true, subtree: true });
 }
 

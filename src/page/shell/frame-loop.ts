@@ -1,3 +1,4 @@
+import { getPageSignal, requestPageFrame, setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { appStore } from '../store/store.ts';
 
 /** Each step renders the whole picture, so fast playback skips the frames that follow one too closely. */
@@ -5,11 +6,8 @@ const MIN_RENDER_INTERVAL_MS = 30;
 /** Up to this speed, in virtual seconds per real second, the eye follows a message and would see a skipped frame. */
 const MAX_SMOOTH_SPEED = 0.1;
 
-/**
- * Starts the page's only requestAnimationFrame loop, which runs while something moves and the page is visible. Returns
- * a cleanup function.
- */
-export function startFrameLoop(): () => void {
+/** Starts the page's only requestAnimationFrame loop, which runs while something moves and the page is visible. */
+export function startFrameLoop(): void {
   let last: number | null = null;
   let pending = false;
   let maySkip = false;
@@ -32,12 +30,11 @@ export function startFrameLoop(): () => void {
     }
     pending = true;
     // Run long work in its own task, separate from the one in which the browser renders.
-    if (appStore.getState().progress === null) requestAnimationFrame(frame);
-    else requestAnimationFrame((now) => setTimeout(frame, 0, now));
+    if (appStore.getState().progress === null) requestPageFrame(frame);
+    else requestPageFrame((now) => setPageTimeout(() => frame(now)));
   };
 
-  const listening = new AbortController();
-  const { signal } = listening;
+  const signal = getPageSignal();
   appStore.playhead.onWake(request);
   document.addEventListener('visibilitychange', request, { signal });
   // Any input completes a step that is being played, so that the user sees the moment at which it acts.
@@ -45,8 +42,4 @@ export function startFrameLoop(): () => void {
     addEventListener(type, () => appStore.playhead.settle(), { capture: true, signal });
 
   request();
-  return () => {
-    appStore.playhead.onWake(() => undefined);
-    listening.abort();
-  };
 }

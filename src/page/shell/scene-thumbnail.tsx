@@ -5,11 +5,13 @@ import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { markBusy } from '#scheduler/busy.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
+import { delay } from '#scheduler/run-work.ts';
 import type { Texts } from '#texts/texts.ts';
 import { useTexts } from '../store/texts.ts';
 
 /** Thumbnails are built one at a time, so that the page stays responsive. */
-let queue: Promise<unknown> = Promise.resolve();
+const thumbnails = pageState<{ queue: Promise<unknown> }>(() => ({ queue: Promise.resolve() }));
 
 /** A scene's thumbnail. It is decorative, so it stays empty if the scene fails to load. */
 export default function SceneThumbnail({ scene }: { readonly scene: string }) {
@@ -19,8 +21,8 @@ export default function SceneThumbnail({ scene }: { readonly scene: string }) {
 
   useEffect(() => {
     let isWanted = true;
-    queue = queue
-      .then(() => new Promise((resolve) => setTimeout(resolve)))
+    thumbnails().queue = thumbnails()
+      .queue.then(() => delay())
       .then(() => (isWanted ? buildThumbnailMarks(scene, texts) : null))
       .then(setMarks, () => undefined)
       .finally(markBusy());

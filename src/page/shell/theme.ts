@@ -1,3 +1,4 @@
+import { getPageSignal, onPageEnd } from '#scheduler/page-lifetime.ts';
 import { waitForRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 
@@ -18,17 +19,19 @@ export function applyPreferencesToDocument(): void {
   };
 
   appStore.playhead.reducedMotion = () => document.documentElement.dataset['motion'] === 'reduced';
-  for (const query of [dark, forcedColours, reducedMotion]) query.addEventListener('change', apply);
-  appStore.subscribe((state, before) => {
+  for (const query of [dark, forcedColours, reducedMotion])
+    query.addEventListener('change', apply, { signal: getPageSignal() });
+  const unsubscribe = appStore.subscribe((state, before) => {
     const isSame = state.preferences === before.preferences && state.view === before.view;
     if (!isSame || state.language !== before.language) apply();
   });
+  onPageEnd(unsubscribe);
   apply();
 }
 
 /** Requests failed stylesheets again, because Vite's `import()` helper requests each one only once. */
 export function retryFailedStylesheets(): void {
-  addEventListener('error', ({ target }) => void reloadStylesheet(target), true);
+  addEventListener('error', ({ target }) => void reloadStylesheet(target), { capture: true, signal: getPageSignal() });
   // Module scripts wait for the page's own stylesheets, so any that are missing at this point have failed.
   const isStyled = getComputedStyle(document.documentElement).getPropertyValue('--text') !== '';
   if (!isStyled) for (const link of document.querySelectorAll('link')) void reloadStylesheet(link);

@@ -1,6 +1,5 @@
 import type { ComponentType, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
@@ -13,6 +12,7 @@ import type { Scenario } from '#scenario/types.ts';
 import type { Language } from '#texts/index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { CommandContext, UiCommand } from './command.ts';
+import { createPageStore } from './page-store.ts';
 import type { Persisted } from './persisted.ts';
 import type { SearchEntry } from './search-entry.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
@@ -157,7 +157,7 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
 }
 
 /** Empty until the features are loaded, after the first render. */
-const featureStore = createStore<readonly Feature[]>()(() => []);
+const featureStore = createPageStore<readonly Feature[]>(() => []);
 
 export function registerFeatures(all: readonly Feature[]): void {
   featureStore.setState(all, true);

@@ -1,4 +1,5 @@
 import type { Scenario } from '#scenario/types.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { appStore } from './store.ts';
 import type { ScenarioOrigin } from './types.ts';
 
@@ -10,13 +11,16 @@ export interface Navigation {
   readonly open: (scenario: Scenario, source: ScenarioOrigin) => boolean;
 }
 
-let latest = 0;
+const navigations = pageState<{ latest: symbol | null }>(() => ({ latest: null }));
 
 export function beginNavigation(): Navigation {
-  const own = ++latest;
+  const own = Symbol('navigation');
+  navigations().latest = own;
+
   const before = appStore.getState().source;
   let hasOpened = false;
-  const isSuperseded = (): boolean => own !== latest || (!hasOpened && appStore.getState().source !== before);
+  const isSuperseded = (): boolean =>
+    own !== navigations().latest || (!hasOpened && appStore.getState().source !== before);
   const open: Navigation['open'] = (scenario, source) => {
     if (isSuperseded()) return false;
     hasOpened = true;

@@ -1,3 +1,5 @@
+import { pageState } from '#scheduler/page-lifetime.ts';
+
 /**
  * A value persisted in localStorage and never sent to a link, file or server. If storage is full or blocked, as it can
  * be in an iframe, the value lasts only for this visit.
@@ -10,6 +12,13 @@ export interface Persisted<T> {
   readonly subscribe: (listener: () => void) => () => void;
 }
 
+interface CachedValue<T> {
+  text: string | null;
+  value: T;
+  /** True once a write has failed. */
+  isUnavailable: boolean;
+}
+
 /** Creates a persisted value. `read` receives null if nothing is stored; if it throws, the stored text is ignored. */
 export function persistedValue<T>(
   name: string,
@@ -17,31 +26,32 @@ export function persistedValue<T>(
   write: (value: T) => string,
 ): Persisted<T> {
   const listeners = new Set<() => void>();
-  let isUnavailable = false;
-  let text: string | null = null;
-  let value = read(null);
+  const getCache = pageState<CachedValue<T>>(() => ({ text: null, value: read(null), isUnavailable: false }));
 
   const get = (): T => {
-    const current = isUnavailable ? text : readStorage(name);
-    if (current === text) return value;
-    text = current;
+    const cache = getCache();
+    const text = cache.isUnavailable ? cache.text : readStorage(name);
+    if (text === cache.text) return cache.value;
+
+    cache.text = text;
     try {
-      value = read(text);
+      cache.value = read(text);
     } catch {
-      value = read(null);
+      cache.value = read(null);
     }
-    return value;
+    return cache.value;
   };
 
   return {
     get,
     update: (edit) => {
-      value = edit(get());
-      text = write(value);
+      const cache = getCache();
+      cache.value = edit(get());
+      cache.text = write(cache.value);
       try {
-        localStorage.setItem(getStorageKey(name), text);
+        localStorage.setItem(getStorageKey(name), cache.text);
       } catch {
-        isUnavailable = true;
+        cache.isUnavailable = true;
       }
       for (const listener of listeners) listener();
     },

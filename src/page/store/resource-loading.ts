@@ -1,8 +1,9 @@
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { whileBusy } from '#scheduler/busy.ts';
+import { getPageSignal, pageState, setPageTimeout, unlessPageEnds } from '#scheduler/page-lifetime.ts';
 import type { Texts } from '#texts/texts.ts';
 import { lateBindings } from './late-bindings.ts';
+import { createPageStore } from './page-store.ts';
 
 /** The kinds of resource for which the page can report a load failure. */
 export type LoadableResource = keyof Texts['missing']['things'];
@@ -19,7 +20,7 @@ interface LoadFailures {
   readonly needsReload: boolean;
 }
 
-const loadFailures = createStore<LoadFailures>()(() => ({ resources: new Map(), needsReload: false }));
+const loadFailures = createPageStore<LoadFailures>(() => ({ resources: new Map(), needsReload: false }));
 
 export function useLoadFailures<T>(selector: (state: LoadFailures) => T): T {
   return useStore(loadFailures, selector);
@@ -39,10 +40,10 @@ const SLOW_LOAD_MS = 8000;
 export async function loadWithRetry<T>(resource: LoadableResource, load: () => Promise<T>): Promise<T> {
   const reportFailure = (): void => {
     loadFailures.setState(({ resources }) => ({ resources: new Map(resources).set(load, resource) }));
-    void isPageReachable().then((needsReload) => loadFailures.setState({ needsReload }));
+    void unlessPageEnds(isPageReachable()).then((needsReload) => loadFailures.setState({ needsReload }));
   };
   for (let backoffMs = INITIAL_BACKOFF_MS; ; backoffMs = Math.min(backoffMs * 2, MAX_BACKOFF_MS)) {
-    const slow = setTimeout(reportFailure, SLOW_LOAD_MS);
+    const cancelReport = setPageTimeout(reportFailure, SLOW_LOAD_MS);
     try {
       const loaded = await whileBusy(load());
       const resources = new Map(loadFailures.getState().resources);
@@ -51,7 +52,7 @@ export async function loadWithRetry<T>(resource: LoadableResource, load: () => P
     } catch {
       reportFailure();
     } finally {
-      clearTimeout(slow);
+      cancelReport();
     }
     await whileBusy(waitForRetry(backoffMs));
   }
@@ -66,12 +67,12 @@ export function retryFailedLoads(): void {
 export function waitForRetry(backoffMs = INITIAL_BACKOFF_MS): Promise<void> {
   return new Promise((resolve) => {
     const finish = (): void => {
-      clearTimeout(timer);
+      cancelTimer();
       removeEventListener('online', finish);
       resolve();
     };
-    const timer = setTimeout(finish, backoffMs);
-    addEventListener('online', finish);
+    const cancelTimer = setPageTimeout(finish, backoffMs);
+    addEventListener('online', finish, { signal: getPageSignal() });
   });
 }
 
@@ -101,13 +102,13 @@ export class ResourceLoadError extends Error {
   }
 }
 
-let pendingLoads = 0;
+const progressBar = pageState(() => ({ pendingLoads: 0 }));
 
 /** Shows the loading bar at the top of the page until the promise settles. */
 export function withProgressBar<T>(loading: Promise<T>): Promise<T> {
   const count = (delta: number): void => {
-    pendingLoads += delta;
-    document.documentElement.toggleAttribute('data-awaited', pendingLoads > 0);
+    progressBar().pendingLoads += delta;
+    document.documentElement.toggleAttribute('data-awaited', progressBar().pendingLoads > 0);
   };
   count(1);
   return whileBusy(loading).finally(() => count(-1));

@@ -4,6 +4,7 @@ import { parseScenario } from '#scenario/parse.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ScheduledActionJson, StopJson } from '#scenario/types.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { serializeActions } from './branches/scenario-actions.ts';
@@ -53,11 +54,11 @@ function isSameAction(a: Record<string, unknown>, b: Record<string, unknown> = {
 }
 
 /** A recorded run cannot be stored in the history, so the latest one is kept here for back and forward. */
-let lastRecorded: Pick<AppState, 'source' | 'branches'> | null = null;
+const recordedRuns = pageState<{ latest: Pick<AppState, 'source' | 'branches'> | null }>(() => ({ latest: null }));
 
 function findRecordedTimeline({ source }: SerializedSession): Timeline | undefined {
-  return JSON.stringify(lastRecorded?.source) === JSON.stringify(source)
-    ? lastRecorded?.branches[0]?.timeline
+  return JSON.stringify(recordedRuns().latest?.source) === JSON.stringify(source)
+    ? recordedRuns().latest?.branches[0]?.timeline
     : undefined;
 }
 
@@ -76,7 +77,7 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
   });
 
   const recorded = state.branches[0]?.timeline.spec.recorded?.hashAt(cursor.step);
-  if (recorded !== undefined) lastRecorded = state;
+  if (recorded !== undefined) recordedRuns().latest = state;
   const optional = {
     scriptDraft: state.scriptDraft ?? undefined,
     chosenLine: state.chosenLine ?? undefined,

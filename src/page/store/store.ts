@@ -1,4 +1,4 @@
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
 import { clamp } from '#base/clamp.ts';
 import { US_PER_SECOND } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
@@ -7,6 +7,7 @@ import { defaultScenario } from '#scenario/defaults.ts';
 import { setProtocolTextsLoader } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import type { Texts } from '#texts/texts.ts';
@@ -23,6 +24,7 @@ import {
   withVariantBranch,
 } from './branches/branching.ts';
 import { getCurrentRun, getRunRules, getSnapshotBranch } from './current-run.ts';
+import { createPageStore, watchStore } from './page-store.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
 import { precomputeStepData } from './playback/step-data.ts';
 import { getStopFinder } from './scene/scene-stops.ts';
@@ -42,7 +44,7 @@ export const MAX_SYNC_SEEK_STEPS = 2_000;
 const MAX_SEARCH_STEPS = 50_000;
 const PAUSE_AND_DESELECT = { playing: false, selection: null } as const;
 
-const store = createStore<AppStore>()(() => ({
+const store = createPageStore<AppStore>(() => ({
   ...createInitialState(),
   ...navigationActions(),
   ...editActions(),
@@ -54,8 +56,10 @@ export const appStore: StoreApi<AppStore> & { readonly playhead: Playhead } = Ob
   playhead: new Playhead(store),
 });
 
+onPageStart(() => onPageEnd(appStore.playhead.start()));
+
 // Clear view state once it is stale, such as a notice after the route has changed.
-appStore.subscribe((state, before) => {
+watchStore(appStore, (state, before) => {
   if (state.source !== before.source) appStore.setState(PER_SCENE_DEFAULTS);
   if (state.whyNot !== null && state.selection !== before.selection) appStore.setState({ whyNot: null });
   if (state.route !== before.route && state.notice !== null && state.notice === before.notice)

@@ -1,3 +1,4 @@
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { type Box, boxAround, distanceToBox, type Point } from '../layout/point.ts';
 import type { Meaning } from './meaning.ts';
 
@@ -70,11 +71,11 @@ export function locateMark({ meaning, element }: DrawnMark, point?: Point): Poin
 }
 
 const MAX_TAP_ADJUSTMENT = 32;
-let lastTouch: Point | null = null;
+const touches = pageState<{ latest: Point | null }>(() => ({ latest: null }));
 
 /** Browsers move a tap's click onto a button nearby, which would put the marks beside buttons out of reach. */
 export function rememberTouch({ pointerType, clientX, clientY }: PointerEvent): void {
-  lastTouch = pointerType === 'touch' ? { x: clientX, y: clientY } : null;
+  touches().latest = pointerType === 'touch' ? { x: clientX, y: clientY } : null;
 }
 
 /**
@@ -90,6 +91,7 @@ export function findMarkAt({
   if (picture === null) return null;
 
   const reported = { x: clientX, y: clientY };
+  const lastTouch = touches().latest;
   const point =
     lastTouch !== null && Math.hypot(lastTouch.x - clientX, lastTouch.y - clientY) < MAX_TAP_ADJUSTMENT
       ? lastTouch

@@ -1,6 +1,6 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { isClient } from '#engine/simulation/types.ts';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
 import FollowBar from '#features/debugger/story/follow-bar.tsx';
@@ -22,7 +22,6 @@ const press = (name: string | RegExp) => userEvent.click(screen.getByRole('butto
 function addFeature(feature: Feature): void {
   const before = getFeatures();
   registerFeatures([...before, feature]);
-  onTestFinished(() => act(() => registerFeatures(before)));
 }
 
 function showFirstVote(): number {

@@ -13,7 +13,8 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { startJob } from '#scheduler/background-job.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { resetAppStore } from '../../page/reset-store.ts';
+import { openRun } from '../../page/page.tsx';
+import { startTestPage } from '../../page/test-page.ts';
 import { consecutive, exactly, patternOf } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
@@ -40,7 +41,7 @@ async function show(task: SearchTask): Promise<FoundScenario> {
 }
 
 it('opens the result of a search that started from another result, exactly as the search ran it', async () => {
-  resetAppStore(cluster);
+  openRun(cluster);
   appStore.getState().seekTime(300_000);
   await showRunTo(3);
   appStore.getState().stepForward();
@@ -51,11 +52,11 @@ it('opens the result of a search that started from another result, exactly as th
 });
 
 it('narrates the run when its file is opened, including what the next event violates', async () => {
-  resetAppStore(cluster);
+  openRun(cluster);
   await show(createSearchTask(appStore.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
   const { step } = appStore.getState().cursor;
   const file = parseScenario(buildScenarioFile().text);
-  resetAppStore(cluster);
+  await startTestPage();
   if (file.ok) appStore.getState().openScenario(file.value, { kind: 'link' });
   appStore.getState().seekStep(step);
   expect(getStopAtCursor(appStore.getState())?.text.en).toMatch(
@@ -85,7 +86,7 @@ it('narrates the run when its file is opened, including what the next event viol
 it('keeps the stops before the search, and leaves all stops of the original run intact', async () => {
   const before = { at: 100, text: { en: 'Nobody leads.' } };
   const after = { at: 5000, text: { en: 'The same server still leads.' } };
-  resetAppStore({ ...cluster, beats: [before, after] });
+  openRun({ ...cluster, beats: [before, after] });
   appStore.getState().seekTime(1_000_000);
   await showRunTo(3);
   const { beats: stops = [] } = appStore.getState().scenario;
@@ -99,7 +100,7 @@ it('keeps the stops before the search, and leaves all stops of the original run 
 });
 
 it('drops the stops at later events when the user branches off', async () => {
-  resetAppStore(cluster);
+  openRun(cluster);
   await show(createSearchTask(appStore.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
   const stops = appStore.getState().scenario.beats;
   expect(stops).toHaveLength(2);

@@ -2,12 +2,7 @@ import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
-import {
-  clearSearch,
-  openSearchPage,
-  type SearchPageRequest,
-  stopSearch,
-} from '#features/find-run/state/search-store.ts';
+import { openSearchPage, type SearchPageRequest, stopSearch } from '#features/find-run/state/search-store.ts';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { persistedUserPlaylist } from '#page/scene/playlist.ts';
@@ -30,7 +25,6 @@ import { en } from './texts.ts';
 /** No worker can start in this environment, so the search runs on the main thread. */
 beforeEach(() => {
   openDefaultRun({}, 300);
-  clearSearch();
 });
 
 async function searchFor(request: SearchPageRequest, name: string): Promise<HTMLElement> {

@@ -15,7 +15,6 @@ import { app, renderRoute } from '../../page/page.tsx';
 import { en } from './texts.ts';
 
 beforeEach(() => {
-  localStorage.clear();
   leavePlaylist();
 });
 

@@ -13,7 +13,6 @@ import { ANY, startingWith } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 beforeEach(() => {
-  localStorage.clear();
   leavePlaylist();
   openDefaultRun();
 });

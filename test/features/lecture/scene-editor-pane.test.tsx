@@ -31,7 +31,6 @@ import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs } from '.
 import { ANY, patternOf, startingWith } from '../../text-patterns.ts';
 
 beforeEach(() => {
-  localStorage.clear();
   leavePlaylist();
   closeSceneEditor();
   openDefaultRun({}, 300);

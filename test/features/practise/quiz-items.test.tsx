@@ -75,7 +75,6 @@ const saved: Blob[] = [];
 const forgotten = vi.fn();
 
 beforeEach(() => {
-  localStorage.clear();
   saved.length = 0;
   forgotten.mockReset();
   Object.assign(URL, { createObjectURL: (blob: Blob) => `blob:${saved.push(blob)}`, revokeObjectURL: forgotten });

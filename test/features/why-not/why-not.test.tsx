@@ -1,11 +1,10 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
 import { listCommands } from '#page/commands/commands.ts';
-import { installKeyboardShortcuts } from '#page/commands/keyboard-shortcuts.ts';
 import { closeWhyNotPanel } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { createCommandContext } from '#page/store/command.ts';
@@ -208,7 +207,6 @@ it('explains a refused vote where it was refused', async () => {
 });
 
 it('opens by a key for the selection, and closes on Esc or another selection', async () => {
-  onTestFinished(installKeyboardShortcuts());
   select({ kind: 'server', id: currentLeaderId() === 1 ? 2 : 1 });
   await userEvent.keyboard('w');
   await answer();
@@ -253,7 +251,6 @@ it('says who can win', async () => {
 });
 
 it('reports when nothing is pending', async () => {
-  onTestFinished(installKeyboardShortcuts());
   await userEvent.keyboard('w');
   await screen.findByRole('complementary');
   expect(app().notice?.text).toBe(en.whyNot.nothingOpen);

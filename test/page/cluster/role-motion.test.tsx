@@ -1,5 +1,5 @@
 import { act, render } from '@testing-library/react';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
@@ -9,7 +9,6 @@ import { stubElementSize } from '../stub-element-size.ts';
 const animate = vi.spyOn(Element.prototype, 'animate');
 stubElementSize(620, 460);
 
-const { reducedMotion } = appStore.playhead;
 const setReducedMotion = (isReduced: boolean): void => {
   appStore.playhead.reducedMotion = () => isReduced;
 };
@@ -20,9 +19,6 @@ beforeEach(() => {
   seekToMs(100);
   setReducedMotion(false);
   render(<ClusterView />);
-});
-afterEach(() => {
-  appStore.playhead.reducedMotion = reducedMotion;
 });
 
 it('animates only the disc of a server whose role has changed', () => {

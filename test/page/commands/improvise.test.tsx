@@ -1,9 +1,8 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
-import { installKeyboardShortcuts } from '#page/commands/keyboard-shortcuts.ts';
 import { listServerAddresses } from '#page/commands/topology.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { serializeActions } from '#page/store/branches/scenario-actions.ts';
@@ -30,7 +29,6 @@ function open(changes: Partial<Scenario> = {}, atMs = 900): void {
     atMs,
   );
   render(<ContextMenu />);
-  onTestFinished(installKeyboardShortcuts());
 }
 
 /** Presses a key in the menu and plays on. Checks that the scenario and the actions, which a link holds, give this run. */

@@ -1,10 +1,9 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
 import { FEATURES } from '#features/list.ts';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
-import { installKeyboardShortcuts } from '#page/commands/keyboard-shortcuts.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
 import { buildMenuEntries } from '#page/menus/menu-entries.ts';
 import { createCommand, createCommandContext } from '#page/store/command.ts';
@@ -28,14 +27,8 @@ import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
 
-let stop: () => void;
 beforeEach(() => {
   openDefaultRun({}, 300);
-  stop = installKeyboardShortcuts();
-});
-afterEach(() => {
-  stop();
-  closeDialog();
 });
 
 it('opens the palette from another search field, which keeps plain letter keys', async () => {
@@ -104,7 +97,6 @@ it('gives one record a key, a menu entry, a palette entry and a row in the help'
   const run = vi.fn();
   const command = createCommand('wave', 'Wave a flag', run, { keys: ['G'], mainMenu: ['app'] });
   registerFeatures([...FEATURES, { commands: ({ kind }) => (kind === 'cluster' ? [command] : []) }]);
-  onTestFinished(() => registerFeatures(FEATURES));
   await userEvent.keyboard('g');
   expect(run).toHaveBeenCalledOnce();
   expect(buildMenuEntries({ kind: 'page' }, createCommandContext(world(), app())).at(-1)).toBe(command);

@@ -3,13 +3,13 @@ import { stepOut, stepOver } from '#page/commands/stepping.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { allowMotion, openRun } from '../page.tsx';
 
 const SCENARIO: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
 
 beforeEach(() => {
-  localStorage.clear();
-  resetAppStore(SCENARIO);
+  allowMotion();
+  openRun(SCENARIO);
 });
 
 const cursor = (): number => appStore.getState().cursor.step;
@@ -41,7 +41,7 @@ it('steps out to the first response to a sent message', () => {
 });
 
 it.each([0, 4])('steps out of a request to the arrival of its reply, with writes of %i ms', (writeMs) => {
-  resetAppStore({ ...SCENARIO, disks: { writeMs } });
+  openRun({ ...SCENARIO, disks: { writeMs } });
   const timeline = currentTimeline(appStore.getState());
   timeline.extendTo({ steps: 20 });
   let voteStep = 1;
@@ -56,7 +56,7 @@ it.each([0, 4])('steps out of a request to the arrival of its reply, with writes
 });
 
 it('reports when there is no response', () => {
-  resetAppStore({ raftlight: 1, servers: 3, timers: { frozen: true } });
+  openRun({ raftlight: 1, servers: 3, timers: { frozen: true } });
   stepOut();
   expect([cursor(), appStore.getState().notice?.text]).toEqual([0, en.shell.noSuchEventAhead]);
 });

@@ -5,7 +5,7 @@ import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
 
 const { questions } = en.whyNot;
 
@@ -13,7 +13,7 @@ test.each([
   ['lost', questions.commitAt(1)],
   ['reply lost', questions.knowsCommit('S1', 1)],
 ])('after a copy with the fate "%s", the leader’s menu agrees with the lock', (fate, label) => {
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   openText(`S1 wins\nS1 appends k=1\nS1 replicates to S2, ${fate}`);
 
   const state = appStore.getState();

@@ -1,6 +1,6 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { Headline } from '#page/headline/headline.tsx';
 import { openFirstVisitRun } from '#page/scene/first-run.ts';
@@ -11,10 +11,6 @@ import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { consecutive, exactly, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
 import { app, currentLeaderId, factTypesAtCursor, getRaftState, timeline, world } from '../page.tsx';
-
-beforeEach(() => {
-  localStorage.clear();
-});
 
 function openFirst(): void {
   openFirstVisitRun();

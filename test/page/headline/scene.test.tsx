@@ -1,7 +1,7 @@
 import { SCENES } from 'virtual:scenes';
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { buildSendActions } from '#page/commands/client-commands.ts';
 import { buildHeadline } from '#page/headline/headline-content.ts';
@@ -27,10 +27,6 @@ async function openAt(id: string, stops: number): Promise<void> {
   goToNextStop(stops);
   render(<LivePicture />);
 }
-
-beforeEach(() => {
-  localStorage.clear();
-});
 
 it('introduces a scene at its start, and goes to the first stop', async () => {
   await openAt('figure-3-4', 0);

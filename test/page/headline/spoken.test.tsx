@@ -1,5 +1,5 @@
 import { act, render } from '@testing-library/react';
-import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { advanceScene } from '#page/scene/presenting.ts';
 import { getActiveQuestion, revealAnswerWithoutGuess, submitGuess } from '#page/scene/quiz.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
@@ -39,10 +39,6 @@ async function load(id: string, mode: 'presentation' | 'embed' | undefined): Pro
   act(() => appStore.setState({ view: mode === undefined ? {} : { mode } }));
   return stops;
 }
-
-beforeEach(() => {
-  localStorage.clear();
-});
 
 const MODES = [
   ['the page', undefined, LivePicture],

@@ -19,10 +19,7 @@ beforeEach(() => {
   vi.stubGlobal('fetch', () => (isOnline ? Promise.resolve({ ok: true }) : Promise.reject(new Error('no network'))));
 });
 
-afterEach(async () => {
-  // Let pending retries succeed, so that they do not leak into other tests.
-  isOnline = true;
-  await act(() => Promise.resolve(dispatchEvent(new Event('online'))));
+afterEach(() => {
   vi.unstubAllGlobals();
   vi.restoreAllMocks();
 });

@@ -3,7 +3,7 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { scriptRuntime } from '#page/script/open.ts';
 import { appStore } from '#page/store/store.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
-import { app } from '../page.tsx';
+import { allowMotion, app } from '../page.tsx';
 import { Tab } from '../tab.ts';
 import { FIRST_ADDRESS, INPUTS, type Input, STEPS } from './inputs.ts';
 import { playInput } from './play-input.ts';
@@ -19,14 +19,13 @@ interface TimedInput {
 }
 
 beforeAll(async () => {
-  // A module that subscribes to the store as it loads must not count as a listener of one page.
+  // Modules stay loaded, so without this a sequence would play differently the first time.
   await Promise.all([scriptRuntime.load(), import('#features/practise/state/task-attempt.ts')]);
 });
 
 it('reaches the same moments and links whether or not its steps have time to finish', { timeout: 0 }, async () => {
   const tab = new Tab();
   onTestFinished(() => tab.close());
-  appStore.playhead.reducedMotion = () => false;
   let interruptions = 0;
 
   const play = async (address: string, sequence: readonly TimedInput[], isPatient: boolean) => {
@@ -35,6 +34,7 @@ it('reaches the same moments and links whether or not its steps have time to fin
 
     const seen = [];
     for (const { input, frames } of sequence) {
+      allowMotion(); // the last input may have reloaded the page
       await playInput(tab, input);
       for (let frame = 0; app().glide !== null && (isPatient || frame < frames); frame++)
         appStore.playhead.frame(FRAME_MS);

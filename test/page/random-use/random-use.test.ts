@@ -76,7 +76,7 @@ class InputCommand implements fc.AsyncCommand<Model, Tab> {
 }
 
 beforeAll(async () => {
-  // A module that subscribes to the store as it loads must not count as a listener of one page.
+  // Modules stay loaded, so without this a sequence would play differently the first time.
   await Promise.all([scriptRuntime.load(), import('#features/practise/state/task-attempt.ts')]);
 });
 

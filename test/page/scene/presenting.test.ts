@@ -9,11 +9,12 @@ import { appStore } from '#page/store/store.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { LECTURE_PLAYLIST } from '#scenario/library/playlist.ts';
 import { loadScene } from '../../scenes/support.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { allowMotion, openRun } from '../page.tsx';
+import { startTestPage } from '../test-page.ts';
 
 beforeEach(() => {
-  localStorage.clear();
-  resetAppStore({ raftlight: 1, seed: 1, servers: 3 });
+  allowMotion();
+  openRun({ raftlight: 1, seed: 1, servers: 3 });
 });
 
 /** Returns the current scene and stop, such as `same-log 2`. The stop is -1 between two stops. */
@@ -33,7 +34,7 @@ async function press(action: () => Promise<void>): Promise<string> {
 async function listStops(id: string): Promise<string[]> {
   const scene = await loadScene(id);
   const stateBefore = appStore.getState();
-  resetAppStore(scene);
+  openRun(scene);
   const stopsJson = scene.beats ?? [];
   const stops: number[] = [];
   for (let index = 0; index <= stopsJson.length + 1; index++) {
@@ -113,7 +114,8 @@ describe('the ninety-minute lecture', () => {
       await loadSessionDependencies(kept);
       const restored = restoreSession(kept);
       if (restored === null) throw new Error('a session was not read');
-      resetAppStore({ raftlight: 1, seed: 1, servers: 3 });
+      await startTestPage();
+      allowMotion();
       appStore.getState().openSession(restored);
       expect([
         describePosition(),

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
 
 it('detects whether the moment of a scene matches the one that was shared', async () => {
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   expect(await openUrlHash('#/scene/first-election?s=12')).toEqual({ kind: 'fine' });
   const hash = await buildLinkHash();
   expect(hash).toMatch(/^#\/scene\/first-election\?s=12&h=[0-9a-f]{8}$/);
@@ -16,7 +16,7 @@ it('detects whether the moment of a scene matches the one that was shared', asyn
 });
 
 it('opens links to a run that a scene no longer plays in the variant that still does', async () => {
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   const shown = async (link: string): Promise<unknown> => {
     expect(await openUrlHash(`#/scene/${link}`)).toEqual({ kind: 'fine' });
     const { source, cursor } = appStore.getState();
@@ -34,7 +34,7 @@ it('opens links to a run that a scene no longer plays in the variant that still 
 });
 
 it('goes from each stop to the next, even if a stop shows an action scheduled at its time', async () => {
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   await openUrlHash('#/scene/old-term-trap');
   const { scenario } = appStore.getState();
   for (const stop of scenario.beats ?? []) {

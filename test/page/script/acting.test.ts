@@ -14,7 +14,7 @@ import { getDraft } from '#page/store/script/script-drafts.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
 
 const { getState } = appStore;
 const STALE =
@@ -25,8 +25,7 @@ const listSteps = (): string => getText().split('\n').slice(1).join(' / ');
 
 beforeEach(async () => {
   await scriptRuntime.load();
-  resetAppStore({ raftlight: 1, servers: 5 });
-  appStore.playhead.reducedMotion = () => true;
+  openRun({ raftlight: 1, servers: 5 });
   openText(STALE);
 });
 

@@ -23,13 +23,15 @@ import { writeStartingLogs } from '#script/writing/from-run.ts';
 import { listPossibleLines, listServerLines } from '#script/writing/next-lines.ts';
 import { formatScriptAsMarkdown } from '#texts/describe/script/script-draft.ts';
 import { en as texts } from '#texts/en/index.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { allowMotion, openRun } from '../page.tsx';
+import { startTestPage } from '../test-page.ts';
 
 const { getState } = appStore;
 const TEXT = 'S1 becomes leader\nS1 commits x=1\nwho can win?\nS1 crashes';
 
 beforeEach(() => {
-  resetAppStore({ raftlight: 1, servers: 5 });
+  allowMotion();
+  openRun({ raftlight: 1, servers: 5 });
   openText(TEXT);
 });
 
@@ -150,7 +152,7 @@ it('opens the example after an untouched first visit, and the run once the user 
     return opening.ok ? opening.value.origin : opening;
   };
 
-  resetAppStore({ raftlight: 1, servers: 5 });
+  await startTestPage();
   openFirstVisitRun();
   expect(await getOrigin()).toBe('elsewhere');
 

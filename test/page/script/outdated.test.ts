@@ -8,14 +8,14 @@ import { appStore } from '#page/store/store.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
 
 const { getState } = appStore;
 const { outdated } = en.scriptTexts.stops;
 
 beforeEach(async () => {
   await scriptRuntime.load();
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
 });
 
 /** Opens a run that was saved when `line` changed nothing. */

@@ -22,14 +22,14 @@ import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
 import { withoutNotes } from '#script/writing/student-copy.ts';
 import { en } from '#texts/en/index.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
+import { startTestPage } from '../test-page.ts';
 
 const { getState } = appStore;
 
 beforeEach(async () => {
   await scriptRuntime.load();
-  resetAppStore({ raftlight: 1, servers: 5 });
-  appStore.playhead.reducedMotion = () => true;
+  openRun({ raftlight: 1, servers: 5 });
 });
 
 function present(text: string): void {
@@ -102,7 +102,7 @@ it('links to the second of two questions at one event', async () => {
   expect(asked).toContain('Is S2 leader?');
 
   const hash = await buildLinkHash({ mode: 'presentation' });
-  resetAppStore({ raftlight: 1, servers: 5 });
+  await startTestPage();
   await openUrlHash(hash);
   expect(readHeadline()).toBe(asked);
 });

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { buildLinkHash, type OpenLinkResult, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { sampleSize } from '../../level.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
 import { createMutatedInput, type FuzzInput } from './mutations.ts';
 
 /** `SAMPLES=100000 npx vitest run test/page/sharing/corrupted-input.test.ts` takes ten minutes. */
@@ -60,7 +60,7 @@ async function expectUsable(): Promise<void> {
 
 async function check(nth: number): Promise<OpenLinkResult['kind']> {
   const arrival = createMutatedInput(nth);
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   try {
     const outcome = await open(arrival);
     if (outcome.kind === 'fine' || outcome.kind === 'differs') await expectUsable();

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { openPlaylist } from '#page/scene/playlist.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import { appStore } from '#page/store/store.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
 
 /** These have to load a scene, so they finish after those below. */
 const SLOW = {
@@ -22,7 +22,7 @@ it.each([
   ['link', 'cluster', 'figure-8'],
   ['playlist', 'link', 'first-election'],
 ] as const)('a slow %s does not replace a later %s', async (slow, quick, scene) => {
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   await Promise.all([SLOW[slow](scene), QUICK[quick]()]);
   const { scenario, view } = appStore.getState();
   expect([scenario.servers, view.list]).toEqual([4, undefined]);

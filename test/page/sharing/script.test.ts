@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { buildLinkHash, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
+import { startTestPage } from '../test-page.ts';
 
 const TEXT = '# <b>100% & more</b>\nS1 wins\nS1 commits x=1\nS2 appends x=2';
 
@@ -10,12 +11,12 @@ it.each([
   ['file', () => openScenarioFile(new File([TEXT], 'mine.raft'))],
   ['link', () => openUrlHash(`#/run?${new URLSearchParams({ script: TEXT }).toString()}`)],
 ])('a script from a %s opens at its last line, and its link replays it', async (_, open) => {
-  resetAppStore({ raftlight: 1, servers: 5 });
+  openRun({ raftlight: 1, servers: 5 });
   await open();
   expect(appStore.getState().scriptDraft).toBe(TEXT);
 
   const hash = await buildLinkHash();
-  resetAppStore({ raftlight: 1, servers: 5 });
+  await startTestPage();
   expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
   const state = appStore.getState();
   expect(state.scenario.script?.text).toBe(TEXT);

@@ -4,11 +4,10 @@ import { hash64 } from '#base/hash.ts';
 import { buildLinkHash, type OpenLinkResult, openUrlHash } from '#page/sharing/share.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { toBase64url } from '#scenario/links/link.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
 
 beforeEach(() => {
-  localStorage.clear();
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   // A fake clock that advances by 20 ms each time it is read.
   let nowMs = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));

@@ -3,13 +3,13 @@ import { openScenarioFile } from '#page/sharing/share.ts';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
 import { consecutive, exactly, patternOf, startingWith } from '../../text-patterns.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
 import { Tab } from '../tab.ts';
 
 const readNotice = (): string => appStore.getState().notice?.text ?? '';
 
 beforeEach(() => {
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   appStore.setState({ notice: null });
 });
 

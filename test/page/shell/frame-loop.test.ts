@@ -1,7 +1,8 @@
-import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { startFrameLoop } from '#page/shell/frame-loop.ts';
 import { appStore } from '#page/store/store.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { openRun } from '../page.tsx';
+import { stopTestPage } from '../test-page.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -11,10 +12,10 @@ it('passes the time since the previous frame to the playhead, and requests no fr
   const waiting: FrameRequestCallback[] = [];
   vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => waiting.push(callback));
   const draw = (now: number): void => waiting.shift()?.(now);
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   const frames = vi.spyOn(appStore.playhead, 'frame').mockImplementation(() => undefined);
   const moves = vi.spyOn(appStore.playhead, 'isMoving', 'get').mockReturnValue(true);
-  onTestFinished(startFrameLoop());
+  startFrameLoop();
   for (const now of [5000, 5016, 5050]) draw(now);
   expect(frames.mock.calls).toEqual([[0], [16], [34]]);
   moves.mockReturnValue(false);
@@ -22,10 +23,11 @@ it('passes the time since the previous frame to the playhead, and requests no fr
   expect(waiting).toEqual([]);
 });
 
-it('requests no frames after it was stopped', () => {
+it('requests no frames after the page has ended', () => {
   const request = vi.spyOn(window, 'requestAnimationFrame').mockReturnValue(0);
-  resetAppStore({ raftlight: 1, servers: 3 });
-  startFrameLoop()();
+  openRun({ raftlight: 1, servers: 3 });
+  startFrameLoop();
+  stopTestPage();
   appStore.getState().play();
   expect(request).not.toHaveBeenCalled();
 });
@@ -36,13 +38,13 @@ it.each([
 ])('%s', (_name, speed, elapsed) => {
   const waiting: FrameRequestCallback[] = [];
   vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => waiting.push(callback));
-  resetAppStore({ raftlight: 1, servers: 3 });
+  openRun({ raftlight: 1, servers: 3 });
   appStore.setState({ speed });
   const frames = vi.spyOn(appStore.playhead, 'frame').mockImplementation(() => {
     appStore.getState().seekStep(appStore.getState().cursor.step + 1);
   });
   vi.spyOn(appStore.playhead, 'isMoving', 'get').mockReturnValue(true);
-  onTestFinished(startFrameLoop());
+  startFrameLoop();
   for (const now of [0, 16, 32, 48, 64]) for (const draw of waiting.splice(0, 1)) draw(now);
   expect(frames.mock.calls.flat()).toEqual(elapsed);
 });

@@ -1,18 +1,12 @@
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { syncStoredViewAcrossTabs } from '#page/shell/deferred.ts';
+import { expect, it } from 'vitest';
 import { appStore } from '#page/store/store.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { loadTexts } from '#texts/index.ts';
-import { resetAppStore } from '../reset-store.ts';
-
-beforeEach(() => {
-  localStorage.clear();
-});
+import { openRun } from '../page.tsx';
 
 it('adopts the preferences chosen in another tab, including the language', async () => {
   await loadTexts('zh-Hans');
-  resetAppStore(defaultScenario);
-  onTestFinished(syncStoredViewAcrossTabs());
+  openRun(defaultScenario);
   localStorage.setItem('raftlight.preferences', '{"theme":"dark","language":"zh-Hans"}');
   dispatchEvent(new StorageEvent('storage'));
   expect(appStore.getState().preferences.theme).toBe('dark');

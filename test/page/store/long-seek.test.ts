@@ -2,13 +2,13 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { Branch } from '#page/store/types.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { allowMotion, openRun } from '../page.tsx';
 
 const state = () => appStore.getState();
 
 beforeEach(() => {
-  localStorage.clear();
-  resetAppStore({ raftlight: 1, seed: 10, servers: 5, clients: 1 });
+  allowMotion();
+  openRun({ raftlight: 1, seed: 10, servers: 5, clients: 1 });
 });
 
 describe('a long seek', () => {

@@ -1,12 +1,8 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
 import { persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { persistedValue } from '#page/store/persisted.ts';
 import { appStore } from '#page/store/store.ts';
-
-beforeEach(() => {
-  localStorage.clear();
-});
 
 afterEach(() => {
   vi.restoreAllMocks();

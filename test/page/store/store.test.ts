@@ -17,7 +17,8 @@ import { loadTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
-import { resetAppStore } from '../reset-store.ts';
+import { allowMotion, openRun } from '../page.tsx';
+import { startTestPage } from '../test-page.ts';
 
 const SCENARIO: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
 
@@ -38,8 +39,8 @@ function playFor(virtualMs: number, frameMs: number): void {
 }
 
 beforeEach(() => {
-  localStorage.clear();
-  resetAppStore(SCENARIO);
+  allowMotion();
+  openRun(SCENARIO);
 });
 
 describe('branches', () => {
@@ -106,7 +107,7 @@ describe('playback', () => {
     expect(step).toBeGreaterThan(100);
     const hashAtStep = (): string => hashInternalState(currentTimeline(state()).worldAt(step));
     const played = hashAtStep();
-    resetAppStore(SCENARIO);
+    openRun(SCENARIO);
     state().seekStep(step);
     expect(hashAtStep()).toBe(played);
   });
@@ -136,7 +137,7 @@ describe('playback', () => {
   });
 
   it('stops at a safety violation', () => {
-    resetAppStore({ ...SCENARIO, servers: 3, broken: ['replyBeforeDurable'], disks: { writeMs: 5 } });
+    openRun({ ...SCENARIO, servers: 3, broken: ['replyBeforeDurable'], disks: { writeMs: 5 } });
     state().setSpeed(1);
     state().play();
     for (let index = 0; index < 200 && state().playing; index++) appStore.playhead.frame(16);
@@ -258,7 +259,7 @@ describe('stepping', () => {
   });
 
   it('reports when no steps are left', () => {
-    resetAppStore({ ...SCENARIO, timers: { frozen: true } });
+    openRun({ ...SCENARIO, timers: { frozen: true } });
     state().stepForward();
     expect(state().notice?.text).toBe(en.shell.nothingLeft);
   });
@@ -344,7 +345,7 @@ describe('applying an action', () => {
 });
 
 describe('a session', () => {
-  it('is restored with all branches, the cursor and the same states', () => {
+  it('is restored with all branches, the cursor and the same states', async () => {
     state().seekStep(120);
     state().seekStep(60);
     state().applyActions({ do: 'crash', server: 1 });
@@ -352,7 +353,7 @@ describe('a session', () => {
     const kept: unknown = JSON.parse(JSON.stringify(serializeSession(state(), state().cursor)));
     const hash = stateHash(currentTimeline(state()).worldAt(150));
     const { branches, cursor } = state();
-    resetAppStore(SCENARIO);
+    await startTestPage();
     const restored = restoreSession(kept);
     if (restored !== null) state().openSession(restored);
     expect(state().branches.map(({ name }) => name)).toEqual(branches.map(({ name }) => name));

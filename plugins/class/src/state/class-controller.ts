@@ -9,6 +9,7 @@ import {
   notifyFeaturesChanged,
   schedulePause,
 } from '#page/api/state.ts';
+import { onPageEnd, pageState, setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { getRoundPosition } from '../model/decisions.ts';
 import { getClassTexts } from '../texts/index.ts';
@@ -82,13 +83,18 @@ function stopAtNextRound(state: AppState): void {
   if (first !== undefined && first !== state.playUntil) schedulePause(first);
 }
 
-let isSettling = false;
+interface ControllerState {
+  isSettling: boolean;
+  isRunning: boolean;
+}
+
+const controller = pageState<ControllerState>(() => ({ isSettling: false, isRunning: false }));
 
 /** Starts a round of decisions when the run reaches it, and ends the round when it is over or has timed out. */
 async function updateDecisionRound(): Promise<void> {
   const state = appStore.getState();
   const classState = classroomStore.getState();
-  if (isSettling || appStore.getState().overlay.frozen) return;
+  if (controller().isSettling || appStore.getState().overlay.frozen) return;
   // If the lecturer has rewound to before the last round of decisions, discard its result so that the groups decide
   // again.
   if (classState.decided !== null && compareCursors(state.cursor, classState.decided.at) < 0)
@@ -100,36 +106,34 @@ async function updateDecisionRound(): Promise<void> {
     if (deciding !== null) updateClassroomState({ deciding: null });
   } else if (deciding?.poll !== poll) {
     const endsAtMs = classState.key === null ? null : Date.now() + DECISION_TIMEOUT_MS;
-    if (endsAtMs !== null) setTimeout(() => void updateDecisionRound(), DECISION_TIMEOUT_MS + 1);
+    if (endsAtMs !== null) setPageTimeout(() => void updateDecisionRound(), DECISION_TIMEOUT_MS + 1);
     updateClassroomState({ deciding: { poll, endsAtMs, isOver: false, hands: {} } });
   } else if (deciding.isOver || (deciding.endsAtMs ?? Infinity) <= Date.now()) await endRound(deciding);
 }
 
 async function endRound(deciding: NonNullable<ClassroomState['deciding']>): Promise<void> {
-  isSettling = true;
+  controller().isSettling = true;
   updateClassroomState({ deciding: { ...deciding, isOver: true } });
   // This sync closes the poll and fetches the last answers.
   await syncWithClassServer().finally(() => {
-    isSettling = false;
+    controller().isSettling = false;
   });
   const round = getPendingDecisions(appStore.getState(), classroomStore.getState());
   if (getDecisionPollId(classroomStore.getState(), round) !== deciding.poll) return;
   applyGroupDecisions(classroomStore.getState(), round);
   const { decided } = classroomStore.getState();
   if (deciding.isOver || decided?.verdicts.some(({ answer, raft }) => answer !== raft) !== false) return;
-  setTimeout(() => {
+  setPageTimeout(() => {
     if (getDisplayedVerdicts(appStore.getState(), classroomStore.getState()) !== decided) return;
     takeWindowSyncLead();
     appStore.getState().play();
   }, AUTO_RESUME_DELAY_MS);
 }
 
-let isControllerRunning = false;
-
 /** Starts syncing and handling input for the class, until the class ends. Does nothing if already started. */
 export function startClassController(): void {
-  if (isControllerRunning) return;
-  isControllerRunning = true;
+  if (controller().isRunning) return;
+  controller().isRunning = true;
   classFeatureHooks.hooks = { onArrowKey: handleArrowKey, headline: getClassHeadline };
   notifyFeaturesChanged();
 
@@ -138,7 +142,7 @@ export function startClassController(): void {
   const scheduleSync = (): void => {
     if (!isOwner || isSyncScheduled) return;
     isSyncScheduled = true;
-    setTimeout(() => {
+    setPageTimeout(() => {
       void updateDecisionRound()
         .then(syncWithClassServer)
         .finally(() => {
@@ -158,16 +162,17 @@ export function startClassController(): void {
   const stopWatchingClass = classroomStore.subscribe((classState, before) => {
     const hasChanged = (...keys: readonly (keyof ClassroomState)[]): boolean =>
       keys.some((key) => classState[key] !== before[key]);
-    if (classState.salt === null) {
-      clearInterval(syncTimer);
-      stopWatchingRun();
-      stopWatchingClass();
-      classFeatureHooks.hooks = {};
-      isControllerRunning = false;
-    }
+    if (classState.salt === null) stop();
     if (hasChanged('salt', 'progress', 'decided', 'playsServers')) notifyFeaturesChanged();
     if (hasChanged('key', 'progress', 'deciding', 'isDoorOpen', 'playsServers')) scheduleSync();
     if (isOwner && hasChanged('deciding') && classState.deciding?.isOver === true) void updateDecisionRound();
+  });
+  const stop = onPageEnd(() => {
+    clearInterval(syncTimer);
+    stopWatchingRun();
+    stopWatchingClass();
+    classFeatureHooks.hooks = {};
+    controller().isRunning = false;
   });
 
   scheduleSync();

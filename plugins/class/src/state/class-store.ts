@@ -1,6 +1,14 @@
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
-import { appStore, endFirstVisit, type Feature, getStorageKey, type RunCursor } from '#page/api/state.ts';
+import {
+  appStore,
+  createPageStore,
+  endFirstVisit,
+  type Feature,
+  getStorageKey,
+  type RunCursor,
+  watchStore,
+} from '#page/api/state.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import type { ServerDecision } from '../model/decisions.ts';
 import type { Mistake } from '../model/mistakes.ts';
 import type { AnswerCounts, LecturerResponse } from '../model/protocol.ts';
@@ -94,9 +102,9 @@ function loadState(): ClassroomState {
   }
 }
 
-export const classroomStore = createStore<ClassroomState>()(loadState);
+export const classroomStore = createPageStore<ClassroomState>(loadState);
 
-classroomStore.subscribe((state) => {
+watchStore(classroomStore, (state) => {
   try {
     if (state.salt === null) sessionStorage.removeItem(STORAGE_KEY);
     else sessionStorage.setItem(STORAGE_KEY, JSON.stringify(state));
@@ -127,7 +135,7 @@ export function beginClass(withPhones: boolean): void {
   endFirstVisit();
 }
 
-let channel: BroadcastChannel | null = null;
+const otherWindow = pageState<{ channel: BroadcastChannel | null }>(() => ({ channel: null }));
 
 /**
  * Updates the class state in this window and the other one. While the audience display is frozen, the broadcast is
@@ -135,7 +143,7 @@ let channel: BroadcastChannel | null = null;
  */
 export function updateClassroomState(patch: Partial<ClassroomState>): void {
   classroomStore.setState(patch);
-  if (!appStore.getState().overlay.frozen) channel?.postMessage(patch);
+  if (!appStore.getState().overlay.frozen) otherWindow().channel?.postMessage(patch);
 }
 
 /**
@@ -144,7 +152,7 @@ export function updateClassroomState(patch: Partial<ClassroomState>): void {
  */
 export function syncClassWithOtherWindow(isSpeaker: boolean): () => void {
   const ownChannel = new BroadcastChannel(STORAGE_KEY);
-  channel = ownChannel;
+  otherWindow().channel = ownChannel;
   const requestOrSendFullState = (): void =>
     isSpeaker ? updateClassroomState(classroomStore.getState()) : ownChannel.postMessage('hello');
   ownChannel.onmessage = ({ data }: MessageEvent<Partial<ClassroomState> | 'hello'>) => {
@@ -158,6 +166,6 @@ export function syncClassWithOtherWindow(isSpeaker: boolean): () => void {
   return () => {
     stop();
     ownChannel.close();
-    if (channel === ownChannel) channel = null;
+    if (otherWindow().channel === ownChannel) otherWindow().channel = null;
   };
 }

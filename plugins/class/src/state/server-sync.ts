@@ -10,6 +10,7 @@ import {
 import { encodeRunLink } from '#scenario/links/link.ts';
 import type { Scenario, TranslatedTextJson } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
+import { pageState, unlessPageEnds } from '#scheduler/page-lifetime.ts';
 import { withoutNotes } from '#script/writing/student-copy.ts';
 import type { Language } from '#texts/index.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
@@ -83,12 +84,25 @@ function withTranslations(scenario: Scenario, language: Language): Scenario {
   };
 }
 
-/** The cached link to the most recently revealed run. It stays on the phones until the next question. */
-let takeHome: { readonly of: readonly unknown[]; readonly link: string | null } = { of: [], link: null };
+interface SyncState {
+  /** The cached link to the most recently revealed run. It stays on the phones until the next question. */
+  takeHome: { readonly of: readonly unknown[]; readonly link: string | null };
+  shownScreen: ClassScreen | null;
+  restartedMs: number;
+  queue: Promise<void>;
+}
+
+const sync = pageState<SyncState>(() => ({
+  takeHome: { of: [], link: null },
+  shownScreen: null,
+  restartedMs: -Infinity,
+  queue: Promise.resolve(),
+}));
 
 async function updateTakeHomeLink(state: AppState): Promise<void> {
   const of = [currentTimeline(state), state.cursor.step, state.cursor.atUs];
-  if (of.some((part, index) => part !== takeHome.of[index])) takeHome = { of, link: await buildTakeHomeLink(state) };
+  if (of.some((part, index) => part !== sync().takeHome.of[index]))
+    sync().takeHome = { of, link: await buildTakeHomeLink(state) };
 }
 
 async function buildScreen(state: AppState, classState: ClassroomState): Promise<ClassScreen> {
@@ -100,13 +114,13 @@ async function buildScreen(state: AppState, classState: ClassroomState): Promise
     const asked = { ...idle, poll: poll.name, isOpen: poll.isOpen, views };
     if (poll.stage !== 'resolved') return asked;
     if (poll.stopIndex !== null) await updateTakeHomeLink(state);
-    return { ...asked, right: getCorrectPollAnswer(state, poll), home: takeHome.link };
+    return { ...asked, right: getCorrectPollAnswer(state, poll), home: sync().takeHome.link };
   }
   if (!isClassPlayingServers(state, classState)) {
     const question = getClassTexts(state.language).theClass.look;
     return {
       ...idle,
-      home: takeHome.link,
+      home: sync().takeHome.link,
       views: [{ title: '', above: '', question, kind: 'one', options: [], logs: null }],
     };
   }
@@ -115,7 +129,7 @@ async function buildScreen(state: AppState, classState: ClassroomState): Promise
   if (round.length > 0)
     return { ...idle, poll: getDecisionPollId(classState, round), isOpen: classState.deciding?.isOver !== true, views };
   if (!state.playing && classState.decided !== null) await updateTakeHomeLink(state);
-  return { ...idle, home: takeHome.link, views };
+  return { ...idle, home: sync().takeHome.link, views };
 }
 
 /** Sends a request to the class server. Returns null if no class server responds. */
@@ -132,24 +146,20 @@ async function post(request: LecturerRequest): Promise<LecturerResponse | 'tooMa
   }
 }
 
-let shownScreen: ClassScreen | null = null;
-let restartedMs = -Infinity;
-let queue = Promise.resolve();
-
 /** Sends the current screen to the server and fetches the phones' answers. Requests are serialised. */
 export function syncWithClassServer(): Promise<void> {
-  queue = queue.then(syncNow, syncNow);
-  return queue;
+  sync().queue = sync().queue.then(syncNow, syncNow);
+  return sync().queue;
 }
 
 async function syncNow(): Promise<void> {
   const { key, isDoorOpen } = classroomStore.getState();
   if (key === null) return;
   // While the audience display is frozen, the phones keep their screen too.
-  const frozenScreen = appStore.getState().overlay.frozen ? shownScreen : null;
+  const frozenScreen = appStore.getState().overlay.frozen ? sync().shownScreen : null;
   const screen = frozenScreen ?? (await buildScreen(appStore.getState(), classroomStore.getState()));
-  shownScreen = screen;
-  const reply = await post({ key, isDoorOpen, screen });
+  sync().shownScreen = screen;
+  const reply = await unlessPageEnds(post({ key, isDoorOpen, screen }));
   const classState = classroomStore.getState();
   if (classState.key !== key) return;
   if (reply !== null && reply !== 'tooMany') applyResponse(classState, screen, reply);
@@ -162,10 +172,10 @@ function applyResponse(
   { poll, isOpen }: ClassScreen,
   { counts, ...server }: LecturerResponse,
 ): void {
-  if (classState.server !== null && classState.server.life !== server.life) restartedMs = Date.now();
+  if (classState.server !== null && classState.server.life !== server.life) sync().restartedMs = Date.now();
   const sum = (groups: readonly AnswerCounts[] = []): number =>
     groups.reduce((all, group) => all + sumCounts(group), 0);
-  const mayHaveForgotten = !isOpen || Date.now() - restartedMs < RECOVERY_MS;
+  const mayHaveForgotten = !isOpen || Date.now() - sync().restartedMs < RECOVERY_MS;
   const keepsOldCounts = poll === '' || (mayHaveForgotten && sum(counts) < sum(classState.heard[poll]));
   const next = {
     server,
@@ -180,8 +190,8 @@ function applyResponse(
 export function endClass(): void {
   const { key } = classroomStore.getState();
   updateClassroomState(INITIAL_CLASSROOM_STATE);
-  takeHome = { of: [], link: null };
-  if (key !== null) void queue.then(() => post({ key, isDoorOpen: false, screen: null }));
+  sync().takeHome = { of: [], link: null };
+  if (key !== null) void sync().queue.then(() => post({ key, isDoorOpen: false, screen: null }));
 }
 
 /**

@@ -1,11 +1,11 @@
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { fail, ok, type Result } from '#base/result.ts';
 import { runToCompletionAsync } from '#base/work.ts';
-import { appStore } from '#page/api/state.ts';
+import { appStore, createPageStore } from '#page/api/state.ts';
 import { parseLenientJsonFile } from '#scenario/json/json-text.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { startBackgroundJob } from '#scheduler/background-job.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { loadTexts } from '#texts/index.ts';
 import { parseLogFormatWithMessages } from '../describe/custom-format.ts';
 import type { CustomLogFormat } from '../model/formats/custom-format.ts';
@@ -38,18 +38,27 @@ export type OpenedLogsState =
       readonly files: readonly File[];
     };
 
-const openedLogsStore = createStore<{ readonly now: OpenedLogsState }>()(() => ({ now: { kind: 'none' } }));
+const openedLogsStore = createPageStore<{ readonly now: OpenedLogsState }>(() => ({ now: { kind: 'none' } }));
 
 const setLogsState = (now: OpenedLogsState): void => openedLogsStore.setState({ now });
 
-/** Cancels the analysis in progress. */
-let stopReading = (): void => undefined;
+interface AnalysisState {
+  /** Cancels the analysis in progress. */
+  stop: () => void;
+  /** The most recently opened files and format. A format opened later applies to these logs and to subsequent ones. */
+  lastTask: LogAnalysisTask;
+  /** The result received so far, while its batches are still arriving. */
+  partialResult: LogAnalysisResult | null;
+}
 
-/** The most recently opened files and format. A format opened later applies to these logs and to subsequent ones. */
-let lastTask: LogAnalysisTask = { files: [], format: null };
+const analysis = pageState<AnalysisState>(() => ({
+  stop: (): void => undefined,
+  lastTask: { files: [], format: null },
+  partialResult: null,
+}));
 
 export function getLastCustomLogFormat(): CustomLogFormat | null {
-  return lastTask.format;
+  return analysis().lastTask.format;
 }
 
 export function useOpenedLogs(): OpenedLogsState {
@@ -57,35 +66,38 @@ export function useOpenedLogs(): OpenedLogsState {
 }
 
 export function closeLogs(): void {
-  stopReading();
+  analysis().stop();
   setLogsState({ kind: 'none' });
 }
 
 /** Analyses files in the background and shows the progress. Cancels any analysis in progress. */
 export async function openLogFiles(files: readonly File[]): Promise<void> {
   if (await openFilesIfTraces(files)) return;
-  stopReading();
+  analysis().stop();
   const sorted = await classifyFiles(files);
   if (!sorted.ok) {
     setLogsState({ kind: 'badDescription', message: sorted.error });
     return;
   }
   const { logs, format } = sorted.value;
-  lastTask = { files: logs.length > 0 ? logs : lastTask.files, format: format ?? lastTask.format };
-  if (lastTask.files.length > 0) startAnalysis(lastTask);
+  analysis().lastTask = {
+    files: logs.length > 0 ? logs : analysis().lastTask.files,
+    format: format ?? analysis().lastTask.format,
+  };
+  if (analysis().lastTask.files.length > 0) startAnalysis(analysis().lastTask);
   else setLogsState({ kind: 'described' });
 }
 
 /** Analyses the most recently opened logs again with this format. */
 export function reanalyzeLogsWithFormat(format: CustomLogFormat): void {
-  lastTask = { ...lastTask, format };
-  startAnalysis(lastTask);
+  analysis().lastTask = { ...analysis().lastTask, format };
+  startAnalysis(analysis().lastTask);
 }
 
 function startAnalysis(task: LogAnalysisTask): void {
-  stopReading();
+  analysis().stop();
   setLogsState({ kind: 'reading', names: task.files.map(({ name }) => name), share: 0 });
-  stopReading = startBackgroundJob(
+  analysis().stop = startBackgroundJob(
     import('./worker.ts?worker&inline'),
     () => Promise.resolve(logAnalysisJob),
     task,
@@ -99,22 +111,21 @@ export async function looksLikeLogFile(file: File): Promise<boolean> {
   const sorted = await classifyFiles([file]);
   if (!sorted.ok || sorted.value.format !== null) return true;
   const { report } = await runToCompletionAsync(
-    analyzeLogFiles({ files: [sliceFileHead(file)], format: lastTask.format }),
+    analyzeLogFiles({ files: [sliceFileHead(file)], format: analysis().lastTask.format }),
   );
   return report.files.some(({ telling }) => telling > 0);
 }
 
-/** The result received so far, while its batches are still arriving. */
-let partialResult: LogAnalysisResult | null = null;
-
 function handleWorkerMessage(message: LogWorkerMessage): void {
-  if (message.kind === 'quoted' || message.kind === 'failed') stopReading();
+  if (message.kind === 'quoted' || message.kind === 'failed') analysis().stop();
   const { now } = openedLogsStore.getState();
   if (message.kind === 'progress' && now.kind === 'reading') setLogsState({ ...now, share: message.share });
-  if (message.kind === 'incident') partialResult = message.incident;
+  if (message.kind === 'incident') analysis().partialResult = message.incident;
+
+  const { partialResult } = analysis();
   if (message.kind === 'batch' && partialResult) appendResultBatch(partialResult, message.batch);
   if (message.kind === 'whole' && partialResult)
-    setLogsState({ kind: 'ready', incident: partialResult, quoted: null, files: lastTask.files });
+    setLogsState({ kind: 'ready', incident: partialResult, quoted: null, files: analysis().lastTask.files });
   if (message.kind === 'quoted' && now.kind === 'ready') setLogsState({ ...now, quoted: message.quoted });
   if (message.kind === 'failed') setLogsState(message);
 }

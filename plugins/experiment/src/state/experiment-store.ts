@@ -1,7 +1,8 @@
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { clamp } from '#base/clamp.ts';
+import { createPageStore } from '#page/api/state.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { type Experiment, listSettingCombinations } from '../model/experiment.ts';
 import type { ExperimentError } from '../model/settings.ts';
 import type { PackedMeasurements } from './experiment-job.ts';
@@ -20,7 +21,7 @@ interface State {
   readonly problem: ExperimentError | null;
 }
 
-const experimentStore = createStore<State>()(() => ({ now: null, problem: null }));
+const experimentStore = createPageStore<State>(() => ({ now: null, problem: null }));
 
 export function useExperimentState(): State {
   return useStore(experimentStore);
@@ -29,7 +30,7 @@ export function useExperimentState(): State {
 /** Caps the number of workers, to leave CPU time for the page. */
 const MAX_WORKERS = 8;
 
-let workers: readonly BackgroundJobHandle[] = [];
+const background = pageState<{ workers: readonly BackgroundJobHandle[] }>(() => ({ workers: [] }));
 
 /** Starts an experiment in background workers, stopping any previous one. */
 export function startExperiment(experiment: Experiment): void {
@@ -43,7 +44,7 @@ export function startExperiment(experiment: Experiment): void {
   experimentStore.setState({ now: { experiment, numbers, done: 0, isOver: false }, problem: null });
   const every = clamp(navigator.hardwareConcurrency || 1, 1, MAX_WORKERS);
   const load = async () => (await import('./experiment-job.ts')).experimentJob;
-  workers = Array.from({ length: every }, (_, first) =>
+  background().workers = Array.from({ length: every }, (_, first) =>
     startBackgroundJob(import('./worker.ts?worker&inline'), load, { experiment, first, every }, storeResults),
   );
 }
@@ -73,5 +74,5 @@ export function clearExperiment(): void {
 }
 
 function stopWorkers(): void {
-  for (const { stop } of workers) stop();
+  for (const { stop } of background().workers) stop();
 }

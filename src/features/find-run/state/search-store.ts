@@ -1,14 +1,15 @@
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { createPageStore, watchStore } from '#page/store/page-store.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
 import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { writeFoundScript } from '../found-script.ts';
 import type { PlayedCounterexample } from '../model/played-counterexample.ts';
@@ -53,7 +54,7 @@ declare module '#page/store/view/view.ts' {
 /** Shows a search on the search page, or none. */
 export const requestSearch = createFeatureFieldAction('searchRequest', { isKept: true });
 
-appStore.subscribe(({ route }, before) => {
+watchStore(appStore, ({ route }, before) => {
   if (route !== before.route) requestSearch(undefined);
 });
 
@@ -81,7 +82,7 @@ export interface SearchSession {
   readonly script: PlayedCounterexample | null;
 }
 
-const searchSessionStore = createStore<{ readonly now: SearchSession | null }>()(() => ({ now: null }));
+const searchSessionStore = createPageStore<{ readonly now: SearchSession | null }>(() => ({ now: null }));
 
 export function useSearchSession(): SearchSession | null {
   return useStore(searchSessionStore, ({ now }) => now);
@@ -104,13 +105,13 @@ export function listBrokenRules({ breaking, scenario }: SearchTask): readonly Br
   return breaking === null ? (scenario.broken ?? []) : [breaking];
 }
 
-let runningSearch: BackgroundJobHandle | null = null;
+const background = pageState<{ job: BackgroundJobHandle | null }>(() => ({ job: null }));
 
 /** Starts all applicable search methods in parallel in the background. */
 export function beginSearch(task: SearchTask, seconds: SearchTimeLimitSeconds): void {
-  runningSearch?.stop();
+  background().job?.stop();
   searchSessionStore.setState({ now: { task, seconds, state: 'running', reports: {}, script: null } });
-  runningSearch = runSearchStrategiesInParallel(task, startSearchWorker, (reports, isDone) => {
+  background().job = runSearchStrategiesInParallel(task, startSearchWorker, (reports, isDone) => {
     const { now } = searchSessionStore.getState();
     if (now === null || !isSearching(now)) return;
     searchSessionStore.setState({ now: { ...now, reports } });
@@ -126,7 +127,7 @@ export function setSearchTimeLimit(seconds: SearchTimeLimitSeconds): void {
 export function setSearchPaused(isPaused: boolean): void {
   const { now } = searchSessionStore.getState();
   if (now === null || !isSearching(now)) return;
-  runningSearch?.setPaused?.(isPaused);
+  background().job?.setPaused?.(isPaused);
   searchSessionStore.setState({ now: { ...now, state: isPaused ? 'resting' : 'running' } });
 }
 
@@ -134,13 +135,13 @@ export function setSearchPaused(isPaused: boolean): void {
 export function stopSearch(): void {
   const { now } = searchSessionStore.getState();
   if (now === null || !isSearching(now)) return;
-  runningSearch?.stop();
+  background().job?.stop();
 
   const found = findBestFoundScenario(now.reports);
   if (found === null) return searchSessionStore.setState({ now: { ...now, state: 'ended' } });
 
   const controller = new AbortController();
-  runningSearch = { stop: () => controller.abort() };
+  background().job = { stop: () => controller.abort() };
   searchSessionStore.setState({ now: { ...now, state: 'writing' } });
   void runWork(writeFoundScript(now.task, found), { signal: controller.signal }).then((script) => {
     if (script !== undefined) searchSessionStore.setState({ now: { ...now, state: 'ended', script } });
@@ -156,7 +157,7 @@ export function resumeOrBeginSearch(task: SearchTask): void {
 }
 
 export function clearSearch(): void {
-  runningSearch?.stop();
+  background().job?.stop();
   searchSessionStore.setState({ now: null });
 }
 

@@ -1,15 +1,16 @@
 import { CHAPTERS, LIBRARY, type ListedScene } from 'virtual:library';
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { persistedAnswers } from '#page/scene/answers.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
+import { createPageStore } from '#page/store/page-store.ts';
 import { withLoadError } from '#page/store/resource-loading.ts';
 import { appStore } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { listLanguages, loadTexts } from '#texts/index.ts';
 import { buildRandomQuestionTexts } from '../describe.ts';
 import { generateRandomQuestion } from '../model/random/generate.ts';
@@ -32,7 +33,7 @@ interface QuizSession {
   readonly results: ReadonlyMap<string, boolean>;
 }
 
-export const quizStore = createStore<QuizSession>()(() => ({ about: '', level: 1, results: new Map() }));
+export const quizStore = createPageStore<QuizSession>(() => ({ about: '', level: 1, results: new Map() }));
 export const RANDOM_QUESTIONS_SUBJECT = 'random';
 
 /** The chapters, with those about Raft first. */
@@ -47,14 +48,18 @@ function isMostlyNonRaft(scenes: readonly ListedScene[]): boolean {
 /** Without a chosen subject, every third question is a random one. */
 const RANDOM_EVERY = 3;
 
-/** The scene questions asked since the page was loaded. Those answered wrongly come up again on the next visit. */
-const asked = new Set<string>();
-let count = 0;
-let lastRandom: RandomQuestionSource | null = null;
+interface VisitState {
+  /** The scene questions asked since the page was loaded. Those answered wrongly come up again on the next visit. */
+  asked: Set<string>;
+  count: number;
+  lastRandom: RandomQuestionSource | null;
+}
+
+const visit = pageState<VisitState>(() => ({ asked: new Set(), count: 0, lastRandom: null }));
 
 function findUnansweredStop({ id, questions }: ListedScene): number | undefined {
   return questions.find(
-    (stopIndex) => persistedAnswers.get()[id]?.[stopIndex] !== true && !asked.has(`${id} ${stopIndex}`),
+    (stopIndex) => persistedAnswers.get()[id]?.[stopIndex] !== true && !visit().asked.has(`${id} ${stopIndex}`),
   );
 }
 
@@ -64,7 +69,7 @@ export async function openSceneAtQuestion(scene: ListedScene): Promise<void> {
   const navigation = beginNavigation();
   const found = await withLoadError('scene', loadSceneScenario(scene.id));
   if (!found.ok || navigation.isSuperseded()) return;
-  asked.add(`${scene.id} ${stopIndex}`);
+  visit().asked.add(`${scene.id} ${stopIndex}`);
   const source = { kind: 'scene', id: scene.id, variant: null, isPractised: true } as const;
   appStore.getState().openScenario(found.value, source);
   seekToStop(stopIndex);
@@ -78,17 +83,15 @@ export async function openNextQuizQuestion(): Promise<void> {
       ? LIBRARY.filter(({ isSmallProtocol }) => !isSmallProtocol)
       : CHAPTERS.find(({ title }) => title === about)?.scenes;
   const scene = scenes?.find((candidate) => findUnansweredStop(candidate) !== undefined);
-  count++;
-  if (scene !== undefined && (about !== '' || count % RANDOM_EVERY !== 0)) return openSceneAtQuestion(scene);
+  visit().count++;
+  if (scene !== undefined && (about !== '' || visit().count % RANDOM_EVERY !== 0)) return openSceneAtQuestion(scene);
   const kind = RANDOM_QUESTION_KINDS.find((candidate) => candidate === about) ?? null;
+  const { lastRandom } = visit();
   const continuesSequence = lastRandom?.inTurn === true && kind === null && lastRandom.order.level === level;
-  const source =
-    continuesSequence && lastRandom !== null
-      ? nextRandomQuestionSource(lastRandom)
-      : createRandomQuestionSource(kind, level);
+  const source = continuesSequence ? nextRandomQuestionSource(lastRandom) : createRandomQuestionSource(kind, level);
   const navigation = beginNavigation();
   if (!navigation.open(await withLoadError('scene', loadRandomQuestionScenario(source.order)), source)) return;
-  lastRandom = source;
+  visit().lastRandom = source;
   seekToStop(0);
   closeRoute();
 }
@@ -125,7 +128,7 @@ export async function loadRandomQuestionScenario(order: RandomQuestionParams): P
 
 /** Records an answer. Only the first answer to each question counts. */
 export function recordQuizAnswer(source: ScenarioOrigin, isRight: boolean): void {
-  const name = `${JSON.stringify(source)} ${asked.size}`;
+  const name = `${JSON.stringify(source)} ${visit().asked.size}`;
   const before = quizStore.getState().results;
   if (!before.has(name)) quizStore.setState({ results: new Map(before).set(name, isRight) });
 }

@@ -3,6 +3,7 @@ import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
 import { buildScenarioLinkHash, seekToLinkPosition, waitForSeekToFinish } from '#page/sharing/share.ts';
 import type { Feature } from '#page/store/feature.ts';
+import { watchStore } from '#page/store/page-store.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { closeRoute, openRoute } from '#page/store/view/route.ts';
@@ -92,7 +93,7 @@ export function isForbiddenByTask(state: AppState, action: ClusterAction): boole
 }
 
 // Stop playback when the goal is reached, and save the result.
-appStore.subscribe((state, before) => {
+watchStore(appStore, (state, before) => {
   const attempt = state.cursor === before.cursor ? null : getCurrentTaskAttempt(state);
   if (attempt === null || attempt.reachedAt === null) return;
   const { task, acts, reachedAt } = attempt;
@@ -106,7 +107,7 @@ appStore.subscribe((state, before) => {
 });
 
 // Stop playback at the event that puts the goal out of reach.
-appStore.subscribe((state, before) => {
+watchStore(appStore, (state, before) => {
   const attempt = state.playing && before.playing ? getCurrentTaskAttempt(state) : null;
   if (attempt?.state !== 'deadEnd') return;
   const step = findDeadEndStep(attempt.task, currentTimeline(state), state.cursor.step);

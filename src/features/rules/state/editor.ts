@@ -6,6 +6,7 @@ import { getLayout } from '#page/layout/use-layout.ts';
 import { takeWindowSyncLead } from '#page/scene/audience.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
 import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branches/variants.ts';
+import { watchStore } from '#page/store/page-store.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
 import { openScriptInEditor } from '#page/store/script/open-script.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
@@ -16,6 +17,7 @@ import { updateOverlay } from '#page/store/view/presentation-overlay.ts';
 import { closeRoute, openRoute } from '#page/store/view/route.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { EXERCISES, NAIVE_RULES } from '../model/exercises.ts';
 import { getRuleTexts } from '../texts/index.ts';
@@ -24,7 +26,7 @@ import { solvedRules } from './solved-rules.ts';
 import { getSettledVerdict, getShownCounterexample, getShownRows, toClassQuestion } from './trial.ts';
 import type { VerdictUpdate } from './verdict-job.ts';
 
-let job: BackgroundJobHandle | null = null;
+const background = pageState<{ job: BackgroundJobHandle | null }>(() => ({ job: null }));
 
 const getEditor = (): RuleEditorState | undefined => getRuleEditor(appStore.getState());
 
@@ -45,7 +47,7 @@ function updateTrial(change: Partial<RuleTrial>): void {
 }
 
 function openEditor(name: CustomRuleName, source: string, isExercise: boolean): void {
-  job?.stop();
+  background().job?.stop();
   const state = appStore.getState();
   const isLecture = isPresentationMode(state);
   const lecture = isLecture ? (getEditor()?.lecture ?? serializeSession(state, state.cursor)) : null;
@@ -103,14 +105,14 @@ export function closeEditor(): void {
 }
 
 function discardEditor(): void {
-  job?.stop();
+  background().job?.stop();
   setEditor(undefined);
 }
 
 /** In a lecture, typing ends the last trial, so that the presentation shows the rule again. */
 export function setSource(source: string): void {
   if (!getEditor()?.trial?.prediction) return update({ source });
-  job?.stop();
+  background().job?.stop();
   update({ source, trial: null });
 }
 
@@ -158,18 +160,20 @@ export function searchOn(): void {
 }
 
 function startSearch(name: CustomRuleName, trial: RuleTrial): void {
-  job?.stop();
+  background().job?.stop();
   appStore.getState().pause();
   update({ trial, layout: 'full' });
 
   const controller = new AbortController();
-  job = { stop: () => controller.abort() };
+  background().job = { stop: () => controller.abort() };
   const rules = { [name]: trial.source };
   void runWork(tryStoredScripts(rules), { signal: controller.signal }).then((known) => {
     if (known === undefined) return;
     const loadJob = async () => (await import('./verdict-job.ts')).verdictJob;
     const task = { rules, seed: trial.seed, known };
-    job = startBackgroundJob(import('./worker.ts?worker&inline'), loadJob, task, (news) => receiveUpdate(trial, news));
+    background().job = startBackgroundJob(import('./worker.ts?worker&inline'), loadJob, task, (news) =>
+      receiveUpdate(trial, news),
+    );
   });
 }
 
@@ -177,7 +181,7 @@ function receiveUpdate(started: RuleTrial, { events, verdict, isDone }: VerdictU
   const editor = getEditor();
   // The other window of a lecture may have ended the search, or begun another.
   const isCurrent = editor?.trial?.progress === 'running' && editor.trial.source === started.source;
-  if (isDone || !isCurrent) job?.stop();
+  if (isDone || !isCurrent) background().job?.stop();
   if (!isCurrent) return;
   takeWindowSyncLead();
   updateTrial({ events: started.events + events, verdict });
@@ -193,12 +197,12 @@ export function stopTrial(): void {
 
 /** A counterexample is written as a script, in time slices, before its verdict is shown. */
 function endSearch(progress: 'stopped' | 'done'): void {
-  job?.stop();
+  background().job?.stop();
   const { verdict, source } = getEditor()?.trial ?? {};
   if (!verdict || !('step' in verdict)) return updateTrial({ progress });
 
   const controller = new AbortController();
-  job = { stop: () => controller.abort() };
+  background().job = { stop: () => controller.abort() };
   updateTrial({ progress: 'writing' });
   void runWork(writeVerdictScript(verdict), { signal: controller.signal }).then((script) => {
     const trial = getEditor()?.trial;
@@ -291,7 +295,7 @@ export function debugCounterexample(): void {
 }
 
 // The editor belongs to the run that it was opened in, and to the runs that it opens itself.
-appStore.subscribe(({ source }, before) => {
+watchStore(appStore, ({ source }, before) => {
   const isChangedRun = source.kind === 'custom' && before.route === null && getEditor()?.isExercise === false;
   const isOwn = source.kind === 'rule' || isChangedRun;
   if (source !== before.source && !isOwn && getEditor() !== undefined) discardEditor();

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { type FileSharingCosts, measureFileSharingCosts } from '#engine/safety/file-costs.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { LoadingPlaceholder } from '../../loading/error-boundary.tsx';
 import { useTexts } from '../../store/texts.ts';
 
@@ -10,7 +11,7 @@ const VARIANTS = { index: null, flooding: 'flooding', 'super-peers': 'super-peer
 type System = keyof typeof VARIANTS;
 type CostRows = readonly (readonly [System, FileSharingCosts])[];
 
-let costsPromise: Promise<CostRows> | null = null;
+const measurement = pageState<{ costs: Promise<CostRows> | null }>(() => ({ costs: null }));
 
 /** Simulates the same lookup in the scene's four variants, which takes a few hundredths of a second each. */
 async function measureAll(): Promise<CostRows> {
@@ -26,8 +27,9 @@ async function measureAll(): Promise<CostRows> {
 export default function FileSystemComparison() {
   const [rows, setRows] = useState<CostRows>([]);
   useEffect(() => {
-    costsPromise ??= measureAll();
-    void costsPromise.then(setRows);
+    const cache = measurement();
+    cache.costs ??= measureAll();
+    void cache.costs.then(setRows);
   }, []);
 
   const { protocolTexts, protocols } = useTexts();

@@ -5,6 +5,7 @@ import { scheduledActionsFromJson } from '#scenario/json/action-json.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { ScheduledActionJson } from '#scenario/types.ts';
+import { getPageSignal, onPageEnd } from '#scheduler/page-lifetime.ts';
 import { isScript } from '#script/detect.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
@@ -40,14 +41,15 @@ export function listenToEmbeddingPage(): void {
 
   // Run commands sequentially, because a seek needs the preceding open to have finished.
   let last = Promise.resolve();
-  addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
+  const onMessage = ({ source, data }: MessageEvent<unknown>): void => {
     if (source !== window.parent || typeof data !== 'object' || data === null || !('raftlight' in data)) return;
     last = last.then(async () => {
       const message = await runHostCommand(data as HostCommand).catch(String);
       if (message !== null) post((data as HostCommand).isFirst === true ? 'refused' : 'problem', { message });
       await waitForSeekToFinish();
     });
-  });
+  };
+  addEventListener('message', onMessage, { signal: getPageSignal() });
 
   let reported = { timeline: currentTimeline(appStore.getState()), step: -1, playing: false };
   const reportMoment = (): void => {
@@ -66,7 +68,7 @@ export function listenToEmbeddingPage(): void {
     }
   };
 
-  appStore.subscribe(reportMoment);
+  onPageEnd(appStore.subscribe(reportMoment));
   post('ready');
   reportMoment();
 }

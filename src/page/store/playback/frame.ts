@@ -1,3 +1,4 @@
+import { pageState } from '#scheduler/page-lifetime.ts';
 import type { AnimationFrameState } from '../types.ts';
 
 /**
@@ -7,11 +8,12 @@ import type { AnimationFrameState } from '../types.ts';
 type Listener = (moment: AnimationFrameState) => void;
 
 const listeners = new Set<Listener>();
-let latest: AnimationFrameState | null = null;
+const frames = pageState<{ latest: AnimationFrameState | null }>(() => ({ latest: null }));
 
 /** Calls `listener` immediately with the latest moment and then on every frame. Returns an unsubscribe function. */
 export function subscribeFrame(listener: Listener): () => void {
   listeners.add(listener);
+  const { latest } = frames();
   if (latest !== null) listener(latest);
   return () => {
     listeners.delete(listener);
@@ -19,6 +21,6 @@ export function subscribeFrame(listener: Listener): () => void {
 }
 
 export function notifyFrameListeners(moment: AnimationFrameState): void {
-  latest = moment;
+  frames().latest = moment;
   for (const listener of listeners) listener(moment);
 }

@@ -99,7 +99,11 @@ export class Playhead {
 
   constructor(api: StoreApi<AppStore>) {
     this.api = api;
-    api.subscribe((state, before) => {
+  }
+
+  /** Follows the store's cursor. Returns a function that stops this and returns the playhead to its initial state. */
+  start(): () => void {
+    const unsubscribe = this.api.subscribe((state, before) => {
       if (!state.playing) this.remainderUs = 0;
       if (state.playing !== before.playing || state.cursor !== before.cursor || state.branchId !== before.branchId) {
         if (state.cursor !== before.cursor) this.atUs = state.cursor.atUs;
@@ -108,6 +112,17 @@ export class Playhead {
         if (this.isMoving) this.wake();
       }
     });
+
+    return () => {
+      unsubscribe();
+      this.dropTask();
+      this.atUs = 0;
+      this.remainderUs = 0;
+      this.glide = null;
+      this.stoppedMs = -Infinity;
+      this.wake = () => undefined;
+      this.reducedMotion = () => false;
+    };
   }
 
   /** Registers the callback that restarts the frame loop. */

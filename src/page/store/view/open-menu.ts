@@ -1,5 +1,6 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import type { PointedMark } from '#picture/marks/drawn-marks.ts';
+import { getPageSignal, pageState } from '#scheduler/page-lifetime.ts';
 import { appStore } from '../store.ts';
 import type { MenuRequest, MenuTarget, Selection } from './view-types.ts';
 
@@ -8,7 +9,7 @@ export function isSelection(target: MenuTarget): target is Selection {
 }
 
 /** Target of the menu that the most recent pointer press dismissed. */
-let dismissed: MenuTarget | null = null;
+const dismissed = pageState<{ target: MenuTarget | null }>(() => ({ target: null }));
 
 /** Opens the menu for a target, replacing any open menu. A menu that acts on the run pauses it while it is open. */
 export function openMenu(
@@ -19,7 +20,7 @@ export function openMenu(
 ): void {
   const isAboutRun = target.kind !== 'page' && target.kind !== 'speed';
   // A click on the open menu's own button only closes the menu.
-  if ((!isAboutRun || target.kind === 'actions') && isDeepEqual(dismissed, target)) return;
+  if ((!isAboutRun || target.kind === 'actions') && isDeepEqual(dismissed().target, target)) return;
   const { playing, pause } = appStore.getState();
   const isTip = target.kind === 'mark' && overrides.isPreview === true;
   const hasPaused = isAboutRun && !isTip && (playing || appStore.getState().menu?.hasPaused === true);
@@ -35,14 +36,15 @@ export function openMarkCard(mark: PointedMark, overrides: Partial<MenuRequest> 
 
 /** Closes the menu in response to a pointer press outside it. */
 export function dismissMenu(shouldResume = true): void {
-  dismissed = appStore.getState().menu?.target ?? null;
+  dismissed().target = appStore.getState().menu?.target ?? null;
   if (shouldResume) cancelMenu();
   else closeMenu();
-  for (const type of ['pointerdown', 'keydown']) addEventListener(type, forgetDismissed, { capture: true, once: true });
+  for (const type of ['pointerdown', 'keydown'])
+    addEventListener(type, forgetDismissed, { capture: true, once: true, signal: getPageSignal() });
 }
 
 function forgetDismissed(): void {
-  dismissed = null;
+  dismissed().target = null;
 }
 
 /** Closes the menu without a choice, and resumes playback if the menu had paused it. */

@@ -1,0 +1,150 @@
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { whileBusy } from '#scheduler/busy.ts';
+import { beginPageLifetime, getPageSignal, onPageEnd } from '#scheduler/page-lifetime.ts';
+import { loadTexts } from '#texts/index.ts';
+import { isInFrame } from '../hooks/host-page.ts';
+import { ignoreComposingKeys } from '../input/composition.ts';
+import { dismissPopovers } from '../input/light-dismiss.ts';
+import { measureViewport } from '../layout/use-layout.ts';
+import { ErrorBoundary } from '../loading/error-boundary.tsx';
+import { preloadAll } from '../loading/lazy-component.ts';
+import { openFirstVisitRun } from '../scene/first-run.ts';
+import { narrator } from '../scene/narration.ts';
+import { type Feature, registerFeatures } from '../store/feature.ts';
+import { loadWithRetry } from '../store/resource-loading.ts';
+import { appStore, isEmbedded } from '../store/store.ts';
+import { followUrlRoute, showInLanguage, startOpeningLink } from '../store/view/page-actions.ts';
+import { parseRouteHash } from '../store/view/route.ts';
+import { startBusySignal } from './busy-signal.ts';
+import type * as Deferred from './deferred.ts';
+import {
+  isFirstVisitUrl,
+  removeFirstFrame,
+  removeOpeningNoticeWhenReady,
+  waitForCompletePicture,
+} from './first-frame.ts';
+import { startFrameLoop } from './frame-loop.ts';
+import { AppShell } from './shell.tsx';
+import { applyPreferencesToDocument, retryFailedStylesheets } from './theme.ts';
+
+export interface PageOptions {
+  readonly loadFeatures: () => Promise<readonly Feature[]>;
+  /** Where the app is rendered. With null, nothing is rendered or animated, and a first visit stays paused. */
+  readonly container: HTMLElement | null;
+  /** Whether the page opens its address, and keeps the address and the history up to date. */
+  readonly followsAddress: boolean;
+}
+
+export interface RunningPage {
+  /** Resolves when the features have loaded and the address is open. */
+  readonly ready: Promise<void>;
+  /** Removes the page's listeners, timers, work and state. What it has put into storage and the history stays. */
+  readonly stop: () => void;
+}
+
+/** Starts the page. There is one store, so this ends a page that is still running. */
+export function startPage(options: PageOptions): RunningPage {
+  const stop = beginPageLifetime();
+
+  document.documentElement.toggleAttribute('data-in-frame', isInFrame());
+  onPageEnd(clearRootAttributes);
+  startBusySignal();
+  retryFailedStylesheets();
+  applyPreferencesToDocument();
+  measureViewport();
+
+  const signal = getPageSignal();
+  addEventListener('resize', measureViewport, { signal });
+  addEventListener('pointerdown', dismissPopovers, { capture: true, signal });
+  addEventListener('keydown', ignoreComposingKeys, { capture: true, signal });
+
+  return { ready: whileBusy(openPage(options)), stop };
+}
+
+function clearRootAttributes(): void {
+  const root = document.documentElement;
+  for (const name of ['in-frame', 'busy', 'awaited', 'theme', 'motion']) root.removeAttribute(`data-${name}`);
+  root.classList.remove('without-controls');
+}
+
+async function openPage({ loadFeatures, container, followsAddress }: PageOptions): Promise<void> {
+  const { language } = appStore.getState();
+  if (language !== 'en') await whileBusy(loadTexts(language)).catch(fallBackToEnglish);
+
+  const startFirstVisit = (): void => {
+    openFirstVisitRun();
+    if (container !== null && appStore.getState().route === null) appStore.getState().play();
+  };
+
+  const { hash } = location;
+  const isHome = isFirstVisitUrl();
+  if (followsAddress) {
+    followUrlRoute(parseRouteHash(hash));
+    if (isHome) startFirstVisit();
+    else startOpeningLink();
+  }
+
+  if (container !== null) {
+    renderApp(container);
+    if (isHome) await waitForCompletePicture(container);
+    removeFirstFrame();
+  }
+
+  // Read from the URL, because a link that fails to open loses its view settings and the host page must still be told.
+  const isFrame = location.hash.includes('m=embed');
+  if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
+  const deferred = await startDeferredModules(loadFeatures);
+
+  if (followsAddress) {
+    // Nothing has listened to the history so far, so catch up on a navigation in the meantime.
+    if (location.hash !== hash) followUrlRoute(parseRouteHash(location.hash));
+    await deferred.startUrlSync(startFirstVisit, isHome && location.hash === hash);
+  }
+
+  if (isFrame || isEmbedded(appStore.getState())) deferred.listenToEmbeddingPage();
+  else if (container !== null) void preloadAll().then(deferred.registerServiceWorker);
+}
+
+/** Shows the page in English until the chosen language has loaded, so that a failed download does not block it. */
+function fallBackToEnglish(): void {
+  const { language } = appStore.getState();
+  showInLanguage('en');
+  void loadWithRetry('language', () => loadTexts(language)).then(() => showInLanguage(language));
+}
+
+function renderApp(container: HTMLElement): void {
+  startFrameLoop();
+  removeOpeningNoticeWhenReady(container);
+
+  const root = createRoot(container);
+  onPageEnd(() => root.unmount());
+  root.render(
+    <StrictMode>
+      <ErrorBoundary>
+        <AppShell />
+      </ErrorBoundary>
+    </StrictMode>,
+  );
+}
+
+/**
+ * Loads and installs what the first render does not need: the features, shortcuts, file handling, the console API, the
+ * story and the remaining texts.
+ */
+async function startDeferredModules(loadFeatures: PageOptions['loadFeatures']): Promise<typeof Deferred> {
+  const [deferred, features] = await Promise.all([
+    loadWithRetry('rest', () => import('./deferred.ts')),
+    loadWithRetry('rest', loadFeatures),
+    loadWithRetry('rest', narrator.load),
+  ]);
+
+  registerFeatures(features);
+  deferred.installKeyboardShortcuts();
+  if (isInFrame()) deferred.submitFormsByScript();
+  deferred.listenToFileDrops();
+  deferred.installConsoleApi();
+  deferred.reportFailedLoads();
+  deferred.syncStoredViewAcrossTabs();
+  return deferred;
+}
