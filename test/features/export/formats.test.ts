@@ -5,6 +5,7 @@ import { resolveColour, TERM_COLOURS } from '#picture/svg/svg.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/moments.ts';
+import { splitSvgIntoLines } from '../../svg-snapshot.ts';
 import { patternOf } from '../../text-patterns.ts';
 
 /** Server names that contain each export format's special characters. */
@@ -116,7 +117,9 @@ it('has the colours of the page', () => {
 
 it('draws the picture in the manual; after a visual change, run this test with -u', async () => {
   const subject = createFigureInputAt(await loadTestScene('repairing-logs'), 20);
-  await expect(FIGURE_EXPORTERS.svg(subject, LIGHT)).toMatchFileSnapshot('../../../docs/images/repairing-logs.svg');
+  await expect(splitSvgIntoLines(FIGURE_EXPORTERS.svg(subject, LIGHT))).toMatchFileSnapshot(
+    '../../../docs/images/repairing-logs.svg',
+  );
 });
 
 describe('TikZ', () => {

@@ -13,6 +13,7 @@ import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleCases } from '../../level.ts';
 import { playForStory, SAMPLE_RUNS } from '../../story/samples.ts';
+import { splitSvgIntoLines } from '../../svg-snapshot.ts';
 import { patternOf, startingWith } from '../../text-patterns.ts';
 import { loadTestScene } from '../moments.ts';
 import { findGroups, findOverlaps } from './marks.ts';
@@ -37,7 +38,7 @@ function expectNoOverlaps(input: FigureInput): void {
 /** After a deliberate change to the drawing, update the files with `npx vitest run story -u` and look at them. One is in the manual. */
 it.each(Object.entries(SAMPLE_RUNS))('draws %s as in its snapshot', async (name, { scenario, untilMs }) => {
   const svg = FIGURE_EXPORTERS.svg(playForStory(scenario, untilMs), { view: 'story', theme: 'light' });
-  await expect(svg).toMatchFileSnapshot(
+  await expect(splitSvgIntoLines(svg)).toMatchFileSnapshot(
     name === 'figure-8' ? '../../../docs/images/story.svg' : `snapshots/${name}.svg`,
   );
 });
