@@ -1,4 +1,4 @@
-/** Measures the page for the audit and the references, without knowing which screen it shows. */
+/** Measures the page for the audit, without knowing which screen it shows. */
 
 export interface Box {
   readonly left: number;
@@ -42,16 +42,6 @@ interface Scroller {
   readonly scrollsSideways: boolean;
 }
 
-/** An element that draws something. */
-export interface Shape {
-  readonly name: string;
-  /** In view, this is only the part inside the viewport. */
-  readonly box: Box;
-  readonly isInView: boolean;
-  readonly isInTopBar: boolean;
-  readonly style: string;
-}
-
 export interface Measurements {
   readonly viewport: Box;
   readonly isTouch: boolean;
@@ -60,7 +50,6 @@ export interface Measurements {
   readonly scrollers: readonly Scroller[];
   /** The labels of the controls in each navigation bar, toolbar and tab list that is meant to have one row. */
   readonly bars: readonly { readonly name: string; readonly labels: readonly Box[] }[];
-  readonly shapes: readonly Shape[];
 }
 
 /** Runs in the page, so it cannot use anything outside itself. An open dialog, menu or popover is measured alone. */
@@ -178,8 +167,6 @@ export function measurePage(): Measurements {
     };
   }
 
-  const hasBorder = (element: Element): boolean => styleOf(element).borderWidth !== '0px';
-
   /** Lists the blocks around an element, up to one that clips or scrolls, or that is positioned on its own. */
   function listBlocks(element: Element | null): Element[] {
     if (!(element instanceof HTMLElement) || element === document.body) return [];
@@ -227,64 +214,6 @@ export function measurePage(): Measurements {
       return node instanceof Text && node.data.trim() !== '' ? [node] : [];
     });
 
-  /** Lists what changes the paint of an element without changing its box. */
-  function listEffects(element: Element): string[] {
-    const { boxShadow, clipPath, filter, maskImage, backgroundImage, outlineStyle, opacity, zIndex } = styleOf(element);
-    // Browsers print most of these values in different ways, so only their presence and their lengths count.
-    const effects = Object.entries({ clipPath, filter, maskImage, backgroundImage, outlineStyle })
-      .filter(([, value]) => value !== 'none')
-      .map(([property]) => property);
-    if (boxShadow !== 'none')
-      effects.push(
-        `shadow ${boxShadow
-          .match(/-?[\d.]+(?=px)/g)
-          ?.map(Number)
-          .map(Math.round)
-          .join(' ')}`,
-      );
-    if (opacity !== '1') effects.push(`opacity ${opacity}`);
-    if (zIndex !== 'auto') effects.push(`z ${zIndex}`);
-    if (element instanceof HTMLElement)
-      effects.push(...['::before', '::after'].filter((part) => getComputedStyle(element, part).content !== 'none'));
-    return effects;
-  }
-
-  function describeStyle(element: Element): string {
-    const { fontSize, fontWeight, color, fill, textAlign, borderTopColor, borderBottomColor } = styleOf(element);
-    const ink = toHex(element instanceof SVGElement ? fill : color);
-    const style: string[] = [];
-    if (listTexts(element).length > 0)
-      style.push(`${Math.round(Number.parseFloat(fontSize))}px ${fontWeight} ${textAlign} ${ink}`);
-    if (!fillOf(element).endsWith('00')) style.push(`fill ${fillOf(element)}`);
-    if (hasBorder(element)) style.push(`border ${[...new Set([borderTopColor, borderBottomColor].map(toHex))].join()}`);
-    return [...style, ...listEffects(element)].join(', ').replace(/(#\w{6})ff/g, '$1');
-  }
-
-  /** Names an element by its first class or, if it has none, by that of the nearest ancestor that has one. */
-  function nameShape(element: Element): string {
-    const owner = element.closest('[class]:not([class=""])');
-    const className = owner === null ? '' : `.${owner.classList[0]}`;
-    return owner === element ? className : `${className} ${element.localName}`.trim();
-  }
-
-  function measureShape(element: Element): Shape[] {
-    // The marks of a drawing are placed by code that has its own tests.
-    if (element instanceof SVGElement && !element.matches('svg, [role="button"], text:not([role="button"] *)'))
-      return [];
-    // The box of inline text depends on where its lines break.
-    if (element instanceof HTMLElement && styleOf(element).display === 'inline' && !element.matches(`${CONTROLS}, img`))
-      return [];
-    const style = describeStyle(element);
-    if (style === '' && !element.matches(`${CONTROLS}, svg, img, canvas`)) return [];
-
-    const box = boxOf(element);
-    const isInView = clip(box, element.parentElement).inView !== null;
-    // The full height of a long page would change with every word in it.
-    const shownBox = (isInView ? intersect(box, viewport) : null) ?? box;
-    const isInTopBar = element.closest('.topbar') !== null;
-    return [{ name: nameShape(element), box: shownBox, isInView, isInTopBar, style }];
-  }
-
   function measureLabel(control: Element): Box {
     const range = document.createRange();
     range.selectNodeContents(control);
@@ -329,6 +258,5 @@ export function measurePage(): Measurements {
       name: selectorOf(bar),
       labels: controlElements.filter((control) => bar.contains(control)).map(measureLabel),
     })),
-    shapes: elements.flatMap(measureShape),
   };
 }

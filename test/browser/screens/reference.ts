@@ -1,15 +1,29 @@
-import type { Shape } from './measure.ts';
+import type { Page } from '@playwright/test';
 
 /**
- * A reference has a section for each size of a screen. A line stands for all elements with the same name and style, and
- * has their x, y, width and height. Unlike pixels, these hold across versions of Chromium, because the page brings its
- * own fonts.
+ * A reference has a section for each size of a screen, with the x, y, width and height of its landmarks. Unlike pixels,
+ * these hold across versions of Chromium, because the page brings its own fonts.
  */
 
 export interface Section {
   readonly title: string;
-  readonly shapes: readonly Shape[];
+  readonly lines: readonly string[];
 }
+
+/** The large parts of a screen. What is inside them is left to the audit, so that moving a badge changes no reference. */
+const LANDMARKS: readonly string[] = [
+  '.headline',
+  '.cluster-drawing',
+  '.log-table',
+  '.log-answer',
+  '.side-pane',
+  '.workbench-panel',
+  '.task-card',
+  '.action-bar',
+  '.transport',
+  '.place-head',
+  '.place-tile',
+];
 
 /**
  * The screens that people see most, with the pointer that they mostly use there. Each is in English, because the page
@@ -30,50 +44,26 @@ export const REFERENCES: readonly string[] = [
   'embedded-mouse',
 ];
 
-/** The top bar is the same everywhere, so only these references record it. */
-const WITH_TOP_BAR = /^first-visit-/;
-
 /** Allows for rounding, and for symbols such as ✓ that come from the system's fonts. */
 const TOLERANCE_PX = 4;
-/** Stands for the y of what must be scrolled to, which would change with every word above it. */
-const OUT_OF_VIEW = '~';
 
-/** Returns the box around a group in view. Out of view, the first element stands for the group. */
-function formatBox([first, ...others]: readonly [Shape, ...Shape[]]): string {
-  const boxes = first.isInView ? [first, ...others].map(({ box }) => box) : [first.box];
-  const left = Math.min(...boxes.map((box) => box.left));
-  const top = Math.min(...boxes.map((box) => box.top));
-  const width = Math.max(...boxes.map((box) => box.right)) - left;
-  const height = Math.max(...boxes.map((box) => box.bottom)) - top;
-  return [Math.round(left), first.isInView ? Math.round(top) : OUT_OF_VIEW, Math.round(width), Math.round(height)].join(
-    ' ',
-  );
-}
+/** Returns a line such as `0 720 1024 48 .transport` for the first element of each landmark, if it is in view. */
+export function measureLandmarks(page: Page): Promise<string[]> {
+  return page.evaluate((selectors) => {
+    const lines: string[] = [];
+    for (const selector of selectors) {
+      const element = [...document.querySelectorAll(selector)].find((each) =>
+        each.checkVisibility({ visibilityProperty: true }),
+      );
+      if (element === undefined) continue;
 
-function groupShapes(shapes: readonly Shape[]): [Shape, ...Shape[]][] {
-  const groups = new Map<string, [Shape, ...Shape[]]>();
-  for (const shape of shapes) {
-    const key = [shape.name, shape.style, shape.isInView].join();
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [shape]);
-    else group.push(shape);
-  }
-  return [...groups.values()];
-}
-
-/** A style is printed only where it first occurs with its name. */
-function formatLines(sections: readonly Section[]): string[] {
-  const printed = new Set<string>();
-  return sections.flatMap(({ title, shapes }) => [
-    `# ${title}`,
-    ...groupShapes(shapes).map((group) => {
-      const [{ name, style }] = group;
-      const count = group.length > 1 ? ` ×${group.length}` : '';
-      const newStyle = printed.has(name + style) ? '' : style;
-      printed.add(name + style);
-      return `${formatBox(group)} ${name}${count}  ${newStyle}`.trimEnd();
-    }),
-  ]);
+      // The full height of a long page would change with every word in it.
+      const { x, y, width, bottom } = element.getBoundingClientRect();
+      const height = Math.min(bottom, innerHeight) - y;
+      if (height > 0) lines.push(`${[x, y, width, height].map(Math.round).join(' ')} ${selector}`);
+    }
+    return lines;
+  }, LANDMARKS);
 }
 
 function isClose(line: string, other: string): boolean {
@@ -87,12 +77,11 @@ function isClose(line: string, other: string): boolean {
 }
 
 /** Prints a screen. Lines within the tolerance keep their stored form, so that a diff shows only real changes. */
-export function formatReference(name: string, sections: readonly Section[], stored: string): string {
-  const isRecorded = (shape: Shape): boolean => !shape.isInTopBar || WITH_TOP_BAR.test(name);
-  const recorded = sections.map(({ title, shapes }) => ({ title, shapes: shapes.filter(isRecorded) }));
+export function formatReference(sections: readonly Section[], stored: string): string {
+  const measured = sections.flatMap(({ title, lines }) => [`# ${title}`, ...lines]);
 
   const unused = stored.split('\n');
-  const lines = formatLines(recorded).map((line) => {
+  const lines = measured.map((line) => {
     const index = unused.findIndex((other) => isClose(line, other));
     return index < 0 ? line : unused.splice(index, 1).join('');
   });

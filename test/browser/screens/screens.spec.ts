@@ -8,7 +8,7 @@ import { SCREENS, type Screen, SIZES, type Size } from './catalogue.ts';
 import { SHEET_FOLDER, writeContactSheet } from './contact-sheet.ts';
 import type { Measurements } from './measure.ts';
 import { findUnpaintedText } from './paint.ts';
-import { formatReference, REFERENCES, type Section } from './reference.ts';
+import { formatReference, measureLandmarks, REFERENCES, type Section } from './reference.ts';
 import { RELEASE_SCREENS } from './release-screens.ts';
 import { keepPointerAwake, measure, waitUntilStill } from './still-page.ts';
 
@@ -49,14 +49,14 @@ function expectReference(sections: readonly Section[], name: string): void {
   const path = test.info().snapshotPath(file);
   const stored = existsSync(path) ? readFileSync(path, 'utf8') : '';
   const advice = `${file} has changed. If that is intended: npm run more -- update-screens`;
-  expect.soft(formatReference(name, sections, stored), advice).toMatchSnapshot(file);
+  expect.soft(formatReference(sections, stored), advice).toMatchSnapshot(file);
 }
 
 async function checkScreen(page: Page, name: string, screen: Screen, sizes: readonly Size[]): Promise<Section[]> {
   const sections: Section[] = [];
   for (const size of sizes) {
     const measurements = await checkSize(page, name, screen, size);
-    sections.push({ title: size, shapes: measurements.shapes });
+    sections.push({ title: size, lines: await measureLandmarks(page) });
     // A screenshot is slow, and what paints over text rarely depends on the size.
     if (size === sizes[0] && !screen.isUnsteady)
       expectNoFaults(await findUnpaintedText(page, measurements), screen, `${name} on ${size}`);
