@@ -1,4 +1,12 @@
-import { createElement, type ElementType, Fragment, type ReactElement, type ReactNode } from 'react';
+import {
+  createContext,
+  createElement,
+  type ElementType,
+  Fragment,
+  type ReactElement,
+  type ReactNode,
+  useContext,
+} from 'react';
 
 /**
  * A browser that translates the page replaces its text nodes (Chrome), or reuses and drops them (Firefox). React would
@@ -10,7 +18,9 @@ import { createElement, type ElementType, Fragment, type ReactElement, type Reac
 const TEXT_TAG = 'raft-text';
 const CODE_TAGS = new Set<ElementType>(['code', 'kbd', 'pre']);
 /** These cannot contain HTML. */
-const SVG_TEXT_TAGS = new Set<ElementType>(['text', 'tspan']);
+const SVG_TEXT_TAGS = new Set<ElementType>(['text', 'tspan', 'textPath', 'title', 'desc']);
+/** A fragment cannot see its parent element, which may be in another component. */
+const IsInSvgText = createContext(false);
 
 /** For an SVG, whose React type lacks the attribute. Firefox translates its texts too. */
 export const UNTRANSLATED = { translate: 'no' } as const;
@@ -25,29 +35,43 @@ const isEmpty = (node: ReactNode): boolean => node === null || node === undefine
 const isList = (node: ReactNode): node is readonly ReactNode[] => Array.isArray(node);
 const hasText = (node: ReactNode): boolean => isText(node) || (isList(node) && node.some(hasText));
 
-function wrapText(text: string, index: number): ReactNode {
-  if (text === '') return null;
-  return createElement(TEXT_TAG, { key: `${TEXT_TAG} ${index}`, 'data-space': text === ' ' ? '' : undefined }, text);
+export const toChildList = (children: ReactNode): readonly ReactNode[] => (isList(children) ? children : [children]);
+
+function wrapText(text: string, key?: string): ReactNode {
+  return createElement(TEXT_TAG, { key, 'data-space': text === ' ' ? '' : undefined }, text);
+}
+
+function FragmentText({ text }: { readonly text: string }): ReactNode {
+  return useContext(IsInSvgText) ? text : wrapText(text);
+}
+
+function wrapFragmentText(text: string, key: string): ReactNode {
+  return createElement(FragmentText, { key, text });
 }
 
 /** Wraps each run of adjacent texts. All other children keep their index, by which React identifies them. */
-function wrapTexts(children: readonly ReactNode[]): ReactNode[] {
+function wrapTexts(children: readonly ReactNode[], wrap: (text: string, key: string) => ReactNode): ReactNode[] {
   const wrapped: ReactNode[] = [];
   let run = '';
   for (const [index, child] of children.entries()) {
     run = isText(child) ? `${run}${child}` : '';
-    if (isText(child)) wrapped.push(isText(children[index + 1]) ? null : wrapText(run, index));
-    else wrapped.push(isList(child) ? wrapTexts(child) : child);
+    if (isText(child))
+      wrapped.push(isText(children[index + 1]) || run === '' ? null : wrap(run, `${TEXT_TAG} ${index}`));
+    else wrapped.push(isList(child) ? wrapTexts(child, wrap) : child);
   }
   return wrapped;
 }
 
 function isolateTexts(type: ElementType, children: ReactNode): ReactNode {
-  if (type === Fragment && hasText(children)) return wrapTexts(isList(children) ? children : [children]);
-  if (typeof type !== 'string' || !isList(children) || !hasText(children)) return children;
+  if (type === Fragment && hasText(children)) return wrapTexts(toChildList(children), wrapFragmentText);
+  if (typeof type !== 'string' || isText(children) || isEmpty(children)) return children;
 
-  if (children.every((child) => isText(child) || isEmpty(child))) return children.filter(isText).join('');
-  return SVG_TEXT_TAGS.has(type) ? children : wrapTexts(children);
+  const isListWithText = isList(children) && hasText(children);
+  if (isListWithText && children.every((child) => isText(child) || isEmpty(child)))
+    return children.filter(isText).join('');
+
+  if (SVG_TEXT_TAGS.has(type)) return createElement(IsInSvgText, { value: true }, ...toChildList(children));
+  return isListWithText ? wrapTexts(children, wrapText) : children;
 }
 
 /** Returns the props with which an element survives translation. Code stays as it is written. */
