@@ -14,6 +14,7 @@ export const RELEASES = [
   '4b3821f9',
   '9eaeef55',
   'd8c7f5af',
+  '928e9ab0',
 ];
 
 /** Returns whether a release is `first` or a later one. */

@@ -1,15 +1,19 @@
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { isStepDone, listCourseSteps } from '#features/learn/course.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { labRulesFoundByUser } from '#features/practise/view/lab-card.tsx';
 import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { scriptRuntime } from '#page/script/open.ts';
+import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { savedScripts } from '#page/store/script/saved-scripts.ts';
 import { persistedPanes } from '#page/store/view/pane-choice.ts';
 import { persistedPreferences } from '#page/store/view/preferences.ts';
-import { app } from '../page/page.tsx';
+import { app, playUntilPaused } from '../page/page.tsx';
+import { Tab } from '../page/tab.ts';
 import STORED_BY_0_6 from './records/4b3821f9-storage.json' with { type: 'json' };
+import STORED_BY_0_9 from './records/928e9ab0-storage.json' with { type: 'json' };
+import TAB_OF_0_9 from './records/928e9ab0-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };
 
 /** What a release has left in the browser's storage keeps its meaning. */
@@ -21,6 +25,7 @@ function fillStorage(stored: Record<string, string>): void {
 describe.each([
   ['0.6.0', STORED_BY_0_6],
   ['0.8.0', STORED_BY_0_8],
+  ['0.9.0', STORED_BY_0_9],
 ])('the storage of version %s', (_, stored) => {
   beforeEach(() => fillStorage(stored));
 
@@ -49,9 +54,37 @@ describe.each([
   });
 });
 
-it('keeps the unsaved edits, the solved labs and the side panes of version 0.8.0', () => {
-  fillStorage(STORED_BY_0_8);
+it.each([
+  ['0.8.0', STORED_BY_0_8],
+  ['0.9.0', STORED_BY_0_9],
+])('keeps the unsaved edits, the solved labs and the side panes of version %s', (_, stored) => {
+  fillStorage(stored);
   expect(persistedUserPlaylist.get().map(findUnsavedEdit)).toEqual([null, expect.stringMatching(/time passes$/)]);
   expect(labRulesFoundByUser.get()).toEqual(['forgetVoteOnRestart', 'skipConsistencyCheck']);
   expect(persistedPanes.get().sidePanes).toEqual(['code']);
+});
+
+it('keeps the run, the breakpoints and the watches when a tab of version 0.9.0 reloads into this version', async () => {
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  await tab.load('#/run?servers=2');
+
+  // This listener runs after the page's own, and replaces what that has saved. `from` identifies the tab.
+  const saved = { ...(JSON.parse(TAB_OF_0_9.left) as object), from: `${history.length} ${location.href}` };
+  addEventListener('pagehide', () => sessionStorage.setItem('raftlight.left', JSON.stringify(saved)), { once: true });
+  await tab.reload();
+
+  expect(app().scenario).toMatchObject({ seed: 4, servers: 3 });
+  expect(serializeDebugQueries(app())).toMatchObject({
+    breakpoints: [
+      { source: 'S2.currentTerm > 3', isOn: false, fromHit: 2 },
+      { line: { id: 'vote.record', servers: [] }, isOn: true },
+      { line: { id: 'append.timer', servers: [3] }, isOn: true },
+    ],
+    watches: ['S1.commitIndex'],
+  });
+
+  app().play();
+  playUntilPaused();
+  expect(app().notice?.text).toContain('votedFor = candidateId');
 });
