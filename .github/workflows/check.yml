@@ -14,19 +14,53 @@ concurrency:
 
 jobs:
   check:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: Unit tests and lint
+            node: 22
+            run: node scripts/check.mjs test lint lint:unused
+          - name: Heavy tests
+            node: 22
+            run: node scripts/check.mjs test:heavy
+          - name: Browser tests 1/2
+            node: 22
+            run: npm run test:build && npm run test:browser -- --shard 1/2
+          - name: Browser tests 2/2
+            node: 22
+            run: npm run test:build && npm run test:browser -- --shard 2/2
+          - name: Package
+            node: 22
+            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test:build test:package
+          - name: Oldest supported Node
+            node: 20
+            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test test:build test:package
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: ${{ matrix.node }}
           cache: npm
       # The page ships its text fonts. Symbols such as ✓ come from these.
       - run: sudo apt-get update -qq && sudo apt-get install -y --no-install-recommends fonts-dejavu-core fonts-noto-color-emoji
       - run: npm ci
-      - run: npm run test:all
+      - run: ${{ matrix.run }}
         env:
+          TEST_LEVEL: ci
           # Ubuntu's AppArmor lets Chrome start its sandbox, but not the runner's Chromium:
           # https://github.com/actions/runner-images/issues/12096
           CHROMIUM_PATH: /usr/bin/google-chrome
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: screenshots-${{ strategy.job-index }}
+          path: |
+            .cache/browser-tests/*/*.png
+            .cache/browser-tests/*/error-context.md
+          include-hidden-files: true
+          if-no-files-found: ignore
+          retention-days: 14

@@ -11,18 +11,46 @@ permissions:
 
 jobs:
   check:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: Unit tests and lint
+            run: node scripts/check.mjs test lint lint:unused
+          - name: Heavy tests
+            run: node scripts/check.mjs test:heavy
+          - name: Browser tests 1/3
+            run: npm run test:build && npm run test:browser -- --shard 1/3
+          - name: Browser tests 2/3
+            run: npm run test:build && npm run test:browser -- --shard 2/3
+          - name: Browser tests 3/3
+            run: npm run test:build && npm run test:browser -- --shard 3/3
+          - name: Package
+            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test:build test:package
     runs-on: ubuntu-latest
     # As root on Debian, the checks install the browsers and JavaScript engines themselves.
     container:
       image: node:22-bookworm
       options: --ipc=host # Chromium needs more shared memory than a container gets
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the compatibility tests build released commits
       - run: git config --system --add safe.directory '*'
-      - run: .ci/run
+      - run: npm ci
+      - run: ${{ matrix.run }}
         env:
           TEST_LEVEL: release
           HOME: /root # Firefox does not start in a home folder that another user owns
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: screenshots-${{ strategy.job-index }}
+          path: |
+            .cache/browser-tests/*/*.png
+            .cache/browser-tests/*/error-context.md
+          include-hidden-files: true
+          if-no-files-found: ignore
+          retention-days: 14
