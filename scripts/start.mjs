@@ -1,10 +1,11 @@
-// npm start: serves the page, prints its address, and opens it if there is a display.
+// npm start [-- --port N]: serves the page, prints its address, and opens it if there is a display.
 //
 // If dist/ is stale, a quick build of the app alone is served first, while `npm run build` runs in the background.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { constants, setPriority } from 'node:os';
 import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
 import sirv from 'sirv';
 import { build, preview } from 'vite';
 import { checkBuild, PAGE_INPUTS } from './lib/build-stamp.mjs';
@@ -14,6 +15,24 @@ const QUICK_BUILD = '.cache/quick';
 /** The addresses that only the full build has. */
 const FULL_BUILD_PATH = /^\/(article|scene\/|raftlight\.html|sitemap\.xml)/;
 const REUSING = 'Nothing has changed since the last build.';
+const MAX_PORT = 65_535;
+
+function exitWithUsage({ message }) {
+  console.error(`${message}\nUsage: npm start -- --port N, with a free port. Without --port, one is chosen.`);
+  process.exit(2);
+}
+
+/** Returns undefined if the command line names no port. */
+function readPort() {
+  try {
+    const { port } = parseArgs({ options: { port: { type: 'string' } } }).values;
+    if (port === undefined) return undefined;
+    if (/^\d+$/.test(port) && Number(port) <= MAX_PORT) return Number(port);
+    throw new Error(`--port: expected a number up to ${MAX_PORT}, found "${port}"`);
+  } catch (error) {
+    return exitWithUsage(error);
+  }
+}
 
 async function buildApp() {
   const { isFresh, markFresh } = checkBuild(QUICK_BUILD, PAGE_INPUTS);
@@ -44,6 +63,7 @@ async function serveFullBuild(request, response, next) {
   return response.writeHead(500).end('This page could not be built. The terminal of `npm start` says why.');
 }
 
+const port = readPort();
 const isComplete = checkBuild('dist', PAGE_INPUTS).isFresh;
 if (isComplete) console.log(REUSING);
 else await buildApp();
@@ -63,6 +83,6 @@ const server = await preview({
   logLevel: 'warn',
   plugins: [routes],
   build: { outDir: isComplete ? 'dist' : QUICK_BUILD },
-  preview: { open: isInteractive ? '/open' : false },
-});
+  preview: { open: isInteractive ? '/open' : false, port, strictPort: port !== undefined },
+}).catch(exitWithUsage);
 console.log(`Raftlight is at ${server.resolvedUrls?.local[0]}open (Ctrl+C stops it)`);
