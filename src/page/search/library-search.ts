@@ -11,6 +11,8 @@ export interface SearchResults {
   /** In the order in which they are shown. The causes of failures are together, first or last. */
   readonly entries: readonly SearchEntry[];
   readonly isNear: boolean;
+  /** True if the best match has only some of the query's words. */
+  readonly lacksWords: boolean;
 }
 
 export interface LibrarySearch {
@@ -51,7 +53,11 @@ export async function loadLibrarySearch(language: Language, features: readonly F
       const rated = applyRatings(candidates, matches, query);
       // An entry that recognizes the query, such as the name of a test, needs none of its words.
       const isRecognized = (rated[0]?.document.rate?.(query).bonus ?? 0) > 0;
-      return { entries: arrangeResults(rated), isNear: isNear && !isRecognized };
+      return {
+        entries: arrangeResults(rated),
+        isNear: isNear && !isRecognized,
+        lacksWords: rated[0]?.hasAllWords === false,
+      };
     },
   };
 }

@@ -67,10 +67,30 @@ it.each([
   ['6.824', 'alwaysTruncate'],
   ['config.go:326: expected one leader, got none', 'keepVoteInNewTerm'],
   ['apply error: server 2 apply out of order, expected index 10, got 19', 'installOldSnapshot'],
+  ['Test (2C): more persistence ... apply error: commit index=4 server=1 17 != server=0 14', 'forgetTailOnRestart'],
+  ['Test (3A): initial election ... ... Passed -- 3.1 Test (3B): RPC byte count ...', 'rewindOnSuccess'],
 ])('begins with a cause for “%s”', async (query, rule) => {
   await renderRoute('learn', 'scenes');
   await searchFor(query);
   expect(getFirstResult()).toHaveAttribute('href', `#/experiment/bug-${rule}`);
+});
+
+it.each([
+  ['Test (3C): Figure 8 (unreliable) ... one(4711) failed to reach agreement', 'slowBackup', 'repairing-logs'],
+  ['test_test.go:1150: Log size too large', 'noSnapshots', 'growing-log/off'],
+  ['got index 3 but expected 2', 'noOp', 'lagging-commit/no-op'],
+] as const)('offers a choice that Raft allows, with its scene, for “%s”', async (output, choice, scene) => {
+  await renderRoute('learn', 'bugs');
+  await searchFor(output);
+  expect(getFirstResult()).toHaveTextContent(en.symptoms.designChoices[choice].title);
+  expect(getFirstResult()).toHaveAttribute('href', `#/scene/${scene}`);
+  expect(screen.queryByText(en.symptoms.weakMatch)).toBeNull();
+});
+
+it('calls a match weak if it has only some words of an unknown message', async () => {
+  await renderRoute('learn', 'bugs');
+  await searchFor('labgob warning: decoding the log into a non-default variable FAIL 6.5840/raft');
+  expect(screen.getByText(en.symptoms.weakMatch)).toBeVisible();
 });
 
 it.each(['learner', 'duplicate', 'Figure 8'])('begins with a scene for the topic “%s”', async (query) => {

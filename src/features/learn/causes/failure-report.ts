@@ -1,6 +1,6 @@
 import { expandNegations } from '#base/contractions.ts';
-import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { Symptom } from '#scenario/library/demonstrations.ts';
+import type { CauseName } from './design-choices.ts';
 import { LAB_COURSES, LAB_MESSAGES, LAB_TESTS } from './lab-output.ts';
 
 /** What a query says about a failure of the asker's own Raft. */
@@ -9,7 +9,7 @@ export interface FailureReport {
   readonly kind: 'failure' | 'possibleFailure' | 'topic';
   /** The symptoms that it names outright. */
   readonly symptoms: readonly Symptom[];
-  readonly labScores: ReadonlyMap<BrokenRuleName, number>;
+  readonly labScores: ReadonlyMap<CauseName, number>;
 }
 
 const SYMPTOM_PHRASES: readonly (readonly [Symptom, RegExp])[] = [
@@ -58,10 +58,24 @@ export function parseFailureReport(query: string): FailureReport {
   return { kind: VIOLATION.test(text) ? 'failure' : 'possibleFailure', symptoms, labScores };
 }
 
-function scoreLabOutput(query: string): Map<BrokenRuleName, number> {
-  const scores = new Map<BrokenRuleName, number>();
+/** Whether a query names a symptom, or has the message or the name of a lab's test. */
+export function isKnownFailure(query: string): boolean {
+  const text = removePassedTests(query);
+  const isLabOutput = [...LAB_MESSAGES, ...LAB_TESTS].some(([pattern]) => pattern.test(text));
+  return isLabOutput || parseFailureReport(query).symptoms.length > 0;
+}
+
+/** The output of a whole run also names the tests that have passed. With `go test -v`, each begins with "=== RUN". */
+function removePassedTests(output: string): string {
+  const tests = output.split(output.includes('=== RUN') ? /(?==== RUN|--- FAIL)/ : /(?=Test \(|--- FAIL)/);
+  return tests.filter((test) => !test.includes('... Passed')).join('');
+}
+
+function scoreLabOutput(query: string): Map<CauseName, number> {
+  const scores = new Map<CauseName, number>();
   for (const [output, score] of LAB_SCORES) {
-    for (const [, rules] of output.filter(([pattern]) => pattern.test(query))) {
+    const text = output === LAB_TESTS ? removePassedTests(query) : query;
+    for (const [, rules] of output.filter(([pattern]) => pattern.test(text))) {
       for (const [rank, rule] of rules.entries()) scores.set(rule, (scores.get(rule) ?? 0) + score * LAB_DECAY ** rank);
     }
   }

@@ -1,10 +1,10 @@
-import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { CauseName } from './design-choices.ts';
 
 /**
  * What the tests of MIT 6.5840 (formerly 6.824) print, as do the courses that have adapted them. Each line lists the
  * causes to check, the likeliest first.
  */
-type LabOutput = readonly (readonly [pattern: RegExp, causes: readonly BrokenRuleName[]])[];
+type LabOutput = readonly (readonly [pattern: RegExp, causes: readonly CauseName[]])[];
 
 export const LAB_MESSAGES: LabOutput = [
   [
@@ -23,6 +23,7 @@ export const LAB_MESSAGES: LabOutput = [
   [
     /fail\w* to reach agreement|decided for index/i,
     [
+      'slowBackup',
       'resetTimerOnAnyVoteRequest',
       'refusalKeepsTimer',
       'alwaysTruncate',
@@ -40,10 +41,10 @@ export const LAB_MESSAGES: LabOutput = [
       'commitToLastLogIndex',
       'alwaysTruncate',
       'longerLogWins',
+      'forgetTailOnRestart',
       'trustHeartbeats',
       'countStaleAcks',
       'matchWholeLog',
-      'forgetTailOnRestart',
     ],
   ],
   [/apply out of order/i, ['installOldSnapshot', 'replayCoveredEntries', 'commitGoesBack']],
@@ -56,6 +57,8 @@ export const LAB_MESSAGES: LabOutput = [
     /(?:index|bounds) out of range/i,
     ['alwaysTruncate', 'commitGoesBack', 'installOldSnapshot', 'refuseCoveredPrefix', 'answerOwnLength'],
   ],
+  [/log size too large|logs were not trimmed/i, ['noSnapshots']],
+  [/got index \d+ but expected/i, ['noOp']],
   [/too many RPC/i, ['rewindOnSuccess', 'ignoreWindow']],
   [/index decreased from|didn.t find a value/i, ['forgetTailOnRestart', 'replyBeforeDurable', 'alwaysTruncate']],
   [/cmd \S+ missing in/i, ['leaderOverwrites', 'alwaysTruncate']],
@@ -71,29 +74,39 @@ export const LAB_MESSAGES: LabOutput = [
   ],
 ];
 
-/** The name of a test says which faults it injects, which is weaker evidence than its message. */
+/**
+ * The name or title of a test says which faults it injects, which is weaker evidence than its message.
+ * A title that could also be a topic counts only after its part, as in "Test (3C): Figure 8".
+ */
 export const LAB_TESTS: LabOutput = [
   [
-    /InitialElection|ReElection\d|TestReElection|ManyElections/i,
+    /InitialElection|ReElection\d|TestReElection|ManyElections|\): (?:initial election|election after network failure|multiple elections)/i,
     ['keepVoteInNewTerm', 'sameTimeoutAgain', 'candidateWaits', 'countStaleVotes', 'voteTwice'],
   ],
   [
-    /BasicAgree|Fail(?:No)?Agree|(?:Follower|Leader)Failure/i,
+    /BasicAgree|Fail(?:No)?Agree|(?:Follower|Leader)Failure|\): (?:basic agreement|agreement (?:after|despite)|no agreement if|test (?:progressive )?failure of)/i,
     ['trustHeartbeats', 'resetTimerOnAnyVoteRequest', 'longerLogWins', 'matchWholeLog'],
   ],
-  [/ConcurrentStarts|UnreliableAgree/i, ['alwaysTruncate', 'matchWholeLog', 'leaderOverwrites', 'matchFromNextIndex']],
   [
-    /TestRejoin|TestBackup/i,
+    /ConcurrentStarts|UnreliableAgree|concurrent Start\(\)|unreliable agreement/i,
+    ['alwaysTruncate', 'matchWholeLog', 'leaderOverwrites', 'matchFromNextIndex'],
+  ],
+  [/TestBackup|leader backs up quickly|Figure ?8 ?\(?unreliable/i, ['slowBackup']],
+  [
+    /TestRejoin|TestBackup|rejoin of partitioned leader|leader backs up quickly/i,
     ['longerLogWins', 'commitToLastLogIndex', 'trustHeartbeats', 'resetTimerOnAnyVoteRequest', 'refusalKeepsTimer'],
   ],
-  [/TestCount|RPCBytes/i, ['rewindOnSuccess', 'ignoreWindow']],
-  [/TestPersist/i, ['forgetTailOnRestart', 'forgetVoteOnRestart', 'replyBeforeDurable']],
+  [/TestCount|RPCBytes|RPC byte count|RPC counts aren/i, ['rewindOnSuccess', 'ignoreWindow']],
   [
-    /TestFigure8|Figure ?8 ?\(?unreliable|reliableChurn/i,
+    /TestPersist|(?:basic|more) persistence|partitioned leader and one follower crash/i,
+    ['forgetTailOnRestart', 'forgetVoteOnRestart', 'replyBeforeDurable'],
+  ],
+  [
+    /TestFigure8|Figure ?8 ?\(?unreliable|reliableChurn|\): (?:Figure 8|(?:unreliable )?churn)/i,
     ['commitOldTerm', 'alwaysTruncate', 'countStaleAcks', 'resetTimerOnAnyVoteRequest', 'matchWholeLog'],
   ],
   [
-    /TestSnapshot/i,
+    /TestSnapshot|\): (?:snapshots basic|install snapshots|crash and restart all|snapshot initialization)/i,
     ['installOldSnapshot', 'replayCoveredEntries', 'sendNoSnapshots', 'refuseCoveredPrefix', 'keepConflictingLog'],
   ],
 ];

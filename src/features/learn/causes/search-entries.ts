@@ -1,10 +1,12 @@
 import { createWeakCache } from '#base/memoize.ts';
+import { openSceneByRef } from '#page/scene/playlist.ts';
 import type { QueryRating, SearchEntry } from '#page/store/search-entry.ts';
 import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
 import { getDemonstrationTitle } from '#scenario/library/demonstrations.ts';
 import type { Language } from '#texts/index.ts';
 import { getLearnTexts } from '../texts/index.ts';
 import { CAUSES, type Cause } from './catalog.ts';
+import { DESIGN_CHOICES, type DesignChoice } from './design-choices.ts';
 import { type FailureReport, parseFailureReport } from './failure-report.ts';
 
 /** Scenes come first, unless the query reports a failure. */
@@ -17,7 +19,27 @@ const OTHER_SYMPTOM_FACTOR = 0.25;
 /** All causes rate the same query, which may be a long log. */
 const cacheReport = createWeakCache<typeof CAUSES, FailureReport>();
 
+function getReport(query: string): FailureReport {
+  return cacheReport(CAUSES, [query], () => parseFailureReport(query));
+}
+
 export function listCauseEntries(language: Language): SearchEntry[] {
+  return [...listBrokenRuleEntries(language), ...DESIGN_CHOICES.map(toDesignChoiceEntry)];
+}
+
+/** Only a lab's output finds a design choice, because anywhere else it is no mistake. */
+function toDesignChoiceEntry({ name, scene }: DesignChoice): SearchEntry {
+  return {
+    kind: 'cause',
+    id: name,
+    titles: [],
+    rate: (query) => ({ factor: 0, bonus: getReport(query).labScores.get(name) ?? 0 }),
+    getLabel: (language) => getLearnTexts(language).symptoms.designChoices[name].title,
+    open: () => void openSceneByRef(scene),
+  };
+}
+
+function listBrokenRuleEntries(language: Language): SearchEntry[] {
   const tables = [getLearnTexts('en'), getLearnTexts(language)];
 
   return CAUSES.map((cause, rank) => {
@@ -46,7 +68,7 @@ export function listCauseEntries(language: Language): SearchEntry[] {
 }
 
 function rateCause(cause: Cause, query: string): QueryRating {
-  const { kind, symptoms, labScores } = cacheReport(CAUSES, [query], () => parseFailureReport(query));
+  const { kind, symptoms, labScores } = getReport(query);
   const fitsSymptom = symptoms.length === 0 || symptoms.some((symptom) => cause.symptoms.includes(symptom));
   return {
     factor: QUERY_FACTORS[kind] * (fitsSymptom ? 1 : OTHER_SYMPTOM_FACTOR),

@@ -9,6 +9,7 @@ import { SYMPTOMS, SYMPTOMS_PART, type Symptom, toSymptomPart } from '#scenario/
 import { getLearnTexts } from '../texts/index.ts';
 import { CAUSES } from './catalog.ts';
 import { CauseList, listFoundCauses } from './cause-list.tsx';
+import { isKnownFailure } from './failure-report.ts';
 
 /** For somebody whose own Raft fails: the symptoms, and the causes of the chosen or described one. */
 export function SymptomsPage({ part }: { readonly part: string }) {
@@ -20,8 +21,11 @@ export function SymptomsPage({ part }: { readonly part: string }) {
   const chosen = isBrowsing ? SYMPTOMS.find((symptom) => toSymptomPart(symptom) === part) : undefined;
 
   const { title, about } = chosen === undefined ? symptoms : symptoms.kinds[chosen];
-  const searchStatus = results === null ? palette.searching : symptoms.found(results.entries.length);
-  const status = isBrowsing ? about : searchStatus;
+  let status = isBrowsing ? about : palette.searching;
+  if (results !== null) {
+    const isWeak = results.lacksWords && !isKnownFailure(query);
+    status = isWeak ? symptoms.weakMatch : symptoms.found(results.entries.length);
+  }
 
   return (
     <div className="learn-symptoms">

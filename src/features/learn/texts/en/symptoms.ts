@@ -10,6 +10,7 @@ export const symptoms = {
     count === 0
       ? 'No cause matches these words. Choose a symptom below.'
       : 'Possible causes, with the best match first.',
+  weakMatch: 'Weak matches: these causes share only some words with your text. You can also choose a symptom below.',
   possibleCauses: 'Possible causes in your own Raft',
   all: 'All symptoms',
   check: 'In your code:',
@@ -34,6 +35,24 @@ export const symptoms = {
     knownLeader: 'Known leader, §8',
     restartFromSnapshot: 'Log compaction, §7',
     oldSnapshotRule: 'InstallSnapshot, Figure 13',
+  },
+  designChoices: {
+    slowBackup: {
+      title: 'The leader backs up one entry at a time',
+      sign: 'Raft allows this, but each entry takes a round trip. A test can time out before a long log is repaired.',
+      check:
+        'Put the conflicting term and its first index into a rejection, so that the leader can skip the whole term.',
+    },
+    noSnapshots: {
+      title: 'The log is never compacted',
+      sign: 'Without snapshots, the stored log grows until it exceeds the test’s limit.',
+      check: 'Discard the entries that a snapshot covers, and persist the shorter log, on followers too.',
+    },
+    noOp: {
+      title: 'A new leader appends a no-op',
+      sign: 'Raft allows this, but the no-op takes an index. The test expects its first command at index 1.',
+      check: 'Append no entry after an election, and give the first entry index 1.',
+    },
   },
   kinds: {
     'two-leaders': {

@@ -6,6 +6,7 @@ export const symptoms: typeof english = {
   about: '请选择您看到的症状。每个原因都有一次演示运行，并说明要检查代码的什么地方。',
   search: '描述故障，或粘贴测试的输出',
   found: (count) => (count === 0 ? '没有原因与这些词相符。请在下面选择症状。' : '可能的原因，最相符的在前。'),
+  weakMatch: '匹配度较低：这些原因只与您输入的部分词语相符。您也可以在下面选择症状。',
   possibleCauses: '您的 Raft 中可能的原因',
   all: '全部症状',
   check: '检查您的代码：',
@@ -28,6 +29,23 @@ export const symptoms: typeof english = {
     knownLeader: '已知的领导者，§8',
     restartFromSnapshot: '日志压缩，§7',
     oldSnapshotRule: 'InstallSnapshot，图 13',
+  },
+  designChoices: {
+    slowBackup: {
+      title: '领导者每次只回退一个条目',
+      sign: 'Raft 允许这样做，但每个条目都需要一次往返。较长的日志还没修复，测试就可能超时。',
+      check: '在拒绝中带上冲突的任期及其第一个索引，让领导者跳过整个任期。',
+    },
+    noSnapshots: {
+      title: '日志从不压缩',
+      sign: '没有快照，存储的日志会一直增长，直到超过测试的上限。',
+      check: '丢弃快照覆盖的条目，并持久化缩短后的日志。跟随者也要这样做。',
+    },
+    noOp: {
+      title: '新领导者追加空操作条目',
+      sign: 'Raft 允许这样做，但空操作会占用一个索引。测试要求它的第一条命令位于索引 1。',
+      check: '当选后不要追加条目，并让第一个条目的索引为 1。',
+    },
   },
   kinds: {
     'two-leaders': {
