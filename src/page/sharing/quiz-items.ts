@@ -16,6 +16,7 @@ import { currentTimeline } from '../store/store.ts';
 import type { PageTextContext } from '../store/texts.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
+import { removePictureRemarks } from './picture-remarks.ts';
 import { buildPremises } from './premises.ts';
 
 interface SceneQuestion extends QuizItem {
@@ -34,13 +35,16 @@ export async function buildQuizItems(state: AppState, context: PageTextContext):
       : [{ json, stopIndex, question: json.parts?.question ?? context.localize(json.question) }],
   );
 
+  // An author's own texts stay as they are, since the same words may mean something else there.
+  const premiseContext = state.source.kind === 'scene' ? withoutPicture(context) : context;
+
   return Promise.all(
     questions.map(async ({ json, stopIndex, question }): Promise<SceneQuestion> => {
       const answer = computeCorrectAnswer(scene, stopIndex);
       const right = toCorrectGuess(answer);
       return {
         stopIndex,
-        ...describeSituation(scene, json, stopIndex, context),
+        ...describeSituation(scene, json, stopIndex, premiseContext),
         question,
         choices: (json.choices ?? []).map((choice) => context.localize(getChoiceText(choice))),
         choiceLabels: getChoiceLabels(scene.scenario),
@@ -51,6 +55,10 @@ export async function buildQuizItems(state: AppState, context: PageTextContext):
       };
     }),
   );
+}
+
+function withoutPicture(context: PageTextContext): PageTextContext {
+  return { ...context, localize: (text) => removePictureRemarks(context.localize(text), context.texts) };
 }
 
 function describeSituation(

@@ -8,12 +8,15 @@ import { openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
 import { PrintedAnswer, PrintedQuestion } from '#page/sharing/printed-question.tsx';
 import { buildQuizItems } from '#page/sharing/quiz-items.ts';
-import { openUrlHash } from '#page/sharing/share.ts';
+import { applyLinkLanguage, openUrlHash } from '#page/sharing/share.ts';
 import { getDraft } from '#page/store/script/script-drafts.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
+import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
+import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { withoutNotes } from '#script/writing/student-copy.ts';
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
+import { getTexts, type Language } from '#texts/index.ts';
 import { importGift } from '../../analysis/questions/moodle.ts';
 import { app, openSceneAt } from '../page.tsx';
 
@@ -21,9 +24,9 @@ beforeAll(async () => {
   await scriptRuntime.load();
 });
 
-function exportOpenRun() {
-  const localize = createSceneTextLocalizer('en', undefined);
-  return buildQuizItems(app(), { texts: en, localize, name: getHostNamer(app().scenario) });
+function exportOpenRun(language: Language = 'en') {
+  const localize = createSceneTextLocalizer(language, undefined);
+  return buildQuizItems(app(), { texts: getTexts(language), localize, name: getHostNamer(app().scenario) });
 }
 
 /** " / " separates the lines. */
@@ -85,6 +88,31 @@ it.each([
   const item = at(await exportOpenRun(), 0);
   expect(item.caveat).toBe(caveat);
   expect(showInMoodle(item).querySelectorAll('a')).toHaveLength(caveat === null ? 0 : 1);
+});
+
+const TAUGHT_SCENES = new Set([
+  ...NAMED_PLAYLISTS.lecture.map(({ id }) => id),
+  ...COURSE_CHAPTERS.map(({ scene }) => scene),
+]);
+
+it.each([
+  ['en', /\b(?:arrows?|arcs?|blue|grey|bold|box|bar|dashed|tinted|The lock)\b/, 'S1 has a snapshot up to index 4'],
+  ['zh-Hans', /箭头|弧|[蓝灰底]色|粗体|方[框块]|[虚竖]线|锁标记/, 'S1 有一个快照，到索引 4'],
+] as const)('exports the lecture and the course without remarks on the picture: %s', async (language, drawn, fact) => {
+  await applyLinkLanguage(language);
+  const lines: string[] = [];
+  for (const scene of TAUGHT_SCENES) {
+    await openSceneAt(scene);
+    for (const item of await exportOpenRun(language)) lines.push(...readInMoodle(item).split('\n'), item.because);
+  }
+
+  expect(lines.filter((line) => drawn.test(line))).toEqual([]);
+  expect(lines).toContainEqual(expect.stringContaining(fact));
+});
+
+it('exports an author’s own sentences unchanged', async () => {
+  const items = await exportScript('say: Each box in the rack is a server. / S1 wins / can S2 win?');
+  expect(readInMoodle(at(items, 0))).toContain('Each box in the rack is a server.');
 });
 
 it('links to every question of a script, and of a script in the library', async () => {
