@@ -36,6 +36,8 @@ const ADVICE: readonly (readonly [ProblemKey, ...string[]])[] = [
   ['noMajority', 'majority minority quorum'],
   ['noCount', 'twice repeatedly several'],
   ['noCount', 'keep', 'timing campaigning sending restarting'],
+  ['howToAnswerClient', 'replies replied responds responded answers answered acknowledges acks', 'client c1'],
+  ['howToAskApplied', 'apply applied execute', 'has have did does ?'],
   ['noState', 'apply know learn overwrite truncate'],
 ];
 const NEGATIONS = ['not', 'never', 'cannot', 'without'];
@@ -70,6 +72,8 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
   if (token !== undefined && /^\d+$/.test(token.word) && Number(token.word) > LIMITS.term)
     return new ScriptError({ key: 'numberTooLarge', found: token.text, expected: LIMITS.term }, token.column);
 
+  if (changesSeveralMembers(source.text, names)) return new ScriptError({ key: 'oneMemberPerLine' });
+
   const aboutFuture = explainForecast(source, names);
   if (aboutFuture !== null) return aboutFuture;
 
@@ -95,6 +99,20 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
     return new ScriptError({ key: 'badCommand', found: token.text }, token.column);
 
   return showSimilarLine(source, tokens, progress, names);
+}
+
+/** Captures the second server of "A adds D and E", or the first of "B and C leave". */
+const MEMBER_LISTS = [
+  /\b(?:add|remove|promote)(?:s|d|ed)? +[\w-]+(?:,? +and|,| +&) +([\w-]+)(?= *(?:$|[,.?]|(?:and|as|to|from)\b))/i,
+  /^([\w-]+)(?:(?:,? +and|,| +&) +[\w-]+)+ +(?:join|leave|are +(?:added|removed))\b/i,
+];
+
+/** Such a line seems to name an unknown server, but declaring that server would make it a member from the start. */
+function changesSeveralMembers(text: string, names: readonly string[]): boolean {
+  return MEMBER_LISTS.some((pattern) => {
+    const [, name = ''] = pattern.exec(text) ?? [];
+    return findServer(names, name) !== null || /^[A-Z]|\d$/.test(name);
+  });
 }
 
 /** Names the nearest question that works, for one with "will" that does not. */

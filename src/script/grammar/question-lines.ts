@@ -150,6 +150,15 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
           others,
         })),
       },
+      {
+        spellings: [`(${WHO}|~whom) (~did|has) {server} vote for <question>`],
+        toInstructions: forEachSubject((server) => ({
+          kind: 'showVariable',
+          server,
+          variable: 'votedFor',
+          others: [],
+        })),
+      },
     ],
   },
   expect: {

@@ -60,9 +60,12 @@ const LOG_PATTERNS = [
   '(?<name>[^ :]+) *:(?!=) *(?<value>.*)',
   String.raw`${OWNER} *=(?! *\d+$) *(?<value>${TERMS})`,
   String.raw`[|(]? *${OWNER}[).]?(?:[ ,;|]+|(?=\[))(?<value>${TERMS})[ ,;|]*`,
-  // A spreadsheet may write "1.0", which gets the error about terms.
-  String.raw`${OWNER} *[,;|] *(?<value>\d+\.\d[\d .,;|]*)`,
+  // A row with a fraction such as "1.5" gets the error about terms.
+  String.raw`${OWNER} *[,;|] *(?<value>\d[\d ,;|]*\.\d[\d .,;|]*)`,
 ].map((pattern) => new RegExp(String.raw`^(?!(?:partition|split|expect|assert|check)\b)${pattern}$`, 'iu'));
+
+/** pandas writes 4 as "4.0" in a column with an empty cell. "4.000" may mean four thousand, and is left alone. */
+const ZERO_FRACTION = /(?<![\w.])(\d+)\.00?(?![\w.])/g;
 
 export const EMPTY_CELL = /^(?:[-–—−∅_]+|empty|none|null|nil)$/i;
 
@@ -135,8 +138,9 @@ export function parseSetupLine(source: SourceLine): SetupLine | null {
 }
 
 function parseLog(source: SourceLine, text: string): SetupLine | null {
+  const row = text.replace(ZERO_FRACTION, '$1');
   for (const pattern of LOG_PATTERNS) {
-    const log = pattern.exec(text)?.groups;
+    const log = pattern.exec(row)?.groups;
     if (log === undefined) continue;
     // "Server 2" is S2, and "node A" is A.
     const owner = (log['name'] ?? '').replace(/^(?:server|node) +(?=\d$)/i, 'S').replace(/^\S+ +/, '');

@@ -294,6 +294,10 @@ export const scriptTexts = {
       'Write only what happens, in order. Nothing else will happen. To show a refusal and continue, write “{A} tries to …”.',
     noState:
       'Write the step that causes this, such as “{A} replicates to {B}”, or check the state, as in “expect {B}.lastLogIndex == 2” or “{B} has x=1”.',
+    oneMemberPerLine:
+      'Change one server per line, and write “the leader commits the change” after each. To change several at once, list all the voters after “the leader changes the members to”.',
+    howToAnswerClient: 'A leader replies to the client when it commits the command. Write “{A} commits x=1”.',
+    howToAskApplied: 'Ask “what is {A}’s lastApplied?”. A server has applied every entry up to that index.',
     noRetries:
       'A client in a script sends each command once. Retries and sessions belong in a scenario: see “Scenario format” in the manual.',
     whichReply:

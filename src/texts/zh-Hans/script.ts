@@ -274,6 +274,10 @@ export const scriptTexts = {
     noNegation: '请只按顺序写发生的事，其他事都不会发生。要显示拒绝并继续，请写“{A} tries to …”。',
     noState:
       '请写出导致它的步骤，例如“{A} replicates to {B}”，或检查状态，例如“expect {B}.lastLogIndex == 2”或“{B} has x=1”。',
+    oneMemberPerLine:
+      '每行只变更一台服务器，并在其后写“the leader commits the change”。要同时变更多台，请在“the leader changes the members to”之后列出所有投票成员。',
+    howToAnswerClient: '领导者在提交命令时答复客户端。请写“{A} commits x=1”。',
+    howToAskApplied: '请问“what is {A}’s lastApplied?”。服务器已应用到该索引为止的所有条目。',
     noRetries: '脚本中的客户端每条命令只发送一次。重试和会话要写在场景文件中，见手册的“Scenario format”。',
     whichReply:
       '提交需要跟随者的应答。请写“{A} commits x=1, client’s reply lost”；如果指跟随者的应答，请写“{A} appends x=1”和“{A} replicates to {B}, reply lost”。',
