@@ -23,6 +23,7 @@ import { loadSessionDependencies, restoreSession, type SerializedSession, serial
 import { appStore, currentTimeline, isEmbedded, isRunLong } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { finishOpeningLink, followUrlRoute } from '../store/view/page-actions.ts';
+import { findUrlLanguage } from '../store/view/preferences.ts';
 import { closeRoute, parseRouteHash } from '../store/view/route.ts';
 import { isTransientField } from '../store/view/view.ts';
 import { getKeptFeatureFields, type KeptFeatureFields, restoreFeatureFields } from '../store/view/view-actions.ts';
@@ -120,6 +121,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     const route = parseRouteHash(location.hash);
     const isSameRun = canKeepRun(route, state);
     followUrlRoute(route);
+    if (route !== null && state === null) followRouteLanguage();
     if (!isSameRun) return void open(location.hash, state);
     appStore.getState().pause();
     if (state !== null) restoreFeatureFields(state.tools);
@@ -166,6 +168,12 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   // Changes that the user made while this module or the link was loading are not in the URL yet.
   if (mayHaveActed || parseRouteHash(location.hash) !== appStore.getState().route) update(0);
   await restoreQuestions(state?.questions);
+}
+
+/** The link of a route opens no run, so nothing else reads its language once the page has loaded. */
+function followRouteLanguage(): void {
+  const language = findUrlLanguage(location.hash);
+  if (language !== null) void loadWithRetry('language', () => applyLinkLanguage(language));
 }
 
 function isSamePage(route: RouteLocation | null, other: RouteLocation | null): boolean {

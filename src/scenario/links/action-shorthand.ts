@@ -53,6 +53,14 @@ const FIRST_WORDS = [
   ...COMMANDS,
 ];
 
+/** The words that scripts and the page have for an action, and its keyword in a link. */
+const SYNONYMS: readonly (readonly [RegExp, string])[] = [
+  [/^(?:heal|restore|reconnect)\b(?!.*\bs\d s\d)/, 'restore-all'],
+  [/^(?:isolate|disconnect)\b/, 'cut-off'],
+  [/^(?:kill|stop)\b/, 'crash'],
+  [/^pause\b/, 'freeze'],
+];
+
 /** The pattern and parser of each action form. Words are separated by single spaces. */
 const FORMS: readonly (readonly [string, FormParser])[] = [
   ...Object.entries(SERVER_ACTIONS).map(([word, action]): [string, FormParser] => [
@@ -126,8 +134,15 @@ export function parseActionShorthand(
     const parts = new RegExp(`^${form}$`, 'i').exec(words)?.slice(1);
     if (parts !== undefined) return ok({ ...trigger, ...read(parts, names) } as ScheduledActionJson);
   }
-  const [first = ''] = words.toLowerCase().split(' ');
-  return fail({ kind: 'act', meant: FIRST_WORDS.includes(first) ? null : findClosestName(first, FIRST_WORDS) });
+  return fail({ kind: 'act', meant: suggestKeyword(words.toLowerCase()) });
+}
+
+function suggestKeyword(words: string): string | null {
+  const synonym = SYNONYMS.find(([pattern]) => pattern.test(words));
+  if (synonym !== undefined) return synonym[1];
+
+  const [first = ''] = words.split(' ');
+  return FIRST_WORDS.includes(first) ? null : findClosestName(first, FIRST_WORDS);
 }
 
 /**

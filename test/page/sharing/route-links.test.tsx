@@ -31,6 +31,12 @@ it('shares a demonstration as a link and a QR code, and nothing of the run behin
   expect(dialog.queryByText(en.embed.frame)).toBeNull();
 });
 
+it.each(['language=zh', 'Lang=zh-CN', 'l=zh-Hans'])('sets the language of a demonstration with %s', async (param) => {
+  const tab = await openTab('#/learn');
+  await tab.visit(`#/experiment/bug-longerLogWins?${param}`);
+  expect(app()).toMatchObject({ language: 'zh-Hans', route: { part: 'bug-longerLogWins' } });
+});
+
 it('shares a search in the library', async () => {
   await renderRoute('learn', 'leader-election');
   await userEvent.click(screen.getByRole('searchbox'));

@@ -66,6 +66,9 @@ describe('a hand-written link', () => {
     ['#/run?seed=7&servers=12', '“servers=12”', 'from 1 to 9'],
     ['#/run?seed=7&do=crash-S7@1s', '“crash-S7@1s”', 'there is no server S7'],
     ['#/run?seed=7&do=crahs-S1@1s', '“crahs-S1@1s”', en.links.slips.act],
+    ['#/run?seed=7&do=heal@900ms', '“heal@900ms”', 'restore-all'],
+    ['#/run?seed=7&do=Restore-network', '“Restore-network”', 'restore-all'],
+    ['#/run?seed=7&do=pause-S2@1s', '“pause-S2@1s”', fillTemplate(en.links.meant, { meant: 'freeze' })],
     ['#/run?seed=7&seed=8', '“seed=8”', en.links.slips.twice],
     ['#/run?seed=7&colour=red', '“colour=red”', 'servers, clients, seed'],
   ])('%s opens the valid part, and reports what it did not understand', (hash, part, wayOut) => {

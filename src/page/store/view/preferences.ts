@@ -33,12 +33,17 @@ function withDefaults(stored: { readonly [K in keyof Preferences]?: unknown }): 
   };
 }
 
+/** Returns the language that a URL asks for, under any name that hand-written links have for it. */
+export function findUrlLanguage(url: string): Language | null {
+  return matchLanguageTag(/[?&](?:l|lang|language)=([\w-]+)/i.exec(url)?.[1] ?? '');
+}
+
 /**
  * Picks the initial language: the URL's (`?l=zh-Hans`), else the stored preference, else the first supported browser
  * language.
  */
 export function getInitialLanguage({ language }: Preferences): { language: Language; languageOfLink: boolean } {
-  const requested = matchLanguageTag(/[?&]l=([\w-]+)/.exec(location.href)?.[1] ?? '');
+  const requested = findUrlLanguage(location.href);
   if (requested !== null) return { language: requested, languageOfLink: true };
   const firstSupported = (found: Language | null, tag: string): Language | null => found ?? matchLanguageTag(tag);
   return { language: navigator.languages.reduce(firstSupported, language) ?? 'en', languageOfLink: false };
