@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { encodeRunLink } from '#scenario/links/link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '../english.ts';
-import { atLevel } from '../level.ts';
+import { sampleSize } from '../level.ts';
 import { demonstrate } from '../story/demonstration.ts';
 import { expect, test } from './fixture.ts';
 import { pressUntil } from './idle.ts';
@@ -42,7 +42,7 @@ function visit(page: Page, moment: { readonly hash: string; readonly step: numbe
   }, moment);
 }
 
-for (let index = 0; index < (atLevel('release') ? 8 : 1); index++) {
+for (let index = 0; index < sampleSize(1, 3 * SCREENS.length); index++) {
   const seed = 500 + index;
   const { name, view, ...size } = SCREENS[index % SCREENS.length] ?? SCREENS[0];
 

@@ -1,6 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import { formatPlaylist, LECTURE_PLAYLIST, type Playlist } from '#scenario/library/playlist.ts';
+import { thinCases } from '../level.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { simulateSceneToLastStop } from './stops.ts';
@@ -202,12 +203,16 @@ async function giveLecture(browser: Browser, url: string, list: Playlist): Promi
   return lecture;
 }
 
-for (const [name, urlOf] of [
-  ['served', (baseURL: string) => baseURL],
-  ['from a disk, in one file', () => pathToFileURL('dist/raftlight.html').href],
+for (const [name, urlOf, playlist] of [
+  ['ninety minutes, served', (baseURL: string) => baseURL, LECTURE_PLAYLIST],
+  [
+    'a lecture from a disk, in one file',
+    () => pathToFileURL('dist/raftlight.html').href,
+    thinCases(LECTURE_PLAYLIST, 3),
+  ],
 ] as const) {
-  test(`ninety minutes, ${name}: no stop is lost`, { tag: '@release' }, async ({ browser, baseURL }, testInfo) => {
-    const { arrivalsMs, seen } = await giveLecture(browser, urlOf(baseURL ?? ''), LECTURE_PLAYLIST);
+  test(`${name}: no stop is lost`, { tag: '@release' }, async ({ browser, baseURL }, testInfo) => {
+    const { arrivalsMs, seen } = await giveLecture(browser, urlOf(baseURL ?? ''), playlist);
     expect(arrivalsMs.length, 'reloads').toBeGreaterThan(0);
     const slowest = Math.max(...arrivalsMs);
     testInfo.annotations.push({ type: 'resumed', description: `${arrivalsMs.length} times, within ${slowest} ms` });

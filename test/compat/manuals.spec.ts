@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileS
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { serveStaticFiles } from '../browser/serve.ts';
-import { atLevel } from '../level.ts';
+import { atLevel, HAS_FULL_SAMPLES } from '../level.ts';
 import {
   createProject,
   listExports,
@@ -23,6 +23,12 @@ const MANUALS = readRecords<ManualRecord>('manual');
 const installCurrent = (inputs?: ManualRecord['inputs']): string =>
   createProject(test.info().outputPath('project'), CURRENT, inputs);
 
+/** Most commands are in many manuals. Each runs them with `--json`, and the newest one also as they are written. */
+function runsAsWritten(manual: ManualRecord, args: readonly string[]): boolean {
+  const newest = MANUALS.findLast(({ commands }) => commands.some((other) => other.args.join() === args.join()));
+  return atLevel('release') && (HAS_FULL_SAMPLES || manual === newest);
+}
+
 for (const manual of atLevel('release') ? MANUALS : MANUALS.slice(-1)) {
   test.describe(`the manual of ${manual.release}`, () => {
     test('its commands end with the same exit code, write the same files, and keep their JSON members', () => {
@@ -32,7 +38,7 @@ for (const manual of atLevel('release') ? MANUALS : MANUALS.slice(-1)) {
       for (const released of manual.commands) {
         const { args, status, members } = released;
         expect(observeCommand(project, args)).toEqual({ ...released, members: expect.arrayContaining([...members]) });
-        if (atLevel('release'))
+        if (runsAsWritten(manual, args))
           expect(raftlight(project, ...args), args.join(' ')).toMatchObject({ status, stderr: '' });
       }
       expect(readdirSync(project)).toEqual(manual.files);

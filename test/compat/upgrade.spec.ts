@@ -2,6 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
 import { waitUntilIdle } from '../browser/idle.ts';
 import { expectControlled } from '../browser/serve.ts';
+import { thinCases } from '../level.ts';
 import { buildRelease, CURRENT, RELEASES, releaseFolder, startServer } from './releases.ts';
 
 test.use({ serviceWorkers: 'allow', viewport: { width: 1366, height: 768 } });
@@ -29,6 +30,9 @@ const COMMANDS = {
   'raftlight class': (port: string) => ['class', '--host', '127.0.0.1', '--port', '0', '--page-port', port],
 };
 
+/** Both commands update the page in the same way, so `raftlight class` follows only some releases. */
+const RELEASES_BEFORE_CLASS = thinCases(RELEASES.toReversed(), 4);
+
 for (const release of RELEASES) {
   test.describe(release, { tag: '@release' }, () => {
     // One worker runs both tests, so that the release is built once.
@@ -39,6 +43,8 @@ for (const release of RELEASES) {
     });
 
     for (const [name, args] of Object.entries(COMMANDS)) {
+      if (name === 'raftlight class' && !RELEASES_BEFORE_CLASS.includes(release)) continue;
+
       test(`after a visit to the release, ${name} opens the installed page`, async ({ context, page: lecture }) => {
         const old = await startServer(releaseFolder(release), ['--port', '0']);
         const home = new URL('/', old.url).href;

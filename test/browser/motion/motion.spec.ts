@@ -1,5 +1,5 @@
 import { en } from '#texts/en/index.ts';
-import { atLevel } from '../../level.ts';
+import { atLevel, sampleSize, thinCases } from '../../level.ts';
 import { expect, test } from '../fixture.ts';
 import { createMomentLink, defaultScenarioWith } from '../moments.ts';
 import { getCursorPosition, openPage } from '../raftlight.ts';
@@ -41,7 +41,7 @@ test('the arrow keys play a step in both directions', async ({ page }) => {
 test.describe(() => {
   test.use({ viewport: PHONE, hasTouch: true });
 
-  for (const servers of atLevel('release') ? [3, 4, 5, 6, 7, 8, 9] : [4]) {
+  for (const servers of atLevel('release') ? thinCases([3, 4, 5, 6, 7, 8, 9], 5, 1) : [4]) {
     test(`each request of ${servers} simultaneous candidates can be selected and dropped on a phone`, async ({
       page,
     }) => {
@@ -88,7 +88,9 @@ const FAILOVER = [
 const linkTo = async (changes: Parameters<typeof defaultScenarioWith>[1]): Promise<string> =>
   (await createMomentLink(defaultScenarioWith(FAILOVER, changes), 100)).hash;
 
-const MINUTES = [
+const FILM_SECONDS = sampleSize(6, 60);
+
+const FILMS = [
   { name: 'nine servers', viewport: LAPTOP, getLink: () => linkTo({ servers: 9, seed: 4 }) },
   {
     name: 'a lossy network',
@@ -100,15 +102,15 @@ const MINUTES = [
   { name: 'a repair of logs', viewport: LAPTOP, getLink: () => '#/scene/repairing-logs' },
 ];
 
-for (const { name, viewport, getLink } of MINUTES) {
-  test(`a minute with ${name} is calm`, { tag: '@release' }, async ({ page }) => {
+for (const { name, viewport, getLink } of FILMS) {
+  test(`${FILM_SECONDS} seconds with ${name} are calm`, { tag: '@release' }, async ({ page }) => {
     test.slow();
     await page.setViewportSize(viewport);
     await openPage(page, await getLink());
     await stopClock(page);
 
     const frames: Frame[] = [];
-    while (frames.length < 60 * FRAMES_PER_SECOND) {
+    while (frames.length < FILM_SECONDS * FRAMES_PER_SECOND) {
       // A scene pauses at its stops, and a viewer takes at least half a second to go on.
       if (!(await getCursorPosition(page)).playing) {
         frames.push(...(await filmFrames(page, FRAMES_PER_SECOND / 2)));

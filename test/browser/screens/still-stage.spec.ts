@@ -5,7 +5,7 @@ import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '../../english.ts';
-import { atLevel, sampleCases } from '../../level.ts';
+import { atLevel, sampleCases, thinCases } from '../../level.ts';
 import { expect, test } from '../fixture.ts';
 import { waitUntilIdle } from '../idle.ts';
 import { runPaletteCommand } from '../palette.ts';
@@ -25,12 +25,13 @@ const ALL_SCENES = new Set([
   ...LECTURES.flat().map(({ id }) => id),
 ]);
 
+/** The two tightest stages show every scene, and the other three share the scenes between them. */
 const STAGES = [
-  { size: 'smallLaptop', query: '', sample: ['old-term-trap'] },
-  { size: 'lowLaptop', query: '', sample: ['shared-voter'] },
-  { size: 'desktop', query: '', sample: ['asked-twice'] },
-  { size: 'wide', query: '?m=stage', sample: ['voting-from-a-snapshot', 'up-to-date-log'] },
-  { size: 'phone', query: '', sample: ['old-and-new', 'asked-twice'] },
+  { size: 'smallLaptop', query: '', stride: 1, sample: ['old-term-trap'] },
+  { size: 'lowLaptop', query: '', stride: 3, sample: ['shared-voter'] },
+  { size: 'desktop', query: '', stride: 3, sample: ['asked-twice'] },
+  { size: 'wide', query: '?m=stage', stride: 3, sample: ['voting-from-a-snapshot', 'up-to-date-log'] },
+  { size: 'phone', query: '', stride: 1, sample: ['old-and-new', 'asked-twice'] },
 ] as const;
 
 interface Moment {
@@ -133,7 +134,7 @@ test('a row that vanishes counts as a move', async ({ page }) => {
   expect(describeMove(before, await page.evaluate(observe))).toContain('row-label 2 vanishes');
 });
 
-for (const { size, query, sample } of STAGES) {
+for (const [offset, { size, query, stride, sample }] of STAGES.entries()) {
   test.describe(() => {
     test.use(SIZES[size]);
 
@@ -143,7 +144,7 @@ for (const { size, query, sample } of STAGES) {
 
       let transitions = 0;
       const faults: string[] = [];
-      for (const id of atLevel('release') ? ALL_SCENES : sample) {
+      for (const id of atLevel('release') ? thinCases([...ALL_SCENES], stride, offset) : sample) {
         const { title } = await getPageScenario(page);
         await page.goto(`./#/scene/${id}${query}`);
         await expect.poll(async () => (await getPageScenario(page)).title).not.toBe(title);
@@ -208,7 +209,7 @@ const TALLY_STAGES = (['phone', 'projector'] as const).flatMap((size) =>
   ]),
 );
 
-for (const { size, servers, language, theme } of sampleCases(TALLY_STAGES, 9, 'release')) {
+for (const { size, servers, language, theme } of sampleCases(thinCases(TALLY_STAGES, 3), 3, 'release')) {
   test.describe(() => {
     test.use(SIZES[size]);
 
