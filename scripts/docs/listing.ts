@@ -1,13 +1,32 @@
-import { getListing } from '#listing/listing.ts';
+import { structuredPatch } from 'diff';
+import { formatLines, type Line } from '#code/language/lines.ts';
+import { getListing } from '#code/listing.ts';
+import { LISTED_SWITCHES, type ListedSwitch } from '#code/source/switches.ts';
 import { listing } from '#texts/en/listing.ts';
 
-/** Formats basic Raft's listing with its comments, as a block of Markdown. */
-export function formatListing(): string {
+function formatWithComments(lines: readonly Line[]): string {
   const comments: Partial<Record<string, string>> = listing.comments;
-  const rows = getListing({}).lines.map(({ id, depth, code }) => {
-    const start = depth === 0 ? '\n' : '  '.repeat(depth);
-    const comment = comments[id];
-    return comment === undefined ? start + code : `${start}${code}  # ${comment}`;
-  });
-  return ['```python', rows.join('\n').trim(), '```'].join('\n');
+  return formatLines(lines, ({ id }) => comments[id]);
+}
+
+/** Formats basic Raft's listing as a block of Markdown. */
+export function formatListing(): string {
+  return ['```python', formatWithComments(getListing({}).lines).trim(), '```'].join('\n');
+}
+
+/** Formats the lines of each switch as a diff against basic Raft. */
+export function formatSwitchLines(): string {
+  return LISTED_SWITCHES.map(formatSwitch).join('\n\n');
+}
+
+function formatSwitch(name: ListedSwitch): string {
+  const basic = formatWithComments(getListing({}).lines);
+  const patched = formatWithComments(getListing({ [name]: true }).lines);
+  const rows = [`### \`${name}\``, '', '```diff'];
+
+  for (const { oldStart, lines } of structuredPatch('', '', basic, patched, '', '', { context: 1 }).hunks) {
+    const header = basic.split('\n').findLast((row, index) => index < oldStart && /^\w/.test(row)) ?? '';
+    rows.push(`@@ ${header.replace(/[(:].*/, '')} @@`, ...lines.map((row) => row.trimEnd()));
+  }
+  return [...rows, '```'].join('\n');
 }

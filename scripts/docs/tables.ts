@@ -10,7 +10,7 @@ import { SETUP_LINES } from '#script/setup/lines.ts';
 import { NARRATION_LINES } from '#script/source-lines.ts';
 import LAYERS from '../layers.json' with { type: 'json' };
 import { listLegendSections } from './legend.ts';
-import { formatListing } from './listing.ts';
+import { formatListing, formatSwitchLines } from './listing.ts';
 
 /**
  * The manual's tables that are generated from the code. Each is between `<!-- table: name -->` and `<!-- end of table
@@ -28,6 +28,7 @@ const TABLES: { readonly [name: string]: () => string } = {
   features: () => foldersTable('src/features'),
   marks: marksTable,
   code: formatListing,
+  patches: formatSwitchLines,
   setup: () => scriptTable(Object.values(SETUP_LINES)),
   narration: () => scriptTable(Object.values(NARRATION_LINES)),
   lines: () => scriptTable(Object.values(LINES)),

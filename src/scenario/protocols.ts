@@ -3,6 +3,7 @@ import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ProtocolFactory, ProtocolName } from '#engine/protocols/index.ts';
 import type { SmallProtocol } from '#engine/protocols/process.ts';
+import { loadInterpreter } from './code.ts';
 import { SCENARIO_DEFAULTS } from './schema/published.ts';
 import { type Scenario, serverCount } from './types.ts';
 
@@ -16,8 +17,9 @@ export function setProtocolTextsLoader(load: () => Promise<void>): void {
   loadTexts = load;
 }
 
-/** Loads the scenario's small protocol, if it has one. Must be awaited before the scenario is converted to a spec. */
-export async function loadProtocol({ lesson }: Pick<Scenario, 'lesson'>): Promise<void> {
+/** Loads the scenario's small protocol, or the interpreter for its code. Must be awaited before the scenario is converted to a spec. */
+export async function loadProtocol({ lesson, code }: Pick<Scenario, 'lesson' | 'code'>): Promise<void> {
+  if (code !== undefined) await loadInterpreter();
   if (lesson === undefined) return;
   const load = async (): Promise<ProtocolFactory> =>
     (await import('#engine/protocols/index.ts')).importProtocol(lesson.protocol);

@@ -8,6 +8,7 @@ import { configurationOfVoters, type ServerId } from '#raft/configuration.ts';
 import { Log } from '#raft/log.ts';
 import type { InstallSnapshotRequest, Message } from '#raft/messages.ts';
 import { FLAG_NAMES, type Flags, pickSwitches, SWITCH_NAMES } from '#raft/switches.ts';
+import { toServerProgram } from './code.ts';
 import { compileRules } from './conditions/rule.ts';
 import {
   entryFromJson,
@@ -70,6 +71,7 @@ export function scenarioToSpec(scenario: Scenario): ClusterSpec {
     messages: (scenario.messages ?? []).map((message) => toInitialMessage(message, ids)),
     actions: (scenario.actions ?? []).flatMap(scheduledActionsFromJson),
     ...createSmallProtocol(scenario),
+    ...toServerProgram(scenario),
     ...toAttachedScript(scenario),
   };
 }

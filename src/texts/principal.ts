@@ -3,6 +3,7 @@ import type { FactType, TraceEvent } from '#engine/cluster/types.ts';
 /** Event types from most to least significant for describing a step. Unlisted types come last, in trace order. */
 const EVENT_PRIORITY: readonly FactType[] = [
   'Did',
+  'CodeFailed',
   'EditedByHand',
   'EditRefused',
   'SnapshotInstalled',

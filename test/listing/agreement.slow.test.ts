@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
+import type { Line } from '#code/language/lines.ts';
+import { assembleListing, getListing } from '#code/listing.ts';
+import { BUG_PATCHES } from '#code/source/bugs.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
-import type { Line } from '#listing/language/lines.ts';
-import { assembleListing, getListing } from '#listing/listing.ts';
 import { traceInput } from '#listing/path/path.ts';
 import type { HandledInput } from '#listing/path/replay.ts';
-import { BUG_PATCHES } from '#listing/source/bugs.ts';
 import { firstSeed, sampleSeeds, sampleSize } from '../level.ts';
 import { createRandomRun, listInputs } from './random-inputs.ts';
 
-const trace = (handled: HandledInput) => traceInput(getListing(handled.config, handled.spec), handled);
+const trace = (handled: HandledInput) => traceInput(getListing(handled.context.config, handled.spec), handled);
 const toKey = ({ id, code }: Line) => `${id} ${code}`;
 
 function requirePath(handled: HandledInput, seed: number) {
   const path = trace(handled);
   if (!('reason' in path)) return path;
 
-  const switches = Object.entries(handled.config).flatMap(([name, value]) => (value === true ? name : []));
+  const switches = Object.entries(handled.context.config).flatMap(([name, value]) => (value === true ? name : []));
   throw new Error(`seed ${seed} has no path: ${JSON.stringify({ ...path, switches, input: handled.input })}`);
 }
 
@@ -51,10 +51,10 @@ it('agrees with the engine on every line, and would not with any condition negat
 
 /** A negated loop might never end, so it becomes a negated `if`. */
 function agreesIfNegated(key: string, handled: HandledInput) {
-  const lines = getListing(handled.config).lines.map((line): Line => {
+  const lines = getListing(handled.context.config).lines.map((line): Line => {
     const { statement } = line;
     if (toKey(line) !== key || (statement.kind !== 'if' && statement.kind !== 'while')) return line;
-    return { ...line, statement: { kind: 'if', value: { kind: 'not', operand: statement.value } } };
+    return { ...line, statement: { kind: 'if', isElif: false, value: { kind: 'not', operand: statement.value } } };
   });
 
   try {
@@ -79,7 +79,7 @@ it.each(Object.keys(BUG_PATCHES) as BrokenRuleName[])(
     for (let seed = 1; seed <= minSeeds || (!hasMattered && seed <= MAX_SEEDS); seed++) {
       for (const handled of listInputs(createRandomRun(seed, { broken: [name] }, NEEDED_SWITCHES[name]))) {
         requirePath(handled, seed);
-        hasMattered ||= 'reason' in traceInput(getListing(handled.config), handled);
+        hasMattered ||= 'reason' in traceInput(getListing(handled.context.config), handled);
       }
     }
     expect(hasMattered).toBe(true);

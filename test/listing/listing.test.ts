@@ -1,17 +1,21 @@
 import { expect, it } from 'vitest';
+import { checkListing } from '#code/check.ts';
+import type { Visit } from '#code/language/interpreter.ts';
+import { isDeviation } from '#code/language/lines.ts';
+import { listExpressions } from '#code/language/syntax.ts';
+import { getListing } from '#code/listing.ts';
+import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#code/runtime/builtins.ts';
+import { BUG_PATCHES, BUG_PLACES } from '#code/source/bugs.ts';
+import { LISTED_SWITCHES } from '#code/source/switches.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import { CUSTOM_RULE_NAMES } from '#engine/custom-rules/definitions.ts';
 import { NAIVE_RULES } from '#features/rules/model/exercises.ts';
-import type { Visit } from '#listing/language/interpreter.ts';
-import { isDeviation } from '#listing/language/lines.ts';
-import { getListing } from '#listing/listing.ts';
 import { findLineHits } from '#listing/path/line-scan.ts';
 import { findPathAt, traceEvent } from '#listing/path/path.ts';
-import { BUG_PATCHES, BUG_PLACES } from '#listing/source/bugs.ts';
-import { LISTED_SWITCHES } from '#listing/source/switches.ts';
 import { findVoteObjection } from '#raft/rules/votes.ts';
 import { compileRules } from '#scenario/conditions/rule.ts';
+import { compileScript } from '#script/compile.ts';
 import { listDecisionsAt, toFlippingAction } from '#timeline/decisions.ts';
 import { insertActions } from '#timeline/editing/edit.ts';
 import { en } from '../english.ts';
@@ -44,6 +48,66 @@ it.each(Object.keys(BUG_PATCHES) as BrokenRuleName[])('the patch of %s applies, 
   const ids = lines.filter(({ removedBy }) => removedBy === undefined).map(({ id }) => id);
   expect(unwrittenBugs).toEqual([]);
   expect(ids).toEqual([...new Set(ids)]);
+});
+
+const VARIANTS = [
+  ['basic Raft', getListing({})] as const,
+  ...LISTED_SWITCHES.map((name) => [name, getListing({ [name]: true })] as const),
+  ...(Object.keys(BUG_PATCHES) as BrokenRuleName[]).map(
+    (name) => [name, getListing(ALL_SWITCHES, { broken: [name] })] as const,
+  ),
+];
+
+it.each(VARIANTS)('the listing of %s declares every name that it uses', (_, listing) => {
+  const statements = listing.lines.map(({ statement }) => statement);
+  const declared = statements
+    .flatMap((each) => (each.kind === 'declaration' ? (each.provided ?? []) : []))
+    .map(({ name }) => name);
+
+  const undeclared = statements.flatMap(listExpressions).filter((each) => {
+    if (!('name' in each)) return false;
+    if (each.kind === 'field') return !declared.includes(`entry.${each.name}`);
+    const isProvided = PROVIDED_FUNCTIONS.has(each.name) || PROVIDED_VALUES.has(each.name) || each.name.includes('.');
+    return isProvided && !declared.includes(each.name);
+  });
+
+  expect(undeclared).toEqual([]);
+  expect(checkListing(listing).errors).toEqual([]);
+});
+
+it('gives each reply as many values as its handler takes', () => {
+  const replies = getListing({ conflictHint: true })
+    .lines.filter(({ id }) => id.startsWith('append.'))
+    .flatMap(({ statement }) => listExpressions(statement))
+    .flatMap((each) => (each.kind === 'call' && each.name === 'reply' ? each.args.length : []));
+  expect(replies).toEqual([4, 4, 4]);
+});
+
+it.each([
+  ['election.persist', ['election.votes', 'election.answered', 'election.timer']],
+  ['command.persist', ['command.client']],
+])('sets what written() depends on before %s, in case a copy has a synchronous disk', (persist, needed) => {
+  expect(ALL_IDS.slice(0, ALL_IDS.indexOf(persist))).toEqual(expect.arrayContaining(needed));
+});
+
+function listReasons(...lines: string[]) {
+  const script = compileScript(['servers: A B C', 'A wins', ...lines].join('\n'));
+  if (!script.ok) throw new Error('the script is invalid');
+  const paths = listInputs(runTimeline(script.value.scenario, { steps: 200 })).map((handled) => traceEvent([handled]));
+  return paths.flatMap((path) => ('reason' in path ? path.reason : []));
+}
+
+it('raises a nextIndex that was lowered by hand, as the engine does', () => {
+  expect(listReasons('A commits k=1', 'A commits k=2', 'set A.nextIndex[C] = 2', 'A replicates to C')).toEqual([
+    'byHand',
+  ]);
+});
+
+it.each([
+  ['A removes C', 'membership'],
+  ['A takes a snapshot', 'snapshot'],
+])('names the extension that “%s” lacks a path for', (line, reason) => {
+  expect(listReasons('A commits k=1', line)[0]).toBe(reason);
 });
 
 it('claims no diff and no path where two broken rules collide', () => {
@@ -98,7 +162,7 @@ it.each(CUSTOM_RULE_NAMES)('the custom rule %s decides at its own line', (name) 
   );
 
   expect(paths.filter((path) => 'reason' in path)).toEqual([]);
-  expect(visits.some(({ block }) => block.addedBy?.name === name)).toBe(true);
+  expect(visits.some(({ block }) => block.addedBy?.kind === 'custom' && block.addedBy.name === name)).toBe(true);
 });
 
 it('shows each overridden decision of an election and a commit at its line', () => {

@@ -1,7 +1,7 @@
+import { LISTED_SWITCHES } from '#code/source/switches.ts';
 import { type ClusterPlacedAction, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { replayInputs } from '#listing/path/replay.ts';
-import { LISTED_SWITCHES } from '#listing/source/switches.ts';
 import { DEFAULT_SWITCHES, type Switches } from '#raft/switches.ts';
 import { Timeline } from '#timeline/timeline.ts';
 
@@ -23,10 +23,15 @@ function sampleSpec(seed: number): ClusterSpec {
 
 const specs: ClusterSpec[] = [];
 
+export function getRandomSpec(seed: number) {
+  specs[seed] ??= sampleSpec(seed);
+  return specs[seed];
+}
+
 /** A run with random faults and commands. */
 export function createRandomRun(seed: number, changes: Partial<ClusterSpec> = {}, switches: Partial<Switches> = {}) {
-  specs[seed] ??= sampleSpec(seed);
-  const timeline = Timeline.of({ ...specs[seed], ...changes, raft: { ...specs[seed].raft, ...switches } });
+  const spec = getRandomSpec(seed);
+  const timeline = Timeline.of({ ...spec, ...changes, raft: { ...spec.raft, ...switches } });
   timeline.extendTo({ steps: 1000 });
   return timeline;
 }

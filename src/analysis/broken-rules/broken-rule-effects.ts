@@ -64,7 +64,8 @@ function isEqualAtTail(a: LazyJson | undefined, b: LazyJson | undefined): boolea
   }
   const own = a as LazyRecord;
   const facing = b as LazyRecord;
-  for (const key in own) if (!isEqualAtTail(own[key], facing[key])) return false;
-  for (const key in facing) if (own[key] === undefined && facing[key] !== undefined) return false;
+  // Edited code also keeps variables that Raft lacks. Those that Raft has are part of the server's state.
+  for (const key in own) if (key !== 'program' && !isEqualAtTail(own[key], facing[key])) return false;
+  for (const key in facing) if (key !== 'program' && own[key] === undefined && facing[key] !== undefined) return false;
   return true;
 }

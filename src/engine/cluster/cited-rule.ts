@@ -86,6 +86,7 @@ const DEFAULT_RULE_BY_FACT: { readonly [T in Exclude<FactType, DecidedType>]: Ru
   SessionOpened: 'sessionRule',
   EditedByHand: null,
   EditRefused: null,
+  CodeFailed: null,
 };
 
 /** Returns the Raft rule that an event illustrates: the rule of its decision, or else the default rule for its type. */

@@ -12,6 +12,7 @@ import {
   LEADER_PLACEHOLDER,
   type NetworkLink,
   type SimProtocol,
+  type SimReader,
   type SimSettings,
 } from '../simulation/types.ts';
 import { createClient, stepClient } from './client.ts';
@@ -30,9 +31,13 @@ import {
   type ClusterRun,
   type ClusterSpec,
   type Disk,
+  ELECTION_TIMER,
   isClientOrder,
   isDecideOrder,
+  isEditOrder,
   type ServerMember,
+  type ServerProgram,
+  type ServerTask,
   type ServerWork,
   TIMER_NAMES,
   type TraceEvent,
@@ -82,7 +87,51 @@ function shortenRequest(message: WireMessage, keep: number): WireMessage | null 
 }
 
 function selectProtocol(spec: ClusterSpec): ClusterProtocol {
+  if (spec.code !== undefined) return codeProtocol(spec, spec.code);
   return spec.smallProtocol ?? raftProtocol(spec);
+}
+
+/** Clients, disks and crashes work as under Raft, and a program handles the servers' inputs. */
+function codeProtocol(spec: ClusterSpec, code: ServerProgram): ClusterProtocol {
+  const behaviour = createServerBehaviour({ broken: [] });
+  const createContext = (explain: boolean): ServerContext =>
+    createServerContext(getServerRaftConfig(spec, 0, explain), behaviour, spec.electionTimeout, spec.heartbeatUs);
+  const quiet = createContext(false);
+  const explaining = createContext(true);
+
+  return {
+    ...raftProtocol(spec),
+    step: (member, input, explain, _, sim) => {
+      if (member.kind !== 'server') return stepClient(member as ClientMember, input, spec, explain);
+      return code.step(createServerTask(spec, explain ? explaining : quiet, member, input, sim));
+    },
+    refuseOrder: (order) => {
+      const isCovered = isClientOrder(order) ? (order.read ?? 'log') === 'log' : isEditOrder(order);
+      return isCovered ? null : 'the edited code has no lines for it';
+    },
+  };
+}
+
+/** The result stays valid when the simulation moves on. */
+export function createServerTask(
+  spec: ClusterSpec,
+  context: ServerContext,
+  before: ServerMember,
+  input: ClusterInput,
+  sim: SimReader<ClusterMember, Disk, WireMessage>,
+): ServerTask {
+  const { id } = before.raft;
+  const { lowUs, highUs } = spec.electionTimeout;
+
+  return {
+    spec,
+    context,
+    host: sim.host(id),
+    before,
+    input,
+    drawnTimeouts: sim.timers.countDelays(sim.timerIndex(id, ELECTION_TIMER)),
+    getTimeoutUs: (nth) => sim.timers.delayAt(id, ELECTION_TIMER, nth, lowUs, highUs),
+  };
 }
 
 function raftProtocol(spec: ClusterSpec): ClusterProtocol {

@@ -35,6 +35,7 @@ import {
   type ClusterEnvelope,
   type ClusterHost,
   type Disk,
+  type ServerMember,
   TIMER_NAMES,
   type WireMessage,
   type World,
@@ -145,8 +146,15 @@ function encodeHost(world: World, host: ClusterHost, index: number, servers: num
     forced: state.forced?.map(({ rule, answer, isLasting }) =>
       isLasting ? [rule, answer, 'lasting'] : [rule, answer],
     ),
+    program: encodeProgram(state, host),
     writes: omitIfEmpty(host.writes.map((write) => encodeWrite(write, servers))),
   };
+}
+
+/** Encodes what edited code keeps in memory, on disk and in pending writes. Undefined for all other runs. */
+function encodeProgram(state: ServerMember, { disk, writes }: ClusterHost): Json | undefined {
+  if (state.program === undefined && disk?.program === undefined) return undefined;
+  return [state, disk, ...writes.map((write) => write.disk)].map((holder) => holder?.program?.encode() ?? null);
 }
 
 /** Memory usually equals the disk, and then both hold the same log and snapshot objects, which need not be compared. */

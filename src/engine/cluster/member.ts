@@ -75,7 +75,7 @@ export function stepServer(member: ServerMember, input: ClusterInput, context: S
 }
 
 /** Applies a user's edit to a server. Persistent values are written to disk, and a role change restarts the timers. */
-function applyManualEdit(
+export function applyManualEdit(
   member: ServerMember,
   edit: ServerEdit,
   localUs: number,
@@ -181,6 +181,16 @@ function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | nu
     case 'Started':
       return null;
   }
+}
+
+/** Returns the member with a Raft state that edited code has computed from this input. */
+export function withRaftState(
+  member: ServerMember,
+  raft: Server,
+  input: ClusterInput,
+  context: ServerContext,
+): ServerMember {
+  return raft === member.raft ? member : new MemberTurn(member, raft, input, context).finish().state;
 }
 
 const NO_STEPS: readonly number[] = [];

@@ -1,3 +1,4 @@
+import type { Json } from '#base/canonical.ts';
 import type { List } from '#base/list.ts';
 import type { PagedMap } from '#base/paged-map.ts';
 import {
@@ -46,6 +47,7 @@ import type {
 import type { SimWorld } from '../simulation/world.ts';
 import type { EditOrder, EditProblem, ServerEdit } from './edit.ts';
 import type { StateMachine } from './machine.ts';
+import type { ServerContext } from './server-context.ts';
 import type { CommandResult, SessionNote } from './sessions.ts';
 
 /** Any request that a client sends to a server. */
@@ -113,6 +115,39 @@ export interface ServerMember {
   readonly voteSteps: readonly number[];
   /** Decisions that the user has forced and that the server has not made yet. A crash discards all but the lasting ones. */
   readonly forced?: readonly DecideOrder[];
+  /** Under edited code: the program's variables, from which `raft` and `requests` are derived. */
+  readonly program?: ProgramState;
+}
+
+/** The immutable state of edited code, in memory or on disk. The engine only hashes it. */
+export interface ProgramState {
+  encode(): Json;
+}
+
+/** Edited code, which the servers run in place of `src/raft`. `src/code` implements it. */
+export interface ServerProgram {
+  readonly text: string;
+  step(task: ServerTask): ServerOutcome;
+}
+
+/** One input for a server, with everything that a program may read while it handles it. */
+export interface ServerTask {
+  readonly spec: ClusterSpec;
+  readonly context: ServerContext;
+  readonly host: ClusterHost;
+  readonly before: ServerMember;
+  readonly input: ClusterInput;
+  /** How many election timeouts the server has drawn so far. */
+  readonly drawnTimeouts: number;
+  /** Returns its `nth` election timeout, counting from 1. */
+  getTimeoutUs(nth: number): number;
+}
+
+/** Why a line of edited code failed. `message` is in English; other languages are built from `kind` and `values`. */
+interface CodeFailure {
+  readonly kind: string;
+  readonly values: Readonly<Record<string, string | number>>;
+  readonly message: string;
 }
 
 /** A request that a client is waiting on. The client makes one attempt at a time. */
@@ -279,6 +314,8 @@ export const CLUSTER_NOTES = {
   /** The value in `edit` was set by hand, so the rest of the run may not follow Raft. */
   EditedByHand: { edit: dataField<ServerEdit>() },
   EditRefused: { edit: dataField<ServerEdit>(), problem: dataField<EditProblem>() },
+  /** A `line` of edited code, with the text `source`, fails and crashes its server. `failure` has the `message`. */
+  CodeFailed: { line: numberField, source: textField<string>(), failure: dataField<CodeFailure>() },
   /** A client asks to open or renew a session. The `errand` is `register` or `keepAlive`. */
   SessionAsked: { errand, to: addressField, retries: numberField },
   SessionGranted: { session: numberField },
@@ -293,7 +330,8 @@ export const CLUSTER_NOTES = {
 /** Any trace event of a host: Raft's own, or one from a state machine, client or small protocol process. */
 export type ClusterNote = Note | FactsFromSchema<typeof CLUSTER_NOTES> | SessionNote;
 
-export type Disk = Durable | null;
+export type ServerDisk = Durable & { readonly program?: ProgramState };
+export type Disk = ServerDisk | null;
 export type ClusterHost = Host<ClusterMember, Disk, WireMessage>;
 export type World = SimWorld<ClusterMember, Disk, WireMessage>;
 export type ClusterRun = Simulation<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder>;
@@ -303,9 +341,9 @@ export type TraceEvent = SimTraceEvent<Fact>;
 export type ClusterStep = StepRecord<ClusterMember, Disk, WireMessage, ClusterOrder>;
 export type ClusterEnvelope = Envelope<WireMessage>;
 export type ClusterInput = SimInput<Disk, WireMessage, ClusterOrder>;
-export type ClusterEffect = SimEffect<WireMessage, ClusterNote>;
-export type ClientOutcome = SimOutcome<ClientMember, WireMessage, ClusterNote>;
-export type ServerOutcome = SimOutcome<ServerMember, WireMessage, ClusterNote>;
+export type ClusterEffect = SimEffect<WireMessage, ClusterNote, Disk>;
+export type ClientOutcome = SimOutcome<ClientMember, WireMessage, ClusterNote, Disk>;
+export type ServerOutcome = SimOutcome<ServerMember, WireMessage, ClusterNote, Disk>;
 export type ClusterAction = SimAction<ClusterOrder>;
 export type ClusterPlacedAction = ScheduledAction<ClusterOrder>;
 
@@ -394,6 +432,8 @@ export interface ClusterSpec extends BehaviourSpec {
   readonly actions: readonly ClusterPlacedAction[];
   /** The small protocol that the servers run instead of Raft. */
   readonly smallProtocol?: SmallProtocol;
+  /** The edited code that the servers run instead of Raft. */
+  readonly code?: ServerProgram;
   readonly recorded?: RecordedRun;
   readonly script?: AttachedScript;
 }

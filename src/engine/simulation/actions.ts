@@ -170,7 +170,7 @@ function giveOrder<State, Disk, Message, Note, Order>(
 }
 
 /** Crashes a host: it loses its memory, its pending writes and its unsent messages. Messages in flight survive. */
-function crash<State, Disk, Message, Note, Order>(
+export function crash<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   server: Address,
 ): void {

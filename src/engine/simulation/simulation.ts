@@ -1,6 +1,6 @@
 import { assert, at } from '#base/assert.ts';
 import { KeyedRandom, RandomPurpose } from '#base/random.ts';
-import { getActionTime, runActionStep } from './actions.ts';
+import { crash, getActionTime, runActionStep } from './actions.ts';
 import { readClockAt, virtualTimeAfterDelay } from './clock.ts';
 import {
   createPendingWrite,
@@ -310,7 +310,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     const index = this.indexOf(address);
     const host = this.hosts[index] as Host<State, Disk, Message>;
     if (this.record.before === null) this.record.before = host;
-    const outcome = this.protocol.step(host.state, input, this.explaining, host.switches);
+    const outcome = this.protocol.step(host.state, input, this.explaining, host.switches, this);
     if (outcome.state !== host.state) this.replace(host).state = outcome.state;
     else this.record.after = host;
     if (outcome.effects.length > 0) this.applyEffects(address, outcome.effects);
@@ -326,13 +326,13 @@ export class Simulation<State, Disk, Message, Note, Order>
     return draft;
   }
 
-  private applyEffects(address: Address, effects: readonly SimEffect<Message, Note>[]): void {
+  private applyEffects(address: Address, effects: readonly SimEffect<Message, Note, Disk>[]): void {
     let persisted: Disk | null = null;
     // Messages that must wait for the disk: a vote, for example, may only be sent once it is saved.
     let waiting: { to: Address; message: Message }[] | null = null;
     // Hot loops use indexes: before the JIT compiler optimizes them, iterators make a first run 8% slower.
     for (let index = 0; index < effects.length; index++) {
-      const effect = effects[index] as SimEffect<Message, Note>;
+      const effect = effects[index] as SimEffect<Message, Note, Disk>;
       switch (effect.type) {
         case 'Send':
           if (waiting === null && this.settings.sendsWaitForDisk && this.host(address).writes.length > 0) waiting = [];
@@ -341,7 +341,7 @@ export class Simulation<State, Disk, Message, Note, Order>
           else this.sendMessage(address, effect.to, effect.message);
           break;
         case 'Persist':
-          persisted = this.persist(address, effect.joins === true);
+          persisted = this.persist(address, effect.joins === true, effect.disk);
           break;
         case 'SetTimer':
           this.setTimer(address, effect.timer, effect.lowUs, effect.highUs);
@@ -352,6 +352,14 @@ export class Simulation<State, Disk, Message, Note, Order>
         case 'Note':
           if (this.explaining) this.emit(address, effect.note, refsToFirstEvents(effect.causes));
           break;
+        case 'StartTimer':
+          this.startTimer(address, effect.timer, effect.delayUs);
+          break;
+        case 'ConsumeDelays':
+          this.timers.consumeDelays(this.timerIndex(address, effect.timer), effect.count);
+          break;
+        case 'Crash':
+          return crash(this, address);
       }
     }
 
@@ -364,10 +372,10 @@ export class Simulation<State, Disk, Message, Note, Order>
   }
 
   /** Starts a write. Returns the written state if the disk has no latency, and null if the write is pending. */
-  private persist(address: Address, joins: boolean): Disk | null {
+  private persist(address: Address, joins: boolean, contents: Disk | undefined): Disk | null {
     const index = this.indexOf(address);
     const host = this.host(address);
-    const disk = this.protocol.getDurableState(host.state);
+    const disk = contents ?? this.protocol.getDurableState(host.state);
     const speed = getDiskSpeed(this, host);
     if (speed !== 'hangs' && speed.highUs === 0 && speed.slow === undefined) {
       this.replace(host).disk = disk;
@@ -388,8 +396,13 @@ export class Simulation<State, Disk, Message, Note, Order>
   /** Sends a message without waiting for this step's write. It may still wait for the writes of earlier steps. */
   private sendEarly(address: Address, send: Extract<SimEffect<Message, Note>, { type: 'Send' }>): void {
     const { writes } = this.host(address);
-    const atOnce = send.leaves === 'atOnce' || !this.settings.sendsWaitForDisk;
-    const writeIndex = atOnce ? -1 : findLastWriteBeforeStep(writes, this.step);
+    const { leaves } = send;
+
+    let writeIndex = -1;
+    if (typeof leaves === 'object') writeIndex = writes.length - 1 - leaves.ignoredWrites;
+    else if (leaves !== 'atOnce' && this.settings.sendsWaitForDisk)
+      writeIndex = findLastWriteBeforeStep(writes, this.step);
+
     if (writeIndex < 0) this.sendMessage(address, send.to, send.message);
     else this.sendAfterWrite(address, writeIndex, [send]);
   }
@@ -408,9 +421,13 @@ export class Simulation<State, Disk, Message, Note, Order>
   }
 
   protected setTimer(address: Address, timer: number, lowUs: number, highUs: number): void {
+    const delayUs = this.timers.nextDelay(address, this.timerIndex(address, timer), timer, lowUs, highUs);
+    this.startTimer(address, timer, delayUs);
+  }
+
+  private startTimer(address: Address, timer: number, delayUs: number): void {
     const host = this.indexOf(address);
     const index = host * this.timers.perHost + timer;
-    const delayUs = this.timers.nextDelay(address, index, timer, lowUs, highUs);
     const { clock, frozen } = this.hosts[host] as Host<State, Disk, Message>;
     const dueAtUs = virtualTimeAfterDelay(clock, this.nowUs, delayUs);
     const i = this.explaining ? this.events.length : -1;

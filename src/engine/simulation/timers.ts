@@ -91,10 +91,22 @@ export class HostTimers {
 
   /** Returns the next delay of a timer: a scripted one, or a random one from the range. */
   nextDelay(address: Address, index: number, timer: number, lowUs: number, highUs: number): number {
+    this.consumeDelays(index, 1);
+    return this.delayAt(address, timer, this.settings.drawsOnce ? 1 : this.countDelays(index), lowUs, highUs);
+  }
+
+  /** Returns how many delays a timer has used. */
+  countDelays(index: number): number {
+    return this.draws[index] ?? 0;
+  }
+
+  consumeDelays(index: number, count: number): void {
+    this.draws[index] = this.countDelays(index) + count;
+  }
+
+  /** Returns a timer's `nth` delay, counting from 1. It depends only on the settings. */
+  delayAt(address: Address, timer: number, nth: number, lowUs: number, highUs: number): number {
     const { settings } = this;
-    const count = (this.draws[index] ?? 0) + 1;
-    this.draws[index] = count;
-    const nth = settings.drawsOnce ? 1 : count;
     const scripted = settings.scriptedTimers[address - 1]?.[timer]?.[nth - 1];
     if (scripted !== undefined) return scripted;
     if (lowUs === highUs) return lowUs;

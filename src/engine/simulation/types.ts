@@ -32,26 +32,42 @@ interface SimInputs<Disk, Message, Order> {
  * An effect that a protocol requests from the simulator. A message waits for its host's pending writes, unless `leaves`
  * is set.
  */
-export type SimEffect<Message, Note> =
+export type SimEffect<Message, Note, Disk = never> =
   | {
       readonly type: 'Send';
       readonly to: Address;
       readonly message: Message;
-      /** Lets the message wait for no write at all, or only for writes from earlier steps. */
-      readonly leaves?: 'atOnce' | 'afterEarlierWrites';
+      /** Lets the message wait for no write at all, only for writes from earlier steps, or for all but the latest. */
+      readonly leaves?: 'atOnce' | 'afterEarlierWrites' | { readonly ignoredWrites: number };
     }
   /**
    * With `joins` (group commit), a write that is still queued for the disk stores the new state instead of a new write.
+   * With `disk`, that is written instead of the durable part of the state.
    */
-  | { readonly type: 'Persist'; readonly joins?: true }
+  | { readonly type: 'Persist'; readonly joins?: true; readonly disk?: Disk }
   | { readonly type: 'SetTimer'; readonly timer: number; readonly lowUs: number; readonly highUs: number }
+  /** Sets a timer to a delay that the host has chosen itself. */
+  | { readonly type: 'StartTimer'; readonly timer: number; readonly delayUs: number }
+  /** The host has read the timer's next `count` delays with `delayAt`. */
+  | { readonly type: 'ConsumeDelays'; readonly timer: number; readonly count: number }
+  | { readonly type: 'Crash' }
   | { readonly type: 'StopTimer'; readonly timer: number }
   /** An event for the trace. `causes` are earlier steps that led to it. */
   | { readonly type: 'Note'; readonly note: Note; readonly causes: readonly number[] };
 
-export interface SimOutcome<State, Message, Note> {
+export interface SimOutcome<State, Message, Note, Disk = never> {
   readonly state: State;
-  readonly effects: readonly SimEffect<Message, Note>[];
+  readonly effects: readonly SimEffect<Message, Note, Disk>[];
+}
+
+/** What a step may read of the simulation. Only edited code does, since it sees its disk and its random timeouts. */
+export interface SimReader<State, Disk, Message> {
+  host(address: Address): Host<State, Disk, Message>;
+  timerIndex(address: Address, timer: number): number;
+  readonly timers: {
+    countDelays(index: number): number;
+    delayAt(address: Address, timer: number, nth: number, lowUs: number, highUs: number): number;
+  };
 }
 
 /**
@@ -66,7 +82,8 @@ export interface SimProtocol<State, Disk, Message, Note, Order> {
     input: SimInput<Disk, Message, Order>,
     explain: boolean,
     switches: HostSwitches | null,
-  ): SimOutcome<State, Message, Note>;
+    sim: SimReader<State, Disk, Message>,
+  ): SimOutcome<State, Message, Note, Disk>;
   /** Returns the part of a state that is written to disk. */
   getDurableState(state: State): Disk;
   /**

@@ -1,7 +1,7 @@
 import type { Address } from '#engine/simulation/types.ts';
 import { type QueryHit, RunScan } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { canHavePaths, traceEvent } from './path.ts';
+import { canHavePaths, type NoPath, traceEvent } from './path.ts';
 import { replayInputs } from './replay.ts';
 
 /** A line of the listing, on some servers. */
@@ -10,6 +10,9 @@ export interface LineTarget {
   /** Empty for all servers. */
   readonly servers: readonly Address[];
 }
+
+/** The steps that have no path, each with the reason. */
+export type UncheckedSteps = Map<number, NoPath['reason']>;
 
 interface LineHits {
   readonly hits: QueryHit[];
@@ -20,8 +23,14 @@ interface LineHits {
 /** The number of steps that take a few milliseconds to trace. */
 export const LINE_BATCH_SIZE = 256;
 
-/** Finds the events from step `from` to step `to` that ran a line. */
-export function findLineHits(timeline: Timeline, { id, servers }: LineTarget, from: number, to: number): LineHits {
+/** Finds the events from step `from` to step `to` that ran a line. Adds the steps without a path to `unchecked`. */
+export function findLineHits(
+  timeline: Timeline,
+  { id, servers }: LineTarget,
+  from: number,
+  to: number,
+  unchecked?: UncheckedSteps,
+): LineHits {
   const found: LineHits = { hits: [], unjudged: 0 };
   if (!canHavePaths(timeline.spec)) return found;
 
@@ -30,8 +39,12 @@ export function findLineHits(timeline: Timeline, { id, servers }: LineTarget, fr
     if (!isWatched) continue;
 
     const path = traceEvent(inputs);
-    if ('reason' in path) found.unjudged++;
-    else if (path.handlers.some(({ visitedIds }) => visitedIds.has(id))) found.hits.push({ step, i: 0 });
+    if ('handlers' in path) {
+      if (path.handlers.some(({ visitedIds }) => visitedIds.has(id))) found.hits.push({ step, i: 0 });
+    } else if (path.reason !== 'ignored') {
+      found.unjudged++;
+      unchecked?.set(step, path.reason);
+    }
   }
   return found;
 }

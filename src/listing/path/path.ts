@@ -1,15 +1,17 @@
 import { createWeakCache } from '#base/memoize.ts';
-import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { Trace, Visit } from '#code/language/interpreter.ts';
+import { CodeError } from '#code/language/problems.ts';
+import { getListing, type Listing } from '#code/listing.ts';
+import { findDisagreement } from '#code/runtime/agreement.ts';
+import { findDiskChange } from '#code/runtime/disk.ts';
+import { type HandlerCall, toHandlerCall } from '#code/runtime/messages.ts';
+import { ServerEnvironment } from '#code/runtime/server-environment.ts';
+import { stepProgram } from '#code/runtime/step.ts';
+import { type ClusterOrder, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { Interpreter, type Visit } from '../language/interpreter.ts';
-import { UnexpectedStateError } from '../language/values.ts';
-import { getListing, type Listing } from '../listing.ts';
-import { findDisagreement } from './agreement.ts';
-import { BUILTINS } from './builtins.ts';
+import { createOverride } from './overrides.ts';
 import { type HandledInput, replayInputs } from './replay.ts';
-import { ServerEnvironment } from './server-environment.ts';
-import { toHandlerCall } from './translation.ts';
 
 /** The way that one input took through its handler. */
 export interface HandlerPath {
@@ -20,8 +22,12 @@ export interface HandlerPath {
 
 /** Why an event of a server has no path. */
 export type NoPath =
-  /** The user edited the server, or gave it an order. */
+  /** The user edited the server, or overrode a decision. */
   | { readonly reason: 'byHand' }
+  /** The server got an order that belongs to this extension. */
+  | { readonly reason: 'membership' | 'transfer' | 'snapshot' }
+  /** Edited code ran no handler. */
+  | { readonly reason: 'ignored' }
   /** The input belongs to an extension that the listing does not write out. */
   | { readonly reason: 'noHandler' }
   /** The path would lead through the line of a broken rule that has no diff. */
@@ -47,37 +53,59 @@ export function traceEvent(inputs: readonly HandledInput[]): EventPath {
   const handlers: HandlerPath[] = [];
 
   for (const handled of inputs) {
-    const { config, spec } = handled;
+    const { spec } = handled;
+    const { config } = handled.context;
     const listing = cacheListing(config, [spec], () => getListing(config, spec));
     const path = traceInput(listing, handled);
-    if ('reason' in path) return path;
-    handlers.push(path);
+    if (!('reason' in path)) handlers.push(path);
+    // Edited code need not handle the write that its first handler has caused.
+    else if (path.reason !== 'ignored' || handlers.length === 0) return path;
   }
   return { handlers };
 }
 
-/** Runs the listing on the server's state before the input. The path counts only if it ends as the engine did. */
+/** Runs the listing on the server's state before the input. Unless it is edited code, it must end as the engine did. */
 export function traceInput(listing: Listing, handled: HandledInput): HandlerPath | NoPath {
-  if (handled.input.type === 'OrderReceived') return { reason: 'byHand' };
+  if (handled.input.type === 'OrderReceived') return explainOrder(handled.input.order);
 
-  const call = toHandlerCall(handled);
-  const handler = listing.handlers.get(call?.name ?? '');
-  if (call === null || handler === undefined) return { reason: 'noHandler' };
+  const trace: Trace = { visits: [], visitedIds: new Set(), override: createOverride(handled) };
+  const { visits, visitedIds } = trace;
 
-  const server = new ServerEnvironment(handled, call.name, BUILTINS);
-  const interpreter = new Interpreter(listing.functions, server);
-  let visit: Visit;
-  try {
-    visit = interpreter.callFunction(handler, call.fields).visit;
-  } catch (error) {
-    if (error instanceof UnexpectedStateError) return { reason: 'differs', subject: 'log' };
-    throw error;
+  if (handled.spec.code === undefined) {
+    const call = toHandlerCall(handled);
+    if (call === null || !listing.handlers.has(call.name)) return { reason: 'noHandler' };
+
+    const subject = compareWithEngine(listing, handled, call, trace);
+    const meetsUnwrittenBug = listing.unwrittenBugs.some(({ places }) => places.some((id) => visitedIds.has(id)));
+    if (meetsUnwrittenBug) return { reason: 'unwrittenBug' };
+    if (subject !== null) return { reason: 'differs', subject };
+  } else {
+    stepProgram(listing, handled, trace);
   }
 
-  const { visitedIds } = interpreter;
-  const meetsUnwrittenBug = listing.unwrittenBugs.some(({ places }) => places.some((id) => visitedIds.has(id)));
-  if (meetsUnwrittenBug) return { reason: 'unwrittenBug' };
+  const [visit] = visits;
+  return visit === undefined ? { reason: 'ignored' } : { handled, visit, visitedIds };
+}
 
-  const subject = findDisagreement(server, handled);
-  return subject === null ? { handled, visit, visitedIds } : { reason: 'differs', subject };
+function explainOrder(order: ClusterOrder): NoPath {
+  const type = isClientOrder(order) ? null : order.type;
+  if (type === 'ChangeConfiguration') return { reason: 'membership' };
+  if (type === 'TransferLeadership') return { reason: 'transfer' };
+  return { reason: type === 'TakeSnapshot' ? 'snapshot' : 'byHand' };
+}
+
+/** Names the first thing in which the listing does not end as the engine did. Null if they agree. */
+function compareWithEngine(listing: Listing, handled: HandledInput, call: HandlerCall, trace: Trace): string | null {
+  const server = new ServerEnvironment(listing, handled);
+  try {
+    server.handle(call, trace);
+
+    const { sendsWaitForDisk } = handled.context.behaviour.service;
+    if (server.written !== null && server.holdsMessages !== sendsWaitForDisk) return 'disk';
+    return findDisagreement(server, findDiskChange(server, handled.before.raft), handled.outcome);
+  } catch (error) {
+    // The engine tolerates states in which a line fails, such as a commitIndex beyond the log.
+    if (error instanceof CodeError) return 'error';
+    throw error;
+  }
 }

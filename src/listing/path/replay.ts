@@ -1,27 +1,14 @@
-import { type ClusterEngine, createEngine, getServerRaftConfig } from '#engine/cluster/cluster.ts';
-import type {
-  ClusterInput,
-  ClusterRun,
-  ClusterSpec,
-  Disk,
-  ServerMember,
-  ServerOutcome,
-  World,
-} from '#engine/cluster/types.ts';
+import { createServerBehaviour } from '#engine/broken-rules/behaviour.ts';
+import { type ClusterEngine, createEngine, createServerTask, getServerRaftConfig } from '#engine/cluster/cluster.ts';
+import { createServerContext, type ServerContext } from '#engine/cluster/server-context.ts';
+import type { ClusterRun, ServerOutcome, ServerTask, World } from '#engine/cluster/types.ts';
 import { Simulation } from '#engine/simulation/simulation.ts';
-import type { HostSwitches, SimSettings } from '#engine/simulation/types.ts';
-import type { RaftConfig } from '#raft/switches.ts';
+import type { HostSwitches } from '#engine/simulation/types.ts';
 import { recordDecisionsInto, type StepDecision } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
 /** One input that the engine gave to a server, and what came of it. On an instant disk, a write is a second one. */
-export interface HandledInput {
-  readonly spec: ClusterSpec;
-  readonly config: RaftConfig;
-  readonly settings: SimSettings;
-  readonly before: ServerMember;
-  readonly disk: Disk;
-  readonly input: ClusterInput;
+export interface HandledInput extends ServerTask {
   readonly outcome: ServerOutcome;
   /** Empty unless a custom rule or an override may have replaced one of them. */
   readonly decisions: readonly StepDecision[];
@@ -58,31 +45,30 @@ function openObservedRun(engine: ClusterEngine, world: World, onInput: (input: H
   const recordingEngine = createEngine({ ...spec, onDecision: recordDecisionsInto(decisions) }, plan);
   const recordingProtocol = recordingEngine.open(world, false).protocol;
 
-  const configs = new Map<HostSwitches | number, RaftConfig>();
-  const getConfig = (id: number, switches: HostSwitches | null): RaftConfig => {
-    const config = configs.get(switches ?? id) ?? getServerRaftConfig(spec, id, false, switches);
-    configs.set(switches ?? id, config);
-    return config;
+  const behaviour = createServerBehaviour(spec);
+  const contexts = new Map<HostSwitches | number, ServerContext>();
+  const getContext = (id: number, switches: HostSwitches | null): ServerContext => {
+    const context =
+      contexts.get(switches ?? id) ??
+      createServerContext(
+        getServerRaftConfig(spec, id, false, switches),
+        behaviour,
+        spec.electionTimeout,
+        spec.heartbeatUs,
+      );
+    contexts.set(switches ?? id, context);
+    return context;
   };
 
-  const step: typeof protocol.step = (before, input, explain, switches) => {
-    const outcome = protocol.step(before, input, explain, switches);
+  const step: typeof protocol.step = (before, input, explain, switches, sim) => {
+    const outcome = protocol.step(before, input, explain, switches, sim);
     if (before.kind !== 'server') return outcome;
 
     const isForced = before.forced !== undefined || (input.type === 'Received' && input.answer !== undefined);
-    if (isForced || spec.rules !== undefined) recordingProtocol.step(before, input, false, switches);
+    if (isForced || spec.rules !== undefined) recordingProtocol.step(before, input, false, switches, sim);
 
-    const { id } = before.raft;
-    onInput({
-      spec,
-      config: getConfig(id, switches),
-      settings,
-      before,
-      disk: run.host(id).disk,
-      input,
-      outcome: outcome as ServerOutcome,
-      decisions: decisions.splice(0),
-    });
+    const task = createServerTask(spec, getContext(before.raft.id, switches), before, input, sim);
+    onInput({ ...task, outcome: outcome as ServerOutcome, decisions: decisions.splice(0) });
     return outcome;
   };
 

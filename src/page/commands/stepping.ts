@@ -2,6 +2,7 @@ import { at } from '#base/assert.ts';
 import { US_PER_SECOND } from '#base/time.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { UncheckedSteps } from '#listing/path/line-scan.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
 import { findLogDivergence } from '#scenario/conditions/values.ts';
 import { findProducingStep } from '#story/origins.ts';
@@ -122,19 +123,26 @@ export function runToBreakpointHit(direction: 1 | -1): void {
   const timeline = currentTimeline(appStore.getState());
   const stepsInScript = findSteppingLimit(appStore.getState()) - step;
   const limit = stepsInScript === Infinity ? BREAKPOINT_SEARCH_LIMIT : { us: Infinity, steps: stepsInScript };
+  const unchecked: UncheckedSteps = new Map();
   const search =
     direction === 1
-      ? findNextBreakpointHit(timeline, enabled, step, limit)
-      : findPreviousBreakpointHit(timeline, enabled, step);
+      ? findNextBreakpointHit(timeline, enabled, step, limit, unchecked)
+      : findPreviousBreakpointHit(timeline, enabled, step, unchecked);
+
+  const reportNoHit = (text: string): void => {
+    const describe = enabled.find(({ trigger }) => trigger.describeUnchecked !== undefined)?.trigger.describeUnchecked;
+    pauseWithNotice(unchecked.size > 0 && describe !== undefined ? describe(unchecked, appStore.getState()) : text);
+  };
+
   appStore.playhead.runTask(search, (found) => {
     if (found !== null) {
       appStore.getState().seekStep(found);
       appStore.playhead.announceBreakpoint();
-    } else if (direction === -1) pauseWithNotice(labels.noneBefore);
-    else if (stepsInScript === Infinity) pauseWithNotice(labels.noneAhead);
+    } else if (direction === -1) reportNoHit(labels.noneBefore);
+    else if (stepsInScript === Infinity) reportNoHit(labels.noneAhead);
     else {
       appStore.getState().seekStep(step + stepsInScript);
-      pauseWithNotice(labels.noneInScript);
+      reportNoHit(labels.noneInScript);
     }
   });
 }

@@ -1,8 +1,15 @@
 import { weakMemoize } from '#base/memoize.ts';
-import { getFunctionName, getListing, type Listing } from '#listing/listing.ts';
-import { findLineHits, LINE_BATCH_SIZE, LineScan, type LineTarget } from '#listing/path/line-scan.ts';
-import { LISTED_SWITCHES } from '#listing/source/switches.ts';
-import { formatCode, getLineComment } from '#texts/describe/code-lines.ts';
+import { listGaps } from '#code/coverage.ts';
+import { getFunctionName, getListing, type Listing } from '#code/listing.ts';
+import { LISTED_SWITCHES } from '#code/source/switches.ts';
+import {
+  findLineHits,
+  LINE_BATCH_SIZE,
+  LineScan,
+  type LineTarget,
+  type UncheckedSteps,
+} from '#listing/path/line-scan.ts';
+import { describeGaps, formatCode, getLineComment } from '#texts/describe/code-lines.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
@@ -27,7 +34,8 @@ export function createLineTrigger(line: LineTarget): BreakpointTrigger {
     stored: { line },
     batchSize: LINE_BATCH_SIZE,
     getScan,
-    findHits: (timeline, from, to) => findLineHits(timeline, line, from, to).hits,
+    findHits: (timeline, from, to, unchecked) => findLineHits(timeline, line, from, to, unchecked).hits,
+    describeUnchecked,
     getLabel: (state) => formatLineTarget(line, state),
 
     describeHit: (state) => {
@@ -49,6 +57,18 @@ export function createLineTrigger(line: LineTarget): BreakpointTrigger {
       return unjudged > 0 ? listing.unjudged(unjudged) : null;
     },
   };
+}
+
+function describeUnchecked(unchecked: UncheckedSteps, state: AppState): string {
+  const texts = getListingTexts(state.language);
+  // Custom rules and overrides have paths.
+  const gaps = listGaps(currentTimeline(state).spec).filter(
+    ({ kind }) => kind !== 'customRule' && kind !== 'overrides',
+  );
+  const reason = [...unchecked.values()].find((each) => each !== 'byHand') ?? 'byHand';
+
+  const why = gaps.length > 0 && reason !== 'byHand' ? describeGaps(gaps, texts) : texts.listing.noPath[reason];
+  return texts.listing.noHitAmongChecked(unchecked.size, why);
 }
 
 function getRunListing(state: AppState): Listing {

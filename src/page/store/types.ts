@@ -1,6 +1,6 @@
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import type { LineTarget } from '#listing/path/line-scan.ts';
+import type { LineTarget, UncheckedSteps } from '#listing/path/line-scan.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
@@ -74,7 +74,8 @@ export interface BreakpointTrigger {
     | { readonly line: LineTarget; readonly source?: never };
   /** The number of steps to search between two chances for the page to render. */
   readonly batchSize: number;
-  readonly findHits: (timeline: Timeline, from: number, to: number) => readonly QueryHit[];
+  /** Adds the steps that it cannot check to `unchecked`. */
+  readonly findHits: (timeline: Timeline, from: number, to: number, unchecked?: UncheckedSteps) => readonly QueryHit[];
   /** Returns the cached scan for all hits from the start of the run. */
   readonly getScan: (timeline: Timeline) => RunScan & { readonly hits: readonly QueryHit[] };
   readonly getLabel: (state: AppState) => string;
@@ -82,6 +83,8 @@ export interface BreakpointTrigger {
   readonly describeHit: (state: AppState) => string;
   /** Says why the trigger has no hits at present, whatever happens in the run. */
   readonly findReasonIfOff?: (state: AppState) => string | null;
+  /** Says how many steps a search could not check, and why. */
+  readonly describeUnchecked?: (unchecked: UncheckedSteps, state: AppState) => string;
   /** Says why the scan's hits may be incomplete. */
   readonly findCaveat?: (state: AppState) => string | null;
 }

@@ -597,6 +597,8 @@ export const scenarioSchema = objectSchema({
     }),
     {},
   ),
+  /** A whole program that the servers run in place of Raft's code. With it, the run does not count as Raft. */
+  code: optionalSchema(textSchema(100_000)),
   /** Hides from the user which rules are broken. */
   secret: optionalSchema(booleanSchema, false),
   network: optionalSchema(network, {}),

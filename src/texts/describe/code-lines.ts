@@ -1,6 +1,7 @@
-import type { Line } from '#listing/language/lines.ts';
-import { getListing, type Listing } from '#listing/listing.ts';
-import { RULE_PLACEHOLDER } from '#listing/source/custom-rules.ts';
+import type { Gap } from '#code/coverage.ts';
+import type { Line } from '#code/language/lines.ts';
+import { getListing, type Listing } from '#code/listing.ts';
+import { RULE_PLACEHOLDER } from '#code/source/custom-rules.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { ListingTexts } from '../listing.ts';
 
@@ -16,6 +17,13 @@ export function formatCode({ code, addedBy }: Line, rules: Scenario['rules']): s
 export function getLineComment({ id, addedBy }: Line, { listing }: ListingTexts): string | undefined {
   const comments: TextsById = listing.comments;
   return addedBy === undefined || addedBy.kind === 'switch' ? comments[id] : undefined;
+}
+
+/** Says what a run uses that the code has no lines for. */
+export function describeGaps(gaps: readonly Gap[], { listing }: ListingTexts): string {
+  return listing.hasNoLinesFor(
+    gaps.map((gap) => ('name' in gap ? listing.namedGaps[gap.kind](gap.name) : listing.gaps[gap.kind])),
+  );
 }
 
 /** Returns the sentence of a line's card. */

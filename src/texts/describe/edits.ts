@@ -58,4 +58,5 @@ export const editEventDescribers = {
   EditedByHand: ({ edit }, context) => chooseEventText('EditedByHand', { edit: describeManualEdit(edit, context) }),
   EditRefused: ({ edit, problem }, context) =>
     chooseEventText('EditRefused', { problem: describeEditProblem(edit, problem, context) }),
+  CodeFailed: ({ line, source, failure }) => chooseEventText('CodeFailed', { line, source, problem: failure.message }),
 } satisfies EventDescriberMap;

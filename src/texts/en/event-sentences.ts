@@ -58,6 +58,7 @@ export const eventSentences = {
   ActionIgnored: '“{action}” does nothing: {reason}.',
   ignoredOnServer: '“{action}” on {who} does nothing: {reason}.',
   EditedByHand: 'You set {who}’s {edit}. A server would never do this on its own, so what follows is not Raft.',
+  CodeFailed: '{who} crashes at line {line}, “{source}”. {problem}',
   EditRefused: 'Nothing was changed. {problem}',
 
   asksForPreVotes:

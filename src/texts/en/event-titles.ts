@@ -46,6 +46,7 @@ export const eventTitles = {
   ActionIgnored: '“{action}” does nothing',
   editOrdered: '{who} is about to be edited by hand',
   EditedByHand: '{who} is edited by hand',
+  CodeFailed: '{who} crashes at line {line}',
   EditRefused: '{who} cannot be edited this way',
 
   TermChanged: '{who} moves from term {from} to term {to}',

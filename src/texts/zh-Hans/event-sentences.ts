@@ -52,6 +52,7 @@ export const eventSentences = {
   ActionIgnored: '“{action}”不起作用：{reason}。',
   ignoredOnServer: '“{action}”对 {who} 不起作用：{reason}。',
   EditedByHand: '您设置了 {who} 的{edit}。没有服务器会自己这样做，所以此后不是 Raft。',
+  CodeFailed: '{who} 在第 {line} 行“{source}”处崩溃。{problem}',
   EditRefused: '什么也没有设置。{problem}',
 
   asksForPreVotes: '{who} 没有及时听到领导者。它留在任期 {term}，询问其他服务器是否愿意投票给它。',

@@ -46,6 +46,7 @@ export const eventTitles = {
   ActionIgnored: '“{action}”不起作用',
   editOrdered: '要手动改动 {who}',
   EditedByHand: '{who} 被手动改动',
+  CodeFailed: '{who} 在第 {line} 行崩溃',
   EditRefused: '{who} 不能这样改',
 
   TermChanged: '{who} 从任期 {from} 进入任期 {to}',

@@ -69,6 +69,7 @@ export const eventWords = {
   vainReasons: {
     'there is no such server yet': '还没有这台服务器',
     'no server leads': '没有领导者',
+    'the edited code has no lines for it': '修改后的代码中没有对应的行',
     'it is not the next server': '它不是下一台服务器',
     'the message is not on its way': '消息不在途中',
     'this timer is not running': '这个定时器没有运行',

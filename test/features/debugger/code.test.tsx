@@ -2,13 +2,13 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
+import { BUG_PATCHES } from '#code/source/bugs.ts';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.ts';
 import MistakeDiff from '#features/debugger/code/mistake-diff.tsx';
 import { openMistake } from '#features/debugger/code/open-mistake.ts';
 import { openExercise } from '#features/rules/state/editor.ts';
-import { BUG_PATCHES } from '#listing/source/bugs.ts';
 import { listEventCommands } from '#page/commands/event-commands.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { showRuleInCode, toggleDebugger } from '#page/layout/panes.ts';
@@ -60,6 +60,19 @@ it('shows the start of a run although one of its trace events is selected', () =
   act(() => app().select({ kind: 'event', step: 0, i: 0 }));
   render(<CodePane />);
   expect(screen.getByText(en.inspector.startHint)).toBeInTheDocument();
+});
+
+it('says how many events a search could not check, and why', async () => {
+  showScript('with: pipelining', 'A wins', 'A commits p=1', 'A commits p=2');
+  await runTo('append.delete');
+  expect(app().notice?.text).toMatch(/but \d+ events could not be checked\. .*pipelining/);
+});
+
+it('has no comment that a diff makes untrue', () => {
+  showScript('break: resetTimerOnAnyVoteRequest', 'A wins');
+  expect(row('vote.earlyTimer')).toBeInTheDocument();
+  expect(row('vote.refuse')).not.toHaveTextContent('timer');
+  expect(row('vote.timer')).not.toHaveTextContent('only');
 });
 
 it('stops where a follower deletes entries, and shows the values that led there', async () => {

@@ -1,7 +1,7 @@
 import { type CSSProperties, memo, useMemo, useState } from 'react';
-import type { Pass, Visit } from '#listing/language/interpreter.ts';
-import type { Block, Line } from '#listing/language/lines.ts';
-import type { Listing } from '#listing/listing.ts';
+import type { Pass, Visit } from '#code/language/interpreter.ts';
+import type { Block, Line } from '#code/language/lines.ts';
+import type { Listing } from '#code/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';

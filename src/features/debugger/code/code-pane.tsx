@@ -1,6 +1,6 @@
 import './code.css';
 import { useMemo } from 'react';
-import { getListing } from '#listing/listing.ts';
+import { getListing } from '#code/listing.ts';
 import { findPathAt } from '#listing/path/path.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { Button } from '#page/controls/button.tsx';
@@ -56,7 +56,7 @@ function useTracedEvent() {
   );
 
   // A server can have switches of its own.
-  const switches = paths[0]?.handled.config ?? timeline.spec.raft;
+  const switches = paths[0]?.handled.context.config ?? timeline.spec.raft;
   const listing = getListing(switches, concealment === null ? timeline.spec : undefined);
   return { timeline, step, isPlaying, concealment, listing, paths, noPathReason, faults };
 }

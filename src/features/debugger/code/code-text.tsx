@@ -1,5 +1,5 @@
 import './code-text.css';
-import { isDeviation, type Line } from '#listing/language/lines.ts';
+import { isDeviation, type Line } from '#code/language/lines.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { formatCode, getLineComment } from '#texts/describe/code-lines.ts';

@@ -1,7 +1,7 @@
 import { createWeakCache } from '#base/memoize.ts';
+import type { Line } from '#code/language/lines.ts';
+import { getFunctionName, type Listing } from '#code/listing.ts';
 import { CLAUSES, findClauseForRule } from '#listing/clauses.ts';
-import type { Line } from '#listing/language/lines.ts';
-import { getFunctionName, type Listing } from '#listing/listing.ts';
 import { SearchIndex } from '#page/search/search-index.ts';
 import type { SearchDocument } from '#page/store/search-entry.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';

@@ -1,8 +1,7 @@
+import type { Pass, Visit } from '#code/language/interpreter.ts';
+import { type Detail, hasType, isList, type Value } from '#code/language/values.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
-import type { Pass, Visit } from '#listing/language/interpreter.ts';
-import { type Detail, isList, isTable, type Value } from '#listing/language/values.ts';
 import type { HandledInput } from '#listing/path/replay.ts';
-import { Log } from '#raft/log.ts';
 import { relabelHost } from '#texts/host-namer.ts';
 import type { ListingTexts } from '#texts/listing.ts';
 import type { HostNamer } from '#texts/types.ts';
@@ -54,26 +53,24 @@ function formatDetail(detail: Detail, context: ValueContext): string {
 function formatSending({ to, fields, position }: Extract<Detail, { kind: 'sent' }>, context: ValueContext): string {
   const { listing, common } = context.texts;
   const content = fields.map((field) => formatValue(field, context)).join(', ');
-  const receiver = listing.sentTo(context.name(to.address));
+  const receiver = listing.sentTo(context.name(to));
   const message = content === '' ? receiver : `(${content}) ${receiver}`;
 
   const effect = context.handled.outcome.effects.filter((each) => each.type === 'Send')[position];
+  if (typeof effect?.leaves === 'object') return message;
   if (effect?.leaves !== undefined) return message + common.signs.part + listing.leavesEarly;
   return context.areMessagesHeld ? message + common.signs.part + listing.waitsForDisk : message;
 }
 
 function formatWithIndex(value: Value, context: ValueContext): string {
   const text = formatValue(value, context);
-  const isEntry = typeof value === 'object' && value !== null && 'type' in value && value.type === 'entry';
-  return isEntry ? context.texts.listing.entryAt(text, value.index) : text;
+  return hasType(value, 'entry') ? context.texts.listing.entryAt(text, value.index) : text;
 }
 
 function formatValue(value: Value, context: ValueContext): string {
   const format = (inner: Value): string => formatValue(inner, context);
 
   if (typeof value !== 'object' || value === null) return relabelHost(String(value ?? 'none'), context.name);
-  if (value instanceof Log) return context.texts.listing.entryCount(value.lastIndex);
-  if (isTable(value)) return `{${[...value].map(([key, item]) => `${format(key)}:${format(item)}`).join(' ')}}`;
   if (isList(value)) {
     const items = value.slice(0, MAX_LISTED_ITEMS).map(format);
     if (value.length > MAX_LISTED_ITEMS) items.push('…');
@@ -83,13 +80,22 @@ function formatValue(value: Value, context: ValueContext): string {
   switch (value.type) {
     case 'host':
       return context.name(value.address);
+    case 'client':
+      return context.name(value.tag.client);
+    case 'log':
+      return context.texts.listing.entryCount(value.log.lastIndex);
+    case 'table': {
+      const items = [...value.items].slice(0, MAX_LISTED_ITEMS).map(([key, item]) => `${format(key)}:${format(item)}`);
+      if (value.items.size > MAX_LISTED_ITEMS) items.push('…');
+      return `{${items.join(' ')}}`;
+    }
     case 'entry':
     case 'command':
       return formatCommandLabel(value.command, context.name);
     case 'hint':
       return `Hint(${format(value.term)}, ${format(value.index)})`;
     case 'message':
-    case 'opaque':
+    case 'result':
       return '';
   }
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { isDeepEqual } from '#base/deep-equal.ts';
-import type { Visit } from '#listing/language/interpreter.ts';
-import type { Line } from '#listing/language/lines.ts';
+import type { Visit } from '#code/language/interpreter.ts';
+import type { Line } from '#code/language/lines.ts';
 import { flipDecision } from '#page/commands/edit-commands.ts';
 import { Button } from '#page/controls/button.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';

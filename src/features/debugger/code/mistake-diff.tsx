@@ -1,7 +1,7 @@
 import './mistake-diff.css';
 import { type CSSProperties, Fragment } from 'react';
-import { isDeviation } from '#listing/language/lines.ts';
-import { getListing } from '#listing/listing.ts';
+import { isDeviation } from '#code/language/lines.ts';
+import { getListing } from '#code/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { lazyModule } from '#page/loading/lazy-module.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { getFunctionName } from '#listing/listing.ts';
+import { getFunctionName } from '#code/listing.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { getRowKey } from './code-block.tsx';

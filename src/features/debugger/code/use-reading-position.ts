@@ -1,6 +1,6 @@
 import { type RefObject, useCallback, useLayoutEffect, useRef, useState } from 'react';
+import type { Listing } from '#code/listing.ts';
 import { findClauseForRule } from '#listing/clauses.ts';
-import type { Listing } from '#listing/listing.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { requestRule } from '#page/store/view/view-actions.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';

@@ -1,9 +1,9 @@
 import { ClusterView } from '#timeline/cluster-view.ts';
 import './handler.css';
 import { type ReactNode, useMemo, useState } from 'react';
+import type { Line as ListingLine } from '#code/language/lines.ts';
 import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent, type WireMessage } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
-import type { Line as ListingLine } from '#listing/language/lines.ts';
 import { listMessageFields } from '#page/cards/message-fields.ts';
 import { describeOutcome, flipDecision } from '#page/commands/edit-commands.ts';
 import { Button } from '#page/controls/button.tsx';

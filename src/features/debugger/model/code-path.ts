@@ -1,5 +1,5 @@
-import type { Pass, Visit } from '#listing/language/interpreter.ts';
-import { isDeviation } from '#listing/language/lines.ts';
+import type { Pass, Visit } from '#code/language/interpreter.ts';
+import { isDeviation } from '#code/language/lines.ts';
 
 /** How much a line that ran adds to the interest of its round. Each weight outranks any number of the next. */
 const WEIGHTS = { breakpoint: 1e9, deviation: 1e6, outcome: 1e3, plain: 1 };

@@ -1,5 +1,5 @@
-import { isDeviation, type Line } from '#listing/language/lines.ts';
-import type { Listing } from '#listing/listing.ts';
+import { isDeviation, type Line } from '#code/language/lines.ts';
+import type { Listing } from '#code/listing.ts';
 
 interface DiffRow {
   readonly line: Line;

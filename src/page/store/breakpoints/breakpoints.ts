@@ -1,4 +1,5 @@
 import type { Work } from '#base/work.ts';
+import type { UncheckedSteps } from '#listing/path/line-scan.ts';
 import { getTexts } from '#texts/index.ts';
 import type { QueryHit } from '#timeline/query-scan.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -49,9 +50,12 @@ function findBreakpointHits(
   { trigger, fromHit }: Pick<Breakpoint, 'trigger' | 'fromHit'>,
   from: number,
   to: number,
+  unchecked?: UncheckedSteps,
 ): readonly QueryHit[] {
   if (trigger.findReasonIfOff?.(appStore.getState())) return [];
-  if (fromHit <= 1) return trigger.findHits(timeline, from, to);
+
+  const hits = trigger.findHits(timeline, from, to, unchecked);
+  if (fromHit <= 1) return hits;
 
   const scan = trigger.getScan(timeline);
   scan.scanTo(to);
@@ -78,16 +82,23 @@ export function* findNextBreakpointHit(
   breakpoints: readonly Breakpoint[],
   start: number,
   ahead: { readonly us: number; readonly steps: number },
+  unchecked?: UncheckedSteps,
 ): Work<number | null, number> {
   const end = timeline.steps;
   const limit = { atUs: timeline.index.atUs(Math.min(start, end)) + ahead.us, steps: start + ahead.steps };
 
-  const known = yield* searchForward(timeline, breakpoints, start, { ...limit, steps: Math.min(end, limit.steps) });
+  const known = yield* searchForward(
+    timeline,
+    breakpoints,
+    start,
+    { ...limit, steps: Math.min(end, limit.steps) },
+    unchecked,
+  );
   if (known !== null || limit.steps <= end) return known;
 
   const copy = Timeline.of(timeline.spec);
   for (const _ of extendTimeline(copy, { steps: end })) yield 0;
-  const found = yield* searchForward(copy, breakpoints, end, limit);
+  const found = yield* searchForward(copy, breakpoints, end, limit, unchecked);
 
   if (found !== null) for (const _ of extendTimeline(timeline, { steps: found })) yield 1;
   return found;
@@ -98,6 +109,7 @@ function* searchForward(
   breakpoints: readonly Breakpoint[],
   start: number,
   { atUs, steps }: { readonly atUs: number; readonly steps: number },
+  unchecked: UncheckedSteps | undefined,
 ): Work<number | null, number> {
   const batchSize = getBatchSize(breakpoints);
   yield* countHits(timeline, breakpoints, start);
@@ -107,7 +119,9 @@ function* searchForward(
     timeline.extendTo({ atUs, steps: goal });
     const to = Math.min(timeline.steps, goal);
 
-    const found = breakpoints.flatMap(({ firstStop }) => firstStop(timeline, searched + 1, to) ?? []);
+    const found = breakpoints.flatMap(
+      (each) => findBreakpointHits(timeline, each, searched + 1, to, unchecked)[0]?.step ?? [],
+    );
     if (found.length > 0) return Math.min(...found);
     if (to < searched + batchSize) return null;
     yield (to - start) / (steps - start);
@@ -119,12 +133,13 @@ export function* findPreviousBreakpointHit(
   timeline: Timeline,
   breakpoints: readonly Breakpoint[],
   start: number,
+  unchecked?: UncheckedSteps,
 ): Work<number | null, number> {
   const batchSize = getBatchSize(breakpoints);
   yield* countHits(timeline, breakpoints, start - 1);
   for (let to = start - 1; to >= 0; to -= batchSize) {
     const from = Math.max(0, to - batchSize + 1);
-    const found = breakpoints.flatMap((breakpoint) => findBreakpointHits(timeline, breakpoint, from, to));
+    const found = breakpoints.flatMap((breakpoint) => findBreakpointHits(timeline, breakpoint, from, to, unchecked));
     if (found.length > 0) return Math.max(...found.map(({ step }) => step));
     if (from > 0) yield 1 - from / start;
   }

@@ -235,9 +235,8 @@ export class TraceReplaySimulation extends Simulation<ClusterMember, Disk, WireM
     const trigger =
       fired ?? (ends === undefined ? { type: 'Started' as const } : { type: 'Received' as const, ...ends });
     const input = { ...trigger, localUs: this.nowUs, step: this.step };
-    const { state, effects } = this.protocol.step(before, input, this.explaining, {
-      preVote: server.role === 'pre-candidate',
-    });
+    const switches = { preVote: server.role === 'pre-candidate' };
+    const { state, effects } = this.protocol.step(before, input, this.explaining, switches, this);
     for (const effect of effects)
       if (effect.type === 'Note' && isConsistentWithTrace(effect.note, event))
         this.emit(server.id, effect.note, refsToFirstEvents(effect.causes));

@@ -55,6 +55,8 @@ export const BUG_PATCHES: { readonly [Name in BrokenRuleName]?: string } = {
   sameTimeoutAgain: `
 - @timer.start
 +  electionTimer.start(firstTimeout)                               @timer.start
+= @provided.timeout
++  firstTimeout                                                    @provided.firstTimeout
 `,
   candidateWaits: `
 - @timeout.candidate
@@ -138,18 +140,14 @@ export const BUG_PATCHES: { readonly [Name in BrokenRuleName]?: string } = {
 +  log.append(Entry(max(1, currentTerm - 1), command))             @command.append
 `,
   matchWholeLog: `
-- @ack.check
-- @ack.match
-- @ack.next
-+  if log.lastIndex > matchIndex[sender]:                          @ack.check
-+    matchIndex[sender] = log.lastIndex                            @ack.match
-+    nextIndex[sender] = log.lastIndex + 1                         @ack.next
+= @ack.isAwaited
++  index = log.lastIndex                                           @ack.wholeLog matchIndexRule
 `,
   rewindOnSuccess: `
+- @ack.known
+- @ack.nothingNew
 - @ack.next
-- @ack.replicate
-+  nextIndex[sender] = index + 1                                   @ack.next matchIndexRule
-+  replicate(sender)                                               @ack.replicate
++  nextIndex[sender] = index + 1                                   @ack.next
 `,
 
   // Commitment
@@ -188,7 +186,8 @@ export const BUG_PATCHES: { readonly [Name in BrokenRuleName]?: string } = {
 `,
   answerOnAppend: `
 - @command.client
-+  respond(sender, ok)                                             @command.respond
+= @command.persist
++  respond(sender, ok)                                             @command.respond newCommand
 `,
   failWhenDeposed: `
 - @stepDown.respond
@@ -206,7 +205,7 @@ export const BUG_PLACES: { readonly [Name in BrokenRuleName]?: readonly string[]
   preCandidateTrustsLeader: ['poll.leader'],
   refuseCoveredPrefix: ['append.reject'],
   leaderOverwrites: ['command.append'],
-  matchFromNextIndex: ['ack.check'],
+  matchFromNextIndex: ['ack.known'],
   neverRollBack: ['ack.latest'],
   trustSupersededWrite: ['written'],
   answerByIndex: ['stepDown.respond', 'apply.respond'],

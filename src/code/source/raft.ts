@@ -1,4 +1,4 @@
-/** Figure 2 of the Raft paper as a program. ../README.md explains the annotations after each `@`. */
+/** Basic Raft as a program. ../README.md explains the annotations after each `@`. */
 export const RAFT_SOURCE = `
 declare persistent:                                                @persistent persistentState
   currentTerm = 0                                                  @persistent.term
@@ -6,15 +6,16 @@ declare persistent:                                                @persistent p
   log = []                                                         @persistent.log initialState
 
 declare volatile:                                                  @volatile volatileState
-  role, currentLeader                                              @volatile.role
-  commitIndex                                                      @volatile.commit
-  lastApplied                                                      @volatile.applied
-  stateMachine                                                     @volatile.machine
-  votes, answered                                                  @volatile.votes electionRule
-  nextIndex[peer]                                                  @volatile.next newLeaderState
-  matchIndex[peer]                                                 @volatile.match
-  awaited[peer]                                                    @volatile.awaited repeatAppendRequests
-  clients[index]                                                   @volatile.clients newCommand
+  role = follower                                                  @volatile.role
+  currentLeader = none                                             @volatile.leader
+  commitIndex = 0                                                  @volatile.commit
+  lastApplied = 0                                                  @volatile.applied
+  votes = []                                                       @volatile.votes electionRule
+  answered = []                                                    @volatile.answered
+  nextIndex[peer] = 1                                              @volatile.next newLeaderState
+  matchIndex[peer] = 0                                             @volatile.match
+  awaited[peer] = 0                                                @volatile.awaited repeatAppendRequests
+  clients[index] = none                                            @volatile.clients newCommand
 
 on start():                                                        @start crashAndRestart
   currentTerm = disk.currentTerm                                   @start.term persistentState
@@ -35,15 +36,15 @@ def startElection():                                               @election sta
   role = candidate                                                 @election.role
   currentTerm = currentTerm + 1                                    @election.term
   votedFor = me                                                    @election.vote
-  persist()                                                        @election.persist persistentState
   currentLeader = none                                             @election.leader knownLeader
   votes = []                                                       @election.votes durableOwnVote
   answered = []                                                    @election.answered startElection
   resetElectionTimer()                                             @election.timer splitVote
+  persist()                                                        @election.persist persistentState
   requestVotes()                                                   @election.request startElection
 
 def requestVotes():                                                @request startElection
-  heartbeatTimer.start()                                           @request.timer repeatVoteRequests
+  heartbeatTimer.start(heartbeatInterval)                          @request.timer repeatVoteRequests
   for peer in peers - answered:                                    @request.each
     send(peer, RequestVote(currentTerm, me, log.lastIndex, log.lastTerm)) @request.send lastEntryInVoteRequest
 
@@ -104,7 +105,7 @@ on heartbeatTimeout():                                             @tick heartbe
     requestVotes()                                                 @tick.request
 
 def sendHeartbeats():                                              @heartbeats heartbeat
-  heartbeatTimer.start()                                           @heartbeats.timer
+  heartbeatTimer.start(heartbeatInterval)                          @heartbeats.timer
   for peer in peers:                                               @heartbeats.each
     sendAppendEntries(peer)                                        @heartbeats.send
 
@@ -112,9 +113,9 @@ on ClientRequest(command):                                         @command newC
   if role != leader:                                               @command.check leaderOnlyRule
     return redirect(sender, currentLeader)                         @command.redirect *
   log.append(Entry(currentTerm, command))                          @command.append leaderAppendOnly *
-  persist()                                                        @command.persist persistentState
   clients[log.lastIndex] = sender                                  @command.client newCommand
-  for peer in peers:                                               @command.each
+  persist()                                                        @command.persist persistentState
+  for peer in peers:                                               @command.each newCommand
     replicate(peer)                                                @command.replicate
 
 def replicate(peer):                                               @replicate repeatAppendRequests
@@ -163,13 +164,16 @@ on AppendEntriesReply(term, success, index):                       @ack matchInd
       nextIndex[sender] = nextIndex[sender] - 1                    @ack.back *
       sendAppendEntries(sender)                                    @ack.retry
     return                                                         @ack.done
-  if index >= awaited[sender]:                                     @ack.awaited repeatAppendRequests
+  isAwaited = awaited[sender] > 0 and index >= awaited[sender]     @ack.isAwaited repeatAppendRequests
+  if index <= matchIndex[sender] and not isAwaited:                @ack.known matchIndexRule
+    return                                                         @ack.nothingNew
+  if isAwaited:                                                    @ack.awaited repeatAppendRequests
     awaited[sender] = 0                                            @ack.idle
-  if index > matchIndex[sender]:                                   @ack.check matchIndexRule
+  nextIndex[sender] = max(nextIndex[sender], index + 1)            @ack.next matchIndexRule
+  if index > matchIndex[sender]:                                   @ack.check
     matchIndex[sender] = index                                     @ack.match
-    nextIndex[sender] = max(nextIndex[sender], index + 1)          @ack.next
     advanceCommitIndex()                                           @ack.commit commitRule
-    replicate(sender)                                              @ack.replicate repeatAppendRequests
+  replicate(sender)                                                @ack.replicate repeatAppendRequests
 
 def advanceCommitIndex():                                          @commit commitRule
   n = highestOnMajority(matchIndex, disk.lastIndex)                @commit.index
@@ -220,15 +224,33 @@ on written(term):                                                  @written writ
 
 declare provided:                                                  @provided unreliableNetwork
   me, peers, sender                                                @provided.names
-  send(to, message), reply(…)                                      @provided.send
-  respond(…), redirect(…)                                          @provided.respond newCommand
-  log.termAt(index)                                                @provided.termAt logMatchingCheck
+  follower, candidate, leader                                      @provided.roles volatileState
+  RequestVote(…), AppendEntries(…)                                 @provided.messages unreliableNetwork
+  send(to, message)                                                @provided.send
+  reply(…)                                                         @provided.reply
+  respond(client, result)                                          @provided.respond newCommand
+  ok, refused, unknown                                             @provided.results
+  redirect(client, leader)                                         @provided.redirect leaderOnlyRule
+  stateMachine.apply(entry)                                        @volatile.machine applyInOrder
+  Entry(term, command)                                             @provided.entry newCommand
+  entry.term, entry.command, entry.index                           @provided.fields
+  log.lastIndex, log.lastTerm                                      @provided.last logMatchingCheck
+  log.has(index)                                                   @provided.has
+  log.at(index)                                                    @provided.at
+  log.termAt(index)                                                @provided.termAt
   log.from(index)                                                  @provided.from entriesPerRequest
   lastIndexOf(entries)                                             @provided.lastIndexOf
+  log.append(entry)                                                @provided.append conflictRule
+  log.deleteFrom(index)                                            @provided.delete
   disk.write(…)                                                    @provided.write writeBeforeReply
   holdMessagesUntilWritten()                                       @provided.hold
+  disk.currentTerm, disk.votedFor, disk.log                        @provided.disk persistentState
   disk.lastIndex                                                   @provided.durable completedWriteRule
+  electionTimer.start(ms), electionTimer.stop()                    @provided.electionTimer electionTimeoutRule
   randomTimeout()                                                  @provided.timeout randomTimeouts
+  heartbeatTimer.start(ms), heartbeatTimer.stop()                  @provided.heartbeatTimer heartbeatInterval
+  heartbeatInterval                                                @provided.interval
   isMajority(servers)                                              @provided.isMajority electionRule
   highestOnMajority(others, own)                                   @provided.highest commitRule
+  min(a, b), max(a, b), len(items)                                 @provided.python
 `;

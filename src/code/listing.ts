@@ -1,7 +1,9 @@
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
-import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { ClusterSpec, ServerProgram } from '#engine/cluster/types.ts';
 import { CUSTOM_RULE_NAMES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import { applyPatch, type Block, type Line, listPatchedIds, nestLines, parseLines } from './language/lines.ts';
+import type { CodeProblem } from './language/problems.ts';
+import { type Assignment, listExpressions } from './language/syntax.ts';
 import { BUG_PATCHES, BUG_PLACES } from './source/bugs.ts';
 import { CUSTOM_RULE_LINES } from './source/custom-rules.ts';
 import { RAFT_SOURCE } from './source/raft.ts';
@@ -14,7 +16,21 @@ export interface Listing {
   readonly blocks: readonly Block[];
   readonly handlers: ReadonlyMap<string, Block>;
   readonly functions: ReadonlyMap<string, Block>;
+  /** The declarations of variables, in reading order. */
+  readonly variables: readonly DeclaredVariable[];
+  readonly persistentNames: readonly string[];
+  /** Whether it calls `hasRecentContact()`, so that a server must record when it hears from others. */
+  readonly readsContact: boolean;
   readonly unwrittenBugs: readonly UnwrittenBug[];
+}
+
+type DeclaredVariable = Assignment & { readonly line: Line };
+
+/** Edited code that is ready to run. */
+export interface Program extends ServerProgram {
+  /** Its lines as a diff against Raft's. */
+  readonly listing: Listing;
+  readonly warnings: readonly CodeProblem[];
 }
 
 /** A broken rule that the listing does not show as a diff. */
@@ -24,13 +40,15 @@ export interface UnwrittenBug {
   readonly places: readonly string[];
 }
 
-type ListingSwitches = { readonly [Name in ListedSwitch]?: boolean };
-type ListingRules = Pick<ClusterSpec, 'broken' | 'rules'>;
+export type ListingSwitches = { readonly [Name in ListedSwitch]?: boolean };
+type ListingRules = Pick<ClusterSpec, 'broken' | 'rules' | 'code'>;
 
 const cache = new Map<string, Listing>();
 
-/** Returns the listing for these switches, with a diff for each broken or custom rule that has one. */
-export function getListing(switches: ListingSwitches, { broken, rules }: ListingRules = { broken: [] }): Listing {
+/** Returns the listing for these switches, with a diff for each broken or custom rule that has one, or for edited code. */
+export function getListing(switches: ListingSwitches, { broken, rules, code }: ListingRules = { broken: [] }): Listing {
+  if (code !== undefined) return (code as Program).listing;
+
   const enabled = LISTED_SWITCHES.filter((name) => switches[name] === true);
   const custom = CUSTOM_RULE_NAMES.filter((name) => rules?.[name] !== undefined);
   const key = [...enabled, ...broken, ...custom].join();
@@ -100,11 +118,26 @@ export function assembleListing(lines: readonly Line[], unwrittenBugs: readonly 
   const functions = new Map<string, Block>();
 
   for (const block of blocks) {
-    const { statement } = block;
+    const { statement, removedBy } = block;
+    if (removedBy !== undefined) continue;
     if (statement.kind === 'handler') handlers.set(statement.name, block);
     if (statement.kind === 'function') functions.set(statement.name, block);
   }
-  return { lines, blocks, handlers, functions, unwrittenBugs };
+
+  const kept = lines.filter(({ removedBy }) => removedBy === undefined);
+  const variables: DeclaredVariable[] = [];
+  const persistentNames: string[] = [];
+
+  for (const line of kept) {
+    const { statement } = line;
+    if (statement.kind !== 'declaration' || statement.variable === undefined) continue;
+    variables.push({ ...statement.variable, line });
+    if (statement.section === 'persistent') persistentNames.push(statement.variable.name);
+  }
+
+  const expressions = kept.flatMap(({ statement }) => listExpressions(statement));
+  const readsContact = expressions.some((each) => each.kind === 'call' && each.name === 'hasRecentContact');
+  return { lines, blocks, handlers, functions, variables, persistentNames, readsContact, unwrittenBugs };
 }
 
 /** Returns the name of the handler or function that a line stands in. */

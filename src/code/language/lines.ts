@@ -3,13 +3,18 @@ import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import { findRuleByNameOrCode, type RuleName } from '#raft/rules/catalog.ts';
 import type { ListedSwitch } from '../source/switches.ts';
-import { parseStatement, type Statement } from './syntax.ts';
+import { parseStatement } from './parser.ts';
+import { getSection, type LineOrigin } from './source-text.ts';
+import type { Statement } from './syntax.ts';
+import { tokenize } from './tokens.ts';
 
 /** What makes a listing differ from basic Raft. */
 export type Change =
   | { readonly kind: 'switch'; readonly name: ListedSwitch }
   | { readonly kind: 'bug'; readonly name: BrokenRuleName }
-  | { readonly kind: 'custom'; readonly name: CustomRuleName };
+  | { readonly kind: 'custom'; readonly name: CustomRuleName }
+  /** The user's own change. Adjacent added and removed lines share one object. */
+  | { readonly kind: 'edit' };
 
 export interface Line {
   /** Stored breakpoints name it, so it never changes. A line that takes over another's job takes over its ID. */
@@ -25,6 +30,8 @@ export interface Line {
   readonly addedBy?: Change;
   /** A removed line is shown struck out, and never runs. */
   readonly removedBy?: Change;
+  /** Only for the lines that were read from a program's text. */
+  readonly origin?: LineOrigin;
 }
 
 /** A line with the lines that are indented below it. */
@@ -41,12 +48,11 @@ function parseLine(text: string, previous: Line | undefined): Line {
   assert(id !== undefined && rule !== null, `"${text}" needs an ID and a known rule`);
 
   const depth = indent.length / INDENT_WIDTH;
-  const isDeclaration = depth === 0 ? code.startsWith('declare ') : previous?.statement.kind === 'declaration';
   return {
     id,
     depth,
     code,
-    statement: isDeclaration ? { kind: 'declaration' } : parseStatement(code),
+    statement: parseStatement(tokenize(code, 1), getSection(depth, previous)),
     rule,
     holdsFor: sign === '' ? null : sign === '?',
     isOutcome: star !== undefined,
@@ -89,28 +95,46 @@ export function applyPatch(original: readonly Line[], patch: string, change: Cha
 
     const id = getPatchedId(row);
     position = lines.findIndex((line) => line.id === id && line.addedBy !== change);
-    assert(position >= 0, `${change.name} patches the unknown line "${id}"`);
+    assert(position >= 0, `a patch names the unknown line "${id}"`);
     if (row.startsWith('-')) lines[position] = { ...at(lines, position), removedBy: change };
   }
   return lines;
 }
 
-/** Nests lines by their indentation. A removed line opens no block. */
+/** Nests lines by their indentation. A removed line opens no block, and closes none that a later line belongs to. */
 export function nestLines(lines: readonly Line[]): Block[] {
   const bodies: Block[][] = [[]];
 
-  for (const line of lines) {
-    const body: Block[] = [];
+  for (const [position, line] of lines.entries()) {
     const isRemoved = line.removedBy !== undefined;
-    at(bodies, Math.min(line.depth, bodies.length - 1)).push({ ...line, body });
+    const nextKept = isRemoved ? lines.slice(position).find(({ removedBy }) => removedBy === undefined) : line;
+    const depth = Math.min(Math.max(line.depth, nextKept?.depth ?? 0), bodies.length - 1);
 
-    bodies.length = Math.min(bodies.length, line.depth + 1);
+    const body: Block[] = [];
+    at(bodies, depth).push({ ...line, body });
+
+    bodies.length = depth + 1;
     if (!isRemoved && line.code.endsWith(':')) bodies.push(body);
   }
   return at(bodies, 0);
 }
 
-/** Whether a broken or custom rule has added or removed the line. */
+/** Writes the lines that run as a program's text, with an empty row before each definition. */
+export function formatLines(lines: readonly Line[], getComment?: (line: Line) => string | undefined): string {
+  const rows: string[] = [];
+
+  for (const line of lines) {
+    if (line.removedBy !== undefined) continue;
+    if (line.depth === 0 && rows.length > 0) rows.push('');
+
+    const row = ' '.repeat(INDENT_WIDTH * line.depth) + line.code;
+    const comment = getComment?.(line);
+    rows.push(comment === undefined ? row : `${row}  # ${comment}`);
+  }
+  return `${rows.join('\n')}\n`;
+}
+
+/** Whether a broken rule, a custom rule or an edit has added or removed the line. */
 export function isDeviation({ addedBy, removedBy }: Line): boolean {
   return removedBy !== undefined || (addedBy !== undefined && addedBy.kind !== 'switch');
 }

@@ -6,14 +6,20 @@ export const SWITCH_PATCHES = {
 = @lead.awaited
 +  log.append(Entry(currentTerm, noOp))                            @noOp.append newLeaderHeartbeat
 +  persist()                                                       @noOp.persist
+= @provided.entry
++  noOp                                                            @provided.noOp newLeaderHeartbeat
 `,
 
   conflictHint: `
+- @append.rejectStale
++    return reply(currentTerm, false, prevLogIndex, none)          @append.rejectStale *
 - @append.reject
 +    hint = describeConflict(prevLogIndex)                         @append.hint conflictHint
 +    return reply(currentTerm, false, prevLogIndex, hint)          @append.reject *
+- @append.accept
++  reply(currentTerm, true, lastNew, none)                         @append.accept
 - @ack
-+def describeConflict(index):                                      @hint
++def describeConflict(index):                                      @hint conflictHint
 +  if not log.has(index):                                          @hint.check
 +    return Hint(none, log.lastIndex + 1)                          @hint.short
 +  return Hint(log.termAt(index), log.startOfTermAt(index))        @hint.term
@@ -31,6 +37,9 @@ export const SWITCH_PATCHES = {
 +    if log.termAt(index) == hint.term:                            @skip.checkShared
 +      return index + 1                                            @skip.shared
 +  return hint.index                                               @skip.all
+= @provided.termAt
++  log.startOfTermAt(index)                                        @provided.startOfTerm conflictHint
++  Hint(term, index), hint.term, hint.index                        @provided.hint
 `,
 
   preVote: `
@@ -49,7 +58,7 @@ export const SWITCH_PATCHES = {
 +  requestPreVotes()                                               @poll.request
 +  countPreVote(me, true)                                          @poll.own
 +def requestPreVotes():                                            @preRequest repeatPreVoteRequests
-+  heartbeatTimer.start()                                          @preRequest.timer
++  heartbeatTimer.start(heartbeatInterval)                         @preRequest.timer
 +  for peer in peers - answered:                                   @preRequest.each
 +    send(peer, PreVote(currentTerm + 1, me, log.lastIndex, log.lastTerm)) @preRequest.send preVoteTerm
 +on PreVote(term, candidateId, lastLogIndex, lastLogTerm):         @preVote preVoteChangesNothing
@@ -59,7 +68,7 @@ export const SWITCH_PATCHES = {
 +def wouldVoteFor(term, candidateId, lastLogIndex, lastLogTerm):   @would preVoteRule
 +  if term < currentTerm:                                          @would.checkTerm
 +    return false                                                  @would.stale *
-+  if term == currentTerm and not votedFor in [none, candidateId]: @would.checkVote
++  if term == currentTerm and votedFor not in [none, candidateId]: @would.checkVote
 +    return false                                                  @would.voted *
 +  if not isUpToDate(lastLogIndex, lastLogTerm):                   @would.checkLog preVoteLogCheck
 +    return false                                                  @would.behind *
@@ -85,6 +94,9 @@ export const SWITCH_PATCHES = {
 +    requestPreVotes()                                             @tick.preRequest
 - @append.candidate
 +  if role == candidate or role == preCandidate:                   @append.candidate ?currentLeaderRule
+= @provided.messages
++  preCandidate, PreVote(…)                                        @provided.preVote preVoteRule
++  hasRecentContact()                                              @provided.contact
 `,
 
   checkQuorum: `
@@ -92,6 +104,8 @@ export const SWITCH_PATCHES = {
 +    if not hasRecentContact():                                    @quorum.check ?checkQuorumRule
 +      currentLeader = none                                        @quorum.leader
 +      return stepDown()                                           @quorum.stepDown *
+= @provided.interval
++  hasRecentContact()                                              @provided.quorum checkQuorumRule
 `,
 } as const satisfies { readonly [Name in FlagName]?: string };
 

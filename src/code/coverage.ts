@@ -1,0 +1,87 @@
+import { type ClusterAction, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
+import { DEFAULT_SWITCHES, SWITCH_NAMES, type SwitchName } from '#raft/switches.ts';
+import { GAP_NAMES, NAMED_GAPS } from './gap-names.ts';
+import { getListing } from './listing.ts';
+import { unpackMessage } from './runtime/messages.ts';
+import { LISTED_SWITCHES } from './source/switches.ts';
+
+/** Something that a run uses, and that the listing has no lines for. Such a run cannot have edited code. */
+export type Gap = { readonly kind: keyof typeof NAMED_GAPS; readonly name: string } | { readonly kind: UnnamedGap };
+
+type UnnamedGap = keyof typeof GAP_NAMES;
+
+/** These concern the clients, the state machine or a provided function, so they apply to any program. */
+const ADJUSTABLE_SWITCHES: readonly SwitchName[] = [
+  'maxEntriesPerAppend',
+  'clientRetries',
+  'sessions',
+  'sessionLimit',
+  'sessionTimeoutMs',
+];
+
+/** Lists each gap once. A broken rule with a diff is none, since it can become part of the text. */
+export function listGaps(spec: ClusterSpec): Gap[] {
+  if (spec.smallProtocol !== undefined || spec.recorded !== undefined) return [{ kind: 'otherProgram' }];
+  if (spec.secret === true) return [{ kind: 'hiddenRules' }];
+
+  const gaps: Gap[] = [];
+  const covered: readonly SwitchName[] = [...LISTED_SWITCHES, ...ADJUSTABLE_SWITCHES];
+  for (const name of SWITCH_NAMES) {
+    if (!covered.includes(name) && spec.raft[name] !== DEFAULT_SWITCHES[name]) gaps.push({ kind: 'switch', name });
+  }
+  // Unlike real sessions, this search is a part of the leader's handler.
+  if (spec.raft.sessions === 'scanLog') gaps.push({ kind: 'switch', name: 'sessions=scanLog' });
+
+  for (const { name } of getListing(spec.raft, { broken: spec.broken }).unwrittenBugs)
+    gaps.push({ kind: 'brokenRule', name });
+  for (const name of Object.keys(spec.rules ?? {})) gaps.push({ kind: 'customRule', name });
+
+  const kinds = new Set([...listStartGaps(spec), ...spec.actions.map(({ action }) => findActionGap(action))]);
+  for (const kind of kinds) if (kind !== null) gaps.push({ kind });
+  return gaps;
+}
+
+export function formatGap(gap: Gap): string {
+  return 'name' in gap ? NAMED_GAPS[gap.kind](gap.name) : GAP_NAMES[gap.kind];
+}
+
+function listStartGaps({ serverFlags, configuration, servers, initial, messages }: ClusterSpec): UnnamedGap[] {
+  const gaps: UnnamedGap[] = [];
+  if (serverFlags?.some((flags) => flags !== null) === true) gaps.push('serverSwitches');
+
+  const entries = initial.flatMap((server) => server?.log ?? []);
+  if (configuration.length < servers || entries.some(({ command }) => command.kind === 'configuration'))
+    gaps.push('membership');
+  if (initial.some((server) => server?.snapshot)) gaps.push('snapshots');
+
+  for (const { message } of messages) {
+    if (unpackMessage(message) === null) gaps.push(message.type === 'TimeoutNowRequest' ? 'transfer' : 'snapshots');
+  }
+  return gaps;
+}
+
+/** Returns null for an action that works under edited code. */
+export function findActionGap(action: ClusterAction): UnnamedGap | null {
+  if (action.do === 'join') return 'membership';
+  if (action.do === 'setSwitches') return 'serverSwitches';
+  if (action.do === 'decide') return 'overrides';
+  if (action.do !== 'tell') return null;
+
+  const { order } = action;
+  if (isClientOrder(order)) return (order.read ?? 'log') === 'log' ? null : 'directReads';
+
+  switch (order.type) {
+    case 'ChangeConfiguration':
+      return 'membership';
+    case 'TransferLeadership':
+      return 'transfer';
+    case 'TakeSnapshot':
+      return 'snapshots';
+    case 'Decide':
+      return 'overrides';
+    case 'Act':
+      return 'otherProgram';
+    case 'Edit':
+      return order.edit.field === 'log' && order.edit.value?.command.kind === 'configuration' ? 'membership' : null;
+  }
+}

@@ -1,0 +1,4 @@
+/** What `#scenario/code.ts` loads on demand. Code that every visit downloads must reach this layer only through it. */
+
+export { findActionGap, formatGap, listGaps } from './coverage.ts';
+export { compileProgram } from './program.ts';

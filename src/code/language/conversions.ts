@@ -1,0 +1,63 @@
+import type { ServerId } from '#raft/configuration.ts';
+import { CodeError } from './problems.ts';
+import { hasType, isList, quoteValue, type Value, type ValueOf } from './values.ts';
+
+/** Each function returns a value as the type that its use requires, or throws. `name` is what the message calls it. */
+
+export function asNumber(value: Value, name: string, min = -Infinity, max = Infinity): number {
+  if (typeof value !== 'number') throw new CodeError('notNumber', { name, value: quoteValue(value) });
+  if (value < min) throw new CodeError('tooSmall', { name, value, limit: min });
+  if (value > max) throw new CodeError('tooLarge', { name, value, limit: max });
+  return value;
+}
+
+export function asInteger(value: Value, name: string, min?: number, max?: number): number {
+  if (!Number.isInteger(value)) throw new CodeError('notInteger', { name, value: quoteValue(value) });
+  return asNumber(value, name, min, max);
+}
+
+export function asBoolean(value: Value, name: string): boolean {
+  if (typeof value !== 'boolean') throw new CodeError('notBoolean', { name, value: quoteValue(value) });
+  return value;
+}
+
+export function asServer(value: Value, name: string): ServerId {
+  if (!hasType(value, 'host')) throw new CodeError('notServer', { name, value: quoteValue(value) });
+  return value.address;
+}
+
+export function asOptionalServer(value: Value, name: string): ServerId | null {
+  return value === null ? null : asServer(value, name);
+}
+
+export function asServers(value: Value, name: string): ServerId[] {
+  const itemName = `${name}[…]`;
+  return asList(value, name).map((item) => asServer(item, itemName));
+}
+
+export function asClient(value: Value, name: string): ValueOf<'client'>['tag'] {
+  if (!hasType(value, 'client')) throw new CodeError('notClient', { name, value: quoteValue(value) });
+  return value.tag;
+}
+
+/** As in Python, a table stands for its keys. */
+export function asList(value: Value, name: string): readonly Value[] {
+  if (isList(value)) return value;
+  if (hasType(value, 'table')) return [...value.items.keys()];
+  throw new CodeError('notList', { name, value: quoteValue(value) });
+}
+
+const EXAMPLES = {
+  entry: 'Entry(term, command)',
+  table: '{}',
+  log: 'disk.log',
+  message: 'RequestVote(…)',
+  command: 'noOp',
+  hint: 'Hint(term, index)',
+  result: 'stateMachine.apply(entry)',
+};
+
+export function asType<Type extends keyof typeof EXAMPLES>(value: Value, type: Type, name: string): ValueOf<Type> {
+  if (hasType(value, type)) return value;
+  throw new CodeError('notLike', { name, example: EXAMPLES[type], value: quoteValue(value) });
+}

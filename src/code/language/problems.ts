@@ -1,0 +1,104 @@
+/** What can be wrong with a program. Each `{placeholder}` stands for a piece of code or a number. */
+const MESSAGES = {
+  // Reading
+  empty: 'The code has no handlers. Start from Raft’s code, and change its lines.',
+  tooManyLines: 'The code has more than {limit} lines. Remove some.',
+  lineTooLong: 'This line has more than {limit} characters. Split it into several statements.',
+  tooDeep: 'This is nested more than {limit} levels deep. Move a part into a function or a variable.',
+  tooManyVariables: 'The code declares more than {limit} variables. Remove some.',
+  indentation:
+    'The indentation does not match the lines above. Indent only after a colon, and do not mix tabs and spaces.',
+  unexpected: '“{found}” does not fit here. Remove it, or check what comes before it.',
+  expected: '“{expected}” is missing here.',
+  expectedName: 'A name is missing here.',
+  expectedValue: 'A value is missing here.',
+  unsupported: 'The language does not have {found}. Write {instead} instead.',
+  string: 'The language has no strings. Write names such as leader without quotes, and start a comment with #.',
+  sameLine: 'Put what follows the colon on a line of its own, and indent it.',
+  noEffect: 'This line does nothing. Assign a value with =, or call a function with ().',
+  notAssignable: 'Only a variable or one of its elements can be assigned.',
+  topLevel: 'Only “on”, “def” and “declare” can start an unindented line. Indent this line.',
+  nestedDefinition: 'A line with “on”, “def” or “declare” must not be indented.',
+  declaration: 'Declare one variable with its first value, such as count = 0 or sent[peer] = 0.',
+  strayElse: 'This line needs an “if” above it, with the same indentation.',
+  outsideLoop: '“{name}” works only inside a loop.',
+
+  // Names
+  unknownName: 'Unknown name “{name}”. Assign it first, or declare it under “declare volatile”.',
+  unknownFunction: 'Unknown function “{name}”. Define it with “def”, or see “declare provided”.',
+  misspelt: 'Unknown name “{name}”. Did you mean {closest}?',
+  notAmong: 'Unknown name “{name}”. Use one of these: {names}.',
+  notProvided: '“{name}” is not provided. Declare it under “declare volatile”, or define it with “def”.',
+  notCalled: '{name} is a function. Call it with {name}(…).',
+  duplicate: 'The name “{name}” is already taken. Choose another one.',
+  arguments: 'The values do not match. The form is {signature}.',
+  notPersistent: 'disk.write takes one value for each variable under “declare persistent”: {names}.',
+  shared:
+    '{name} is copied when it is assigned or passed, so only one copy would change. Change the original, or copy it with list(…).',
+  unused: '“{name}” is never read, and is lost when the function ends.',
+  unusedMisspelt: '“{name}” is never read. Did you mean {closest}?',
+
+  // Running
+  unassigned: '{name} has no value yet.',
+  operands: '{operation} cannot be computed.',
+  notNumber: '{name} must be a number, but it is {value}.',
+  notInteger: '{name} must be a whole number, but it is {value}.',
+  tooSmall: '{name} must be at least {limit}, but it is {value}.',
+  tooLarge: '{name} must be at most {limit}, but it is {value}.',
+  notBoolean: '{name} must be true or false, but it is {value}.',
+  notServer: '{name} must be a server, but it is {value}.',
+  notClient: '{name} must be a client, but it is {value}.',
+  notList: '{name} must be a list, but it is {value}.',
+  notLike: '{name} must be a value such as {example}, but it is {value}.',
+  noField: '{value} has no field “{name}”.',
+  noElement: '{value} has no element {key}.',
+  noEntry: 'The log has no entry {index}.',
+  nestedCollection: 'A list cannot hold lists or tables. A table can hold lists of up to {limit} items.',
+  noRequest: 'This event is not a request from a server, so there is nothing to reply to.',
+  sendsToItself: 'A server cannot send a message to itself.',
+  tooManySteps: 'The event took more than {limit} steps. A loop may never end.',
+  tooManyCalls: 'Calls are nested more than {limit} deep. A function may call itself forever.',
+  tooManyItems: 'A list or table has grown beyond {limit} items.',
+  tooManyMessages: 'The event sent more than {limit} messages.',
+  tooManyWrites: 'The event wrote to disk more than {limit} times.',
+} as const;
+
+export type ProblemKind = keyof typeof MESSAGES;
+type ProblemValues = Readonly<Record<string, string | number>>;
+
+/** A place in a program's text. Lines and columns start at 1. */
+export interface Position {
+  readonly line: number;
+  readonly column: number;
+}
+
+export interface CodeProblem extends Position {
+  readonly kind: ProblemKind;
+  readonly values: ProblemValues;
+  /** In English. Other languages are built from `kind` and `values`. */
+  readonly message: string;
+}
+
+export function createProblem(kind: ProblemKind, values: ProblemValues, { line, column }: Position): CodeProblem {
+  const message = MESSAGES[kind].replace(/\{(\w+)\}/g, (_, name: string) => String(values[name]));
+  return { kind, values, message, line, column };
+}
+
+/** A mistake in a program. It never leaves this layer, whose entry points return problems. */
+export class CodeError extends Error {
+  private readonly kind: ProblemKind;
+  private readonly values: ProblemValues;
+  private readonly position: Position | undefined;
+
+  constructor(kind: ProblemKind, values: ProblemValues = {}, position?: Position) {
+    super(`${kind} ${JSON.stringify({ values, position })}`);
+    this.kind = kind;
+    this.values = values;
+    this.position = position;
+  }
+
+  /** `line` is the place of an error that does not know its own. */
+  toProblem(line: number): CodeProblem {
+    return createProblem(this.kind, this.values, this.position ?? { line, column: 1 });
+  }
+}

@@ -1,0 +1,100 @@
+import type { Position } from './problems.ts';
+
+export type Comparison = '==' | '!=' | '<' | '<=' | '>' | '>=' | 'in' | 'not in';
+export type Arithmetic = '+' | '-' | '*' | '/' | '//' | '%';
+export type Operator = 'and' | 'or' | Comparison | Arithmetic;
+
+/** A name where it stands. That of a provided object's member includes the object, as in `disk.write`. */
+export interface Identifier {
+  readonly name: string;
+  readonly at: Position;
+}
+
+export interface Call extends Identifier {
+  readonly kind: 'call';
+  readonly args: readonly Expression[];
+}
+
+export type Expression =
+  | { readonly kind: 'literal'; readonly value: number | boolean | null }
+  | ({ readonly kind: 'name' } & Identifier)
+  | ({ readonly kind: 'field'; readonly target: Expression } & Identifier)
+  | { readonly kind: 'element'; readonly target: Expression; readonly key: Expression }
+  | { readonly kind: 'list'; readonly items: readonly Expression[] }
+  | { readonly kind: 'emptyTable' }
+  | Call
+  | { readonly kind: 'not'; readonly operand: Expression }
+  | { readonly kind: 'binary'; readonly operator: Operator; readonly left: Expression; readonly right: Expression };
+
+export const SECTIONS = ['persistent', 'volatile', 'provided'] as const;
+export type Section = (typeof SECTIONS)[number];
+
+export interface Assignment extends Identifier {
+  readonly kind: 'assignment';
+  readonly key: Expression | null;
+  readonly value: Expression;
+  /** Whether Python would change the value in place, so that other names for it would see the change. */
+  readonly isInPlace: boolean;
+}
+
+export interface Definition extends Identifier {
+  readonly kind: 'handler' | 'function';
+  readonly parameters: readonly string[];
+}
+
+/** The first line of a `declare` block, or one of the lines in it. */
+export interface Declaration {
+  readonly kind: 'declaration';
+  readonly section: Section;
+  readonly variable?: Assignment;
+  readonly provided?: readonly Identifier[];
+}
+
+export type Statement =
+  | Declaration
+  | Definition
+  | Assignment
+  | { readonly kind: 'if'; readonly value: Expression; readonly isElif: boolean }
+  | { readonly kind: 'while' | 'call'; readonly value: Expression }
+  | ({ readonly kind: 'for'; readonly value: Expression } & Identifier)
+  | { readonly kind: 'return'; readonly value: Expression | null }
+  | { readonly kind: 'else' | 'break' | 'continue' | 'pass' };
+
+/** Whether a statement is an `elif` or an `else`. */
+export function isAlternative(statement: Statement): boolean {
+  return statement.kind === 'else' || (statement.kind === 'if' && statement.isElif);
+}
+
+/** Lists the expressions of a statement with all their parts, outermost first. */
+export function listExpressions(statement: Statement): Expression[] {
+  if (statement.kind === 'declaration') return statement.variable ? withParts(statement.variable.value) : [];
+  if (!('value' in statement) || statement.value === null) return [];
+
+  const hasKey = statement.kind === 'assignment' && statement.key !== null;
+  return hasKey ? [statement.key, statement.value].flatMap(withParts) : withParts(statement.value);
+}
+
+function withParts(expression: Expression): Expression[] {
+  return [expression, ...listOperands(expression).flatMap(withParts)];
+}
+
+function listOperands(expression: Expression): readonly Expression[] {
+  switch (expression.kind) {
+    case 'field':
+      return [expression.target];
+    case 'element':
+      return [expression.target, expression.key];
+    case 'list':
+      return expression.items;
+    case 'call':
+      return expression.args;
+    case 'not':
+      return [expression.operand];
+    case 'binary':
+      return [expression.left, expression.right];
+    case 'literal':
+    case 'name':
+    case 'emptyTable':
+      return [];
+  }
+}

@@ -1,0 +1,45 @@
+import type { Position } from './problems.ts';
+
+export interface Token extends Position {
+  /** In its standard spelling. */
+  readonly text: string;
+}
+
+const TOKEN = /\d+\.\d+|[\p{L}\d_]+|\/\/=?|[=!<>+\-*/%:]=|&&|\|\||\*\*|(?:\+\+|--)$|\S/gu;
+
+/** Spellings from Python, Go, JavaScript and the paper. */
+const STANDARD_SPELLINGS = new Map([
+  ['True', 'true'],
+  ['False', 'false'],
+  ['None', 'none'],
+  ['null', 'none'],
+  ['nil', 'none'],
+  ['&&', 'and'],
+  ['||', 'or'],
+  ['≥', '>='],
+  ['≤', '<='],
+  ['≠', '!='],
+  ['−', '-'],
+]);
+
+/** Splits a row without its comment. */
+export function tokenize(row: string, line: number): Token[] {
+  return Array.from(row.matchAll(TOKEN), (match) => ({
+    text: STANDARD_SPELLINGS.get(match[0]) ?? match[0],
+    line,
+    column: match.index + 1,
+  }));
+}
+
+export const KEYWORDS: readonly string[] =
+  'declare on def if elif else for while in is and or not return break continue pass'.split(' ');
+
+export const LITERALS: ReadonlyMap<string, boolean | null> = new Map([
+  ['none', null],
+  ['true', true],
+  ['false', false],
+]);
+
+export function isName(text: string): boolean {
+  return /^[\p{L}_]/u.test(text) && !KEYWORDS.includes(text) && !LITERALS.has(text);
+}

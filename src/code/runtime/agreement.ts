@@ -1,0 +1,80 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
+import {
+  ELECTION_TIMER,
+  HEARTBEAT_TIMER,
+  type ServerDisk,
+  type ServerOutcome,
+  type WireMessage,
+} from '#engine/cluster/types.ts';
+import { firstChangedLogIndex } from '#engine/safety/change.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Log } from '#raft/log.ts';
+import { hasType, isList, readTable, toHost, type Value } from '../language/values.ts';
+import { isInLog, toEntries, unpackMessage } from './messages.ts';
+import type { ServerTurn } from './server-turn.ts';
+import { toVariables } from './variables.ts';
+
+/**
+ * Names the first thing in which a program did not end as the engine did from the same state, or returns null if they
+ * agree. `disk` is what the program wrote. Variables that the engine lacks are ignored.
+ */
+export function findDisagreement(turn: ServerTurn, disk: ServerDisk | null, expected: ServerOutcome): string | null {
+  const me = toHost(turn.raft.id);
+  for (const [name, value] of toVariables(expected.state)) {
+    const agrees = hasType(value, 'log') ? hasSameLog(turn, value.log) : isSame(turn.get(name), value, me);
+    if (!agrees) return name;
+  }
+
+  if (!hasSameApplied(turn, expected)) return 'stateMachine';
+  if (!hasSameMessages(turn, expected)) return 'messages';
+  if (![ELECTION_TIMER, HEARTBEAT_TIMER].every((timer) => hasSameTimer(turn, expected, timer))) return 'timers';
+  return hasSameWrite(turn, disk, expected) ? null : 'disk';
+}
+
+/** Lists of servers are compared in any order, and tables without the server's own element. */
+function isSame(own: Value, expected: Value, me: Value): boolean {
+  if (isList(own) && isList(expected))
+    return own.length === expected.length && expected.every((item) => own.includes(item));
+  if (!hasType(own, 'table') || !hasType(expected, 'table')) return own === expected;
+
+  const keys = [...own.items.keys(), ...expected.items.keys()];
+  return keys.every((key) => key === me || isDeepEqual(readTable(own, key), readTable(expected, key)));
+}
+
+/** Logs change only at their end, so the comparison starts where the first of the two has changed. */
+function hasSameLog({ log, raft, replacedFrom }: ServerTurn, expected: Log): boolean {
+  if (log === expected) return true;
+  if (log.baseIndex !== expected.baseIndex || log.lastIndex !== expected.lastIndex) return false;
+
+  const from = Math.max(log.baseIndex + 1, Math.min(replacedFrom, firstChangedLogIndex(raft.log, expected)));
+  return isDeepEqual(toEntries(log.range(from, Infinity)), toEntries(expected.range(from, Infinity)));
+}
+
+function hasSameApplied({ applied, raft, log }: ServerTurn, { state }: ServerOutcome): boolean {
+  const isInOrder = applied.every((entry, offset) => isInLog(entry, log, raft.lastApplied + 1 + offset));
+  return isInOrder && applied.length === state.raft.lastApplied - raft.lastApplied;
+}
+
+function hasSameMessages({ sent }: ServerTurn, { effects }: ServerOutcome): boolean {
+  const unpack = ({ to, message }: { to: Address; message: WireMessage }): unknown => [to, unpackMessage(message)];
+  return isDeepEqual(sent.map(unpack), effects.filter((effect) => effect.type === 'Send').map(unpack));
+}
+
+/** Only the last order to a timer counts, and one random timeout is as good as another. */
+function hasSameTimer({ timers, drawnUs, task }: ServerTurn, { effects }: ServerOutcome, timer: number): boolean {
+  const own = timers.findLast((effect) => effect.timer === timer);
+  const expected = effects.findLast((effect) => 'timer' in effect && effect.timer === timer);
+  if (own?.type !== 'StartTimer' || expected?.type !== 'SetTimer') return own?.type === expected?.type;
+
+  if (timer === HEARTBEAT_TIMER) return own.delayUs === task.spec.heartbeatUs;
+  const drawsOnce = task.context.behaviour.service.drawsTimeouts === 'once';
+  return own.delayUs === (drawsOnce ? task.getTimeoutUs(1) : drawnUs.at(-1));
+}
+
+/** The engine writes every change of the persistent state, so the program must have written its final values. */
+function hasSameWrite(turn: ServerTurn, disk: ServerDisk | null, { state }: ServerOutcome): boolean {
+  const { currentTerm, votedFor, log } = disk ?? turn.raft;
+  const hasLog = log === turn.log || log.lastIndex + turn.log.lastIndex === 0;
+  if (disk === null && turn.task.input.type === 'Started') return true;
+  return hasLog && currentTerm === state.raft.currentTerm && votedFor === state.raft.votedFor;
+}

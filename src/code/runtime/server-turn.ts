@@ -1,0 +1,186 @@
+import { StateMachineDraft } from '#engine/cluster/machine.ts';
+import type { ClusterEffect, ClusterNote, ProgramState, ServerTask, WireMessage } from '#engine/cluster/types.ts';
+import { firstChangedLogIndex } from '#engine/safety/change.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { entriesDurable } from '#raft/extensions/disk.ts';
+import { Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import { Turn } from '#raft/turn.ts';
+import { Budget } from '../language/budget.ts';
+import { asNumber, asType } from '../language/conversions.ts';
+import { LIMITS } from '../language/limits.ts';
+import type { Line } from '../language/lines.ts';
+import { CodeError } from '../language/problems.ts';
+import { type Detail, type EntryValue, isList, type Value, type Variables } from '../language/values.ts';
+import type { Listing } from '../listing.ts';
+import { asEntries, unpackMessage } from './messages.ts';
+import { RAFT_VARIABLES, withGivenState } from './variables.ts';
+
+/** What the inputs of one event have used so far. */
+interface Usage {
+  readonly step: number;
+  readonly steps: number;
+  readonly messages: number;
+  readonly writes: number;
+}
+
+/** What a running program keeps between its inputs. */
+export interface Memory extends ProgramState {
+  readonly variables: Variables;
+  /** The values of the declarations. The disk returns them for what was never written. */
+  readonly firstValues: Variables;
+  /** The engine's view of `variables`. If the server's state is another object, it was changed from outside. */
+  readonly raft: Server;
+  /** How many of the latest pending writes the server's messages do not wait for. */
+  readonly ignoredWrites: number;
+  /** Set by an input that wrote, since an instant disk calls `written()` within the same event. */
+  readonly usage: Usage | null;
+}
+
+interface SentMessage {
+  readonly to: Address;
+  readonly message: WireMessage;
+  /** Whether `holdMessagesUntilWritten()` came before it in this input. */
+  readonly isHeld: boolean;
+}
+
+const NO_USAGE: Usage = { step: -1, steps: 0, messages: 0, writes: 0 };
+
+/** A server's working state while a program handles one input. It records what the program does, and changes nothing else. */
+export class ServerTurn {
+  readonly listing: Listing;
+  readonly task: ServerTask;
+  readonly memory: Memory | undefined;
+  /** The engine's state before the input, with a completed write taken into account. */
+  readonly raft: Server;
+  readonly budget: Budget;
+  readonly earlierUsage: Usage;
+
+  variables: Variables;
+  firstValues: Variables;
+  /** The line that last changed each variable in this input. */
+  readonly changedAt = new Map<string, Line | null>();
+  /** The lowest index at which an entry was removed or replaced. */
+  replacedFrom = Infinity;
+
+  readonly sent: SentMessage[] = [];
+  timers: Extract<ClusterEffect, { type: 'StartTimer' | 'StopTimer' }>[] = [];
+  /** The results of `randomTimeout()`. */
+  drawnUs: number[] = [];
+  /** The last `disk.write`. */
+  written: { readonly values: Variables; readonly line: Line | null } | null = null;
+  holdsMessages = false;
+  readonly applied: EntryValue[] = [];
+  machine: StateMachineDraft | null = null;
+  /** The state machine's trace events. */
+  readonly notes: ClusterEffect[] = [];
+
+  line: Line | null = null;
+  /** The details of the line that is calling, if the input is traced. */
+  details: Detail[] | undefined;
+  private readonly maxLogLength: number;
+  private ownCopy: Map<string, Value> | null = null;
+
+  constructor(listing: Listing, task: ServerTask) {
+    const { before, input } = task;
+    const memory = before.program as Memory | undefined;
+    this.listing = listing;
+    this.task = task;
+    this.memory = memory;
+    this.raft = countCompletedWrite(task);
+
+    const isInSync = memory?.raft === before.raft;
+    this.variables = isInSync ? memory.variables : withGivenState(memory?.variables ?? RAFT_VARIABLES, before);
+    this.firstValues = memory?.firstValues ?? RAFT_VARIABLES;
+
+    const hasEntries = input.type === 'Received' && input.message.type === 'AppendEntriesRequest';
+    const entryCount = before.raft.log.lastIndex + (hasEntries ? input.message.entries.count : 0);
+    this.earlierUsage = memory?.usage?.step === input.step ? memory.usage : NO_USAGE;
+    this.budget = new Budget(entryCount, this.earlierUsage.steps);
+    this.maxLogLength = Math.min(LIMITS.logLength, entryCount + LIMITS.newEntries);
+  }
+
+  get(name: string): Value {
+    return this.variables.get(name) ?? null;
+  }
+
+  get log(): Log {
+    return asType(this.get('log'), 'log', 'log').log;
+  }
+
+  /** How much of the log is known to be on disk. */
+  get durableIndex(): number {
+    return Math.min(this.raft.durableIndex, this.replacedFrom - 1);
+  }
+
+  write(name: string, value: Value): void {
+    if (name !== 'log') return this.set(name, value);
+
+    const log = this.toLog(value);
+    const original = this.raft.log;
+    const firstChanged = firstChangedLogIndex(original, log);
+    this.budget.spend(Math.max(0, log.lastIndex - firstChanged));
+    this.replacedFrom = firstChanged <= original.lastIndex ? firstChanged : Infinity;
+    this.setLog(log);
+  }
+
+  /** Accepts a list of entries too, as in `log = []`. */
+  toLog(value: Value): Log {
+    if (!isList(value)) return asType(value, 'log', 'log').log;
+
+    this.budget.spend(value.length);
+    return value.length === 0 ? Log.empty : Log.of(asEntries(value).map(({ term, command }) => ({ term, command })));
+  }
+
+  setLog(log: Log): void {
+    asNumber(log.lastIndex, 'log.lastIndex', 0, this.maxLogLength);
+    this.set('log', { type: 'log', log });
+  }
+
+  private set(name: string, value: Value): void {
+    // A table that the interpreter has copied changes in place, and so keeps its identity.
+    if (this.variables.get(name) === value && !this.changedAt.has(name)) return;
+
+    if (this.ownCopy === null || this.variables !== this.ownCopy) this.ownCopy = new Map(this.variables);
+    this.variables = this.ownCopy.set(name, value);
+    this.changedAt.set(name, this.line);
+  }
+
+  send(to: Address, message: WireMessage, shownFields?: readonly Value[]): void {
+    const limit = LIMITS.messages + this.task.before.requests.length;
+    const position = this.sent.length;
+    if (this.earlierUsage.messages + position >= limit) throw new CodeError('tooManyMessages', { limit });
+
+    this.details?.push({ kind: 'sent', to, fields: shownFields ?? unpackMessage(message)?.fields ?? [], position });
+    this.sent.push({ to, message, isHeld: this.holdsMessages });
+  }
+
+  apply(entry: EntryValue): Value {
+    const { before, context, input } = this.task;
+    const { index, term, command } = entry;
+    const addNote = (note: ClusterNote): void => void this.notes.push({ type: 'Note', note, causes: [] });
+    const onNote = context.config.explain ? addNote : null;
+
+    this.machine ??= new StateMachineDraft(before.machine, context.machineRules, input.localUs, onNote);
+    const result = this.machine.apply(index, command);
+    onNote?.({ type: 'Applied', index, term, command, result });
+
+    this.applied.push(entry);
+    this.details?.push({ kind: 'value', value: entry });
+    return { type: 'result', result, index, term };
+  }
+}
+
+/** `disk.lastIndex` is provided, so the engine's rule decides how much of the log a completed write covers. */
+function countCompletedWrite({ before, input, context }: ServerTask): Server {
+  if (input.type !== 'Written' || input.disk === null) return before.raft;
+
+  const { currentTerm: term, votedFor, log } = input.disk;
+  const { lastIndex, lastTerm } = log;
+  const { localUs } = input;
+  const write = { type: 'WriteCompleted', term, votedFor, lastIndex, lastTerm, snapshotIndex: 0, localUs } as const;
+
+  const turn = new Turn(before.raft, write, context.config, context.behaviour.protocol);
+  entriesDurable(turn, write);
+  return turn.server;
+}

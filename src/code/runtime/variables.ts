@@ -1,0 +1,127 @@
+import type { Json } from '#base/canonical.ts';
+import { formatCommand } from '#engine/cluster/command-text.ts';
+import { encodeEntry, encodeMessage } from '#engine/cluster/encode.ts';
+import type { ServerMember } from '#engine/cluster/types.ts';
+import type { ServerId } from '#raft/configuration.ts';
+import { Log } from '#raft/log.ts';
+import { type Durable, followersOf } from '#raft/server.ts';
+import {
+  createTable,
+  hasType,
+  isList,
+  quoteValue,
+  toHost,
+  toOptionalHost,
+  type Value,
+  type Variables,
+} from '../language/values.ts';
+
+/** The variables that the engine and the views read, with the values that they have if a program does not declare them. */
+export const RAFT_VARIABLES: Variables = new Map<string, Value>([
+  ['currentTerm', 0],
+  ['votedFor', null],
+  ['log', { type: 'log', log: Log.empty }],
+  ['role', 'follower'],
+  ['currentLeader', null],
+  ['commitIndex', 0],
+  ['lastApplied', 0],
+  ['votes', []],
+  ['answered', []],
+  ['nextIndex', createTable(1)],
+  ['matchIndex', createTable(0)],
+  ['awaited', createTable(0)],
+  ['clients', createTable(null)],
+]);
+
+/** A leader's tables, each with the engine's name for it and its lowest value. */
+export const PEER_TABLES = [
+  { name: 'nextIndex', field: 'nextIndex', min: 1 },
+  { name: 'matchIndex', field: 'matchIndex', min: 0 },
+  { name: 'awaited', field: 'awaiting', min: 0 },
+] as const;
+
+export function toDurableVariables({ currentTerm, votedFor, log }: Durable): Map<string, Value> {
+  return new Map<string, Value>([
+    ['currentTerm', currentTerm],
+    ['votedFor', toOptionalHost(votedFor)],
+    ['log', { type: 'log', log }],
+  ]);
+}
+
+/** Returns the variables that the engine has for a server in its role. A program also keeps those of former roles. */
+export function toVariables({ raft, requests }: ServerMember): Variables {
+  const variables = toDurableVariables(raft);
+  variables.set('role', raft.role === 'pre-candidate' ? 'preCandidate' : raft.role);
+  variables.set('currentLeader', toOptionalHost(raft.leaderId));
+  variables.set('commitIndex', raft.commitIndex);
+  variables.set('lastApplied', raft.lastApplied);
+  variables.set(
+    'clients',
+    createTable(
+      null,
+      requests.map(({ index, tag }) => [index, { type: 'client', tag }]),
+    ),
+  );
+
+  const setVotes = (granted: readonly ServerId[], refused: readonly ServerId[]): void => {
+    variables.set('votes', granted.map(toHost));
+    variables.set('answered', [...granted, ...refused].map(toHost));
+  };
+  if (raft.role === 'candidate') setVotes(raft.votesGranted, raft.votesRefused);
+  if (raft.role === 'pre-candidate') setVotes(raft.preVotesGranted, raft.preVotesRefused);
+
+  if (raft.role !== 'leader') return variables;
+  for (const { name, field, min } of PEER_TABLES) {
+    const items = followersOf(raft).map((id) => [toHost(id), raft[field][id] ?? min] as const);
+    variables.set(name, createTable(min, items));
+  }
+  return variables;
+}
+
+/** Overrides a program's variables with a state that it did not compute: a given one, or one that was set by hand. */
+export function withGivenState(own: Variables, member: ServerMember): Variables {
+  const variables = new Map([...own, ...toVariables(member)]);
+
+  // A program may keep elements that the engine lacks, such as `matchIndex[me]`.
+  for (const { name } of PEER_TABLES) {
+    const before = own.get(name);
+    const after = variables.get(name);
+    if (hasType(before, 'table') && hasType(after, 'table'))
+      variables.set(name, createTable(before.fallback, [...before.items, ...after.items]));
+  }
+  return variables;
+}
+
+/** Encodes variables for the state hash, sorted by name. The log is left out, since the server's own state has it. */
+export function encodeVariables(variables: Variables): Json {
+  const names = [...variables.keys()].filter((name) => name !== 'log').sort();
+  return names.map((name) => [name, encodeValue(variables.get(name) ?? null)]);
+}
+
+function encodeValue(value: Value): Json {
+  // Canonical JSON has only integers.
+  if (typeof value === 'number' && !Number.isInteger(value)) return String(value);
+  if (typeof value !== 'object' || value === null) return value;
+  if (isList(value)) return value.map(encodeValue);
+
+  switch (value.type) {
+    case 'host':
+      return quoteValue(value);
+    case 'client':
+      return { client: quoteValue(value), request: value.tag.request };
+    case 'table':
+      return { items: [...value.items].map(encodeValue), fallback: encodeValue(value.fallback) };
+    case 'log':
+      return { log: value.log.toArray().map(encodeEntry) };
+    case 'entry':
+      return { index: value.index, entry: encodeEntry(value) };
+    case 'command':
+      return { command: formatCommand(value.command) };
+    case 'message':
+      return encodeMessage(value.message);
+    case 'hint':
+      return { hint: [value.term, value.index] };
+    case 'result':
+      return { result: { ...value.result }, index: value.index, term: value.term };
+  }
+}

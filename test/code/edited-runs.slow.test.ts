@@ -1,0 +1,94 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { compileProgram } from '#code/program.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { findPathAt } from '#listing/path/path.ts';
+import { firstSeed, sampleCases, sampleSize } from '../level.ts';
+import { getRandomSpec } from '../listing/random-inputs.ts';
+import { runTimeline } from '../run-timeline.ts';
+import { listSmallEdits, RAFT_CODE, withCode } from './programs.ts';
+
+/** Every sixteenth seed has none of the listed switches. */
+const getBasicSpec = (index: number) => getRandomSpec(16 * (1 + (index % 8)));
+
+it.each(sampleCases(listSmallEdits(), 6, 'release'))(
+  '$name has the same hashes when rewound or explained',
+  ({ name, text }) => {
+    const spec = withCode(getBasicSpec(name.length), text);
+    const timeline = runTimeline(spec, { steps: 900 });
+
+    const explained = openClusterRun(spec, null, true);
+    const hashes = new Map([[0, stateHash(explained.world())]]);
+    while (explained.step < timeline.steps && explained.advance()) {
+      if (explained.step % 100 === 0 || explained.step === timeline.steps)
+        hashes.set(explained.step, stateHash(explained.world()));
+    }
+
+    for (const [step, hash] of [...hashes].reverse()) expect(stateHash(timeline.worldAt(step))).toBe(hash);
+  },
+);
+
+const ROWS = RAFT_CODE.slice(0, RAFT_CODE.indexOf('declare provided')).split('\n');
+const OPERANDS = [
+  ...'0 1 -1 0.5 9999 99999999999 none true [] {} [me] me sender peers log disk.log votes clients nextIndex leader ok noOp'.split(
+    ' ',
+  ),
+  ...'currentTerm commitIndex log.lastIndex log.at(1) log.from(1) randomTimeout() __proto__ me.constructor'.split(' '),
+];
+const STATEMENTS = [
+  ...['while true:', 'else:', 'break', 'votes = votes + votes + [me]', 'log.append(Entry(currentTerm, noOp))'],
+  ...['log.deleteFrom(1)', 'stateMachine.apply(Entry(0, noOp))', ...ROWS.map((row) => row.trim())],
+];
+const CHARACTERS = Array.from('()[]{}:,.=+-*/#"\\ \t\r\0é😀');
+
+const pick = <Item>(items: readonly Item[], number: number) => items[number % items.length] as Item;
+
+function mangleRow(row: string, kind: number, a: number, b: number) {
+  const indent = row.slice(0, row.length - row.trimStart().length);
+  const words = [...row.matchAll(/(?<=[=(,[<>+-] ?)[\w.]+\b(?![(.[])/g)];
+  const position = a % (row.length + 1);
+
+  if (kind === 0) return '';
+  if (kind === 1) return row.slice(0, position) + pick(CHARACTERS, b) + row.slice(position + (b % 2));
+  if (kind <= 3 || words.length === 0) return `${indent}${pick(STATEMENTS, a % 3 === 0 ? b % 7 : b)}\n${row}`;
+
+  const word = pick(words, a);
+  return row.slice(0, word.index) + pick(OPERANDS, b) + row.slice(word.index + word[0].length);
+}
+
+it('gives a mangled program a run, or an error with its line', () => {
+  const mutations = fc.array(fc.tuple(fc.nat(ROWS.length - 1), fc.nat(7), fc.nat(), fc.nat()), {
+    minLength: 1,
+    maxLength: 3,
+  });
+  const samples = fc.sample(mutations, { seed: firstSeed(), numRuns: sampleSize(100, 3000), unbiased: true });
+  let runs = 0;
+
+  for (const [index, sample] of samples.entries()) {
+    const rows = [...ROWS];
+    for (const [at, kind, a, b] of sample) rows[at] = mangleRow(pick(rows, at), kind, a, b);
+    const text = rows.join('\n');
+    const changed = rows.filter((row, at) => row !== ROWS[at]).join('\n');
+
+    const compiled = compileProgram(text, {});
+    if (!compiled.ok) {
+      for (const { line, message } of compiled.error) {
+        expect(text.split(/\r\n?|\n/)[line - 1]?.trim(), changed).toBeTruthy();
+        expect(message, changed).not.toContain('undefined');
+      }
+      continue;
+    }
+
+    runs++;
+    expect
+      .soft(() => {
+        const timeline = runTimeline(withCode(getBasicSpec(index), text), { steps: 360 });
+        stateHash(timeline.worldAt(timeline.steps));
+        timeline.eventsOf(timeline.steps);
+        findPathAt(timeline, timeline.steps);
+      }, changed)
+      .not.toThrow();
+  }
+  expect(runs).toBeGreaterThan(samples.length / 5);
+});

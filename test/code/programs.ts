@@ -1,0 +1,65 @@
+import { formatLines } from '#code/language/lines.ts';
+import { getListing, type ListingSwitches } from '#code/listing.ts';
+import { compileProgram } from '#code/program.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+
+export const RAFT_CODE = formatLines(getListing({}).lines);
+
+/** Returns Raft's code with some lines replaced, by their IDs. Null removes a line, and `\n` starts one at its depth. */
+export function editCode(changes: Record<string, string | null>, switches: ListingSwitches = {}) {
+  const { lines } = getListing(switches);
+  const unknown = Object.keys(changes).find((id) => !lines.some((line) => line.id === id));
+  if (unknown !== undefined) throw new Error(`there is no line ${unknown}`);
+
+  return formatLines(
+    lines.flatMap((line) => {
+      const change = changes[line.id];
+      if (change === undefined) return [line];
+      return change === null ? [] : change.split('\n').map((code) => ({ ...line, code }));
+    }),
+  );
+}
+
+export function compileOrThrow(text: string, switches: ListingSwitches = {}) {
+  const compiled = compileProgram(text, switches);
+  if (!compiled.ok) throw new Error(compiled.error.map(({ line, message }) => `${line}: ${message}`).join('\n'));
+  return compiled.value;
+}
+
+/** Returns the spec with code. By default, that is its own listing, with the diffs of its broken rules. */
+export function withCode(spec: ClusterSpec, text = formatLines(getListing(spec.raft, spec).lines)): ClusterSpec {
+  return { ...spec, broken: [], code: compileOrThrow(text, spec.raft) };
+}
+
+/** Typical slips: a boundary, an off-by-one error, half a condition, a missing bound, or a similar variable. */
+const SLIPS: [RegExp | string, string][] = [
+  [/ ([<>]) /, ' $1= '],
+  [/ ([<>])= /, ' $1 '],
+  [/ [+-] 1\b/, ''],
+  [/ (?:and|or) [^:]*/, ''],
+  [/(?<=^if | = ).* (?:and|or) /, ''],
+  [/\b(?:min|max)\((.+), .+\)/, '$1'],
+  [/\b(?:min|max)\(.+, (.+)\)/, '$1'],
+  ['log.lastTerm', 'currentTerm'],
+  ['log.lastIndex', 'commitIndex'],
+  ['disk.lastIndex', 'log.lastIndex'],
+];
+
+/** Lists every program that differs from basic Raft by one removed statement or one slip. */
+export function listSmallEdits() {
+  const { lines, variables } = getListing({});
+  const edits: { id: string; name: string; text: string }[] = [];
+
+  for (const { id, depth, code, statement } of lines) {
+    if (depth === 0 || statement.kind === 'declaration') continue;
+
+    const definesLocal = statement.kind === 'assignment' && !variables.some(({ name }) => name === statement.name);
+    if (!code.endsWith(':') && !definesLocal) edits.push({ id, name: `${id} removed`, text: editCode({ [id]: null }) });
+
+    for (const [pattern, replacement] of SLIPS) {
+      const changed = code.replace(pattern, replacement);
+      if (changed !== code) edits.push({ id, name: `${id}: ${changed}`, text: editCode({ [id]: changed }) });
+    }
+  }
+  return edits;
+}
