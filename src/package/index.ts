@@ -1,9 +1,9 @@
+import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { formatScenario } from '#scenario/format.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
 import { readDemonstrationFile } from '#scenario/library/demonstrations.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '#scenario/parse.ts';
-import { loadProtocol } from '#scenario/protocols.ts';
 import { isScript } from '#script/detect.ts';
 import { readScript } from '#texts/describe/script/script.ts';
 import { en } from '#texts/en/index.ts';
@@ -87,7 +87,9 @@ export async function openRun(source: ScenarioSource): Promise<PlayedRun> {
 }
 
 async function openScenario(scenario: Scenario): Promise<PlayedRun> {
-  await loadProtocol(scenario);
+  const prepared = await prepareScenario({ ok: true, value: scenario });
+  if (!prepared.ok) throw new ScenarioError(prepared.error);
+
   if (scenario.lesson !== undefined) await loadProtocolTexts('en');
   return createPlayedRun(scenario);
 }

@@ -2,6 +2,7 @@ import { msToUs, usToMs } from '#base/time.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { INVARIANTS } from '#engine/safety/invariants.ts';
+import { checkCode } from '#scenario/checks/check-code.ts';
 import { scheduledActionsFromJson, scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { messagesToJson, serversToJson } from '#scenario/json/state-json.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
@@ -69,10 +70,12 @@ export function createPlayedRun(
     act(action) {
       const place = passedUs > timeline.endUs ? { at: usToMs(passedUs) } : { afterStep: timeline.steps };
       const placed = { ...action, ...place } as ScheduledActionJson;
-      const changed = parseScenario({
-        ...scenario,
-        actions: [...timeline.spec.actions.map(scheduledActionToJson), placed],
-      });
+      const changed = checkCode(
+        parseScenario({
+          ...scenario,
+          actions: [...timeline.spec.actions.map(scheduledActionToJson), placed],
+        }),
+      );
       if (!changed.ok) throw new ScenarioError(changed.error);
 
       const actions = [...timeline.spec.actions, ...scheduledActionsFromJson(placed)];

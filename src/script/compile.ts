@@ -77,9 +77,9 @@ export interface CompiledDraft {
 
 /**
  * Parses and plays a script (docs/reference/script-language.md). A line that Raft refuses is a result, and a mistake in
- * the text is a problem.
+ * the text is a problem. With `code`, which must be valid, the servers run that program in place of Raft and its broken rules.
  */
-export function* compileDraft(written: string): Work<CompiledDraft> {
+export function* compileDraft(written: string, code?: string): Work<CompiledDraft> {
   const text = normalizeScriptText(written);
   const problems = listLimitProblems(text);
   if (problems.length > 0) return { script: null, problems };
@@ -102,15 +102,15 @@ export function* compileDraft(written: string): Work<CompiledDraft> {
     }
 
     const narration = split.narration.filter(isBeforeProblems);
-    const { script, problem } = yield* playScript(text, { ...split, narration }, read.value);
+    const { script, problem } = yield* playScript(text, { ...split, narration }, read.value, code);
     if (problem !== null) problems.unshift(addCast(problem, sources, read.value.writtenNames));
     return { script, problems };
   }
 }
 
 /** Compiles a script that must be free of mistakes. */
-export function compileScript(written: string): Result<CompiledScript, readonly ScriptProblem[]> {
-  const { script, problems } = runToCompletion(compileDraft(written));
+export function compileScript(written: string, code?: string): Result<CompiledScript, readonly ScriptProblem[]> {
+  const { script, problems } = runToCompletion(compileDraft(written, code));
   if (problems.length > 0) return fail(problems);
   return script === null ? fail([{ key: 'empty', line: 1, column: 1 }]) : ok(script);
 }
@@ -133,6 +133,7 @@ function* playScript(
   text: string,
   { narration, firstComment, firstSkippedLine }: SplitScript,
   { names, writtenNames, memberCount, setup, startingState, switches, broken, rules, instructions }: ReadScript,
+  code: string | undefined,
 ): Work<{ script: CompiledScript; problem: ScriptProblem | null }> {
   const hasTitle = firstComment !== null && firstComment.line < (instructions[0]?.line ?? Infinity);
   const start = canonicalScenario({
@@ -141,7 +142,8 @@ function* playScript(
     servers: describeServers(names, startingState),
     configuration: names.slice(0, memberCount).map((_, index) => formatAddress(index + 1)),
     raft: adaptSwitches(switches, instructions),
-    broken: [...broken],
+    broken: code === undefined ? [...broken] : [],
+    ...(code !== undefined && { code }),
     rules,
     network: { latencyMs: LATENCY_MS },
   });

@@ -1,5 +1,11 @@
 import { assert, at } from '#base/assert.ts';
-import { type ClusterEngine, createEngine, exceedsRunLimits, isWorthCheckpointing } from '#engine/cluster/cluster.ts';
+import {
+  type ClusterEngine,
+  createEngine,
+  exceedsRunLimits,
+  isFlooded,
+  isWorthCheckpointing,
+} from '#engine/cluster/cluster.ts';
 import { highestTerm } from '#engine/cluster/leader.ts';
 import type {
   ClusterAction,
@@ -197,7 +203,13 @@ export class Timeline {
       this.recordStep();
       step++;
     }
+    if (this.spec.code !== undefined) this.isFull = exceedsRunLimits(this.frontier);
     return step - first;
+  }
+
+  /** Whether the run is full because its edited code has sent too many messages. */
+  get isFlooded(): boolean {
+    return isFlooded(this.spec, this.frontier);
   }
 
   private recordStep(): void {

@@ -87,7 +87,8 @@ function finishTurn(turn: ServerTurn): ServerOutcome & { readonly disk: ServerDi
 
   const effects: ClusterEffect[] = [];
   if (disk !== null) effects.push({ type: 'Persist', disk });
-  if (turn.drawnUs.length > 0) effects.push({ type: 'ConsumeDelays', timer: ELECTION_TIMER, count: turn.drawnUs.length });
+  if (turn.drawnUs.length > 0)
+    effects.push({ type: 'ConsumeDelays', timer: ELECTION_TIMER, count: turn.drawnUs.length });
   for (const timer of turn.timers) effects.push(timer);
 
   // Until the program holds its messages again, they wait only for the write at which it last did so.

@@ -228,6 +228,17 @@ function toSimSettings(spec: ClusterSpec): SimSettings {
   };
 }
 
+/** Edited code may flood the network. Its run ends at the size limits, so that no loop over its steps can hang. */
+class LimitedRun extends Simulation<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder> {
+  override advance(limitUs?: number): boolean {
+    return !exceedsRunLimits(this) && super.advance(limitUs);
+  }
+
+  override nextAtUs(): number {
+    return exceedsRunLimits(this) ? Infinity : super.nextAtUs();
+  }
+}
+
 /** A cluster spec prepared for running. Everything immutable is built once, so that opening a run is cheap. */
 export interface ClusterEngine {
   readonly spec: ClusterSpec;
@@ -240,9 +251,10 @@ export interface ClusterEngine {
 export function createEngine(spec: ClusterSpec, plan = getActionPlan(spec.actions)): ClusterEngine {
   const protocol = selectProtocol(spec);
   const settings = toSimSettings(spec);
+  const Run = spec.code === undefined ? Simulation : LimitedRun;
   const open = (world: World | null, explain: boolean): ClusterRun => {
     const from = world ?? createInitialWorld(spec);
-    const run = spec.recorded?.open(protocol, settings, plan, from) ?? new Simulation(protocol, settings, plan, from);
+    const run = spec.recorded?.open(protocol, settings, plan, from) ?? new Run(protocol, settings, plan, from);
     run.explaining = explain || plan.byEvent.length > 0;
     if (world === null) run.start();
     return run;
@@ -340,6 +352,11 @@ const MAX_STEPS = 5_000_000;
 /** Returns whether the run has hit a size limit and must stop. */
 export function exceedsRunLimits(run: ClusterRun): boolean {
   return countInFlight(run) > MAX_IN_FLIGHT || run.step >= MAX_STEPS;
+}
+
+/** Returns whether edited code has ended its run by sending too many messages. */
+export function isFlooded(spec: ClusterSpec, run: ClusterRun): boolean {
+  return spec.code !== undefined && countInFlight(run) > MAX_IN_FLIGHT;
 }
 
 /** Large worlds are checkpointed less often, so that memory grows linearly with the run instead of quadratically. */

@@ -11,6 +11,7 @@ import { formatScenario } from '#scenario/format.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
 import { isLink, type LinkArgument } from './link-argument.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from './subcommand.ts';
@@ -29,6 +30,7 @@ export const checkSubcommand: Subcommand = {
   help: `raftlight check FILE --seeds 1..100    plays a scenario once for each seed, with random faults
     --no-faults      adds no faults and no commands
     --out FOLDER     saves every run that failed as a scenario
+    ${CODE_OPTION_HELP}
     --json           prints one JSON object instead of text
     With a link to a task and without --seeds, it says whether the link solves the task.`,
   parse: (argv, note) => {
@@ -38,6 +40,7 @@ export const checkSubcommand: Subcommand = {
         seeds: { type: 'string' },
         'no-faults': { type: 'boolean' },
         out: { type: 'string' },
+        code: { type: 'string' },
         json: { type: 'boolean' },
         strict: { type: 'boolean' },
       },
@@ -46,13 +49,13 @@ export const checkSubcommand: Subcommand = {
 
     const file = getFileArgument(positionals);
     const { 'no-faults': noFaults = false, out = null, json = false, strict = false } = values;
-    if (values.seeds === undefined && isLink(file)) {
+    if (values.seeds === undefined && values.code === undefined && isLink(file)) {
       if (noFaults || out !== null) note('--no-faults and --out are not used without --seeds');
       return { file, strict, linkParts: ['task', 'moment'], execute: (io, _, link) => checkTask(link, json, io) };
     }
 
     const args = { ...parseSeeds(values.seeds), faults: !noFaults, out, json };
-    return { file, strict, execute: (io, scenario) => executeCheck(scenario, args, io) };
+    return { file, strict, codeFile: values.code, execute: (io, scenario) => executeCheck(scenario, args, io) };
   },
 };
 

@@ -2,6 +2,7 @@ import { findClosestName } from '#base/closest-name.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { version } from '../../../package.json';
 import { checkSubcommand } from './check-command.ts';
+import { applyCodeOption } from './code-option.ts';
 import { type CliIo, ExitCode, printDiagnostics, type ServePageOptions } from './io.ts';
 import { isLink, loadLinkArgument, type TaskLoader } from './link-argument.ts';
 import { runSubcommand } from './run-command.ts';
@@ -89,11 +90,12 @@ export async function runCommandLine(
   const invocation = read.value;
   if (invocation.file === null) return invocation.execute(io);
 
-  const { file, strict, linkParts = [], execute } = invocation;
+  const { file, strict, codeFile, linkParts = [], execute } = invocation;
   const builtIn = Object.fromEntries(subcommands.flatMap(({ scenarios = {} }) => Object.entries(scenarios)));
-  const loaded = await (isLink(file)
+  const argument = await (isLink(file)
     ? loadLinkArgument(file, linkParts, io, loadTask)
     : loadScenarioArgument(file, io, builtIn));
+  const loaded = argument.ok && codeFile !== undefined ? await applyCodeOption(argument.value, codeFile, io) : argument;
   if (!loaded.ok) {
     printDiagnostics([loaded.error].flat(), io);
     return ExitCode.badInput;

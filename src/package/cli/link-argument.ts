@@ -1,6 +1,7 @@
 import { fail, ok, type Result } from '#base/result.ts';
 import { US_PER_MS } from '#base/time.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
+import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { findRuleWarnings } from '#scenario/checks/check-rules.ts';
 import { findUnusedLinkInput } from '#scenario/checks/unused-input.ts';
 import { scheduledActionToJson, triggerFromJson } from '#scenario/json/action-json.ts';
@@ -10,7 +11,6 @@ import { type PageLink, parseLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch, type LinkScreen } from '#scenario/links/link-screen.ts';
 import type { LinkPosition, LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '#scenario/problem.ts';
-import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
@@ -208,15 +208,15 @@ async function chooseCurrentRun(
 ): Promise<{ readonly scenario: Scenario; readonly moment: RunLimit | null; readonly notes: string[] }> {
   const { beside } = getScreen(link);
   // The patch counts actions as the page writes them, one for each action of the engine.
-  const second =
+  const patched =
     beside &&
     applyScenarioPatch({ ...first, actions: scenarioToSpec(first).actions.map(scheduledActionToJson) }, beside.patch);
+  const second = patched && (await prepareScenario(patched));
   if (link.screen === 'damaged' || second?.ok === false) warnings.push(texts.links.badScreen);
   if (beside === undefined || second?.ok !== true) return { scenario: first, moment, notes: [] };
   const [current, other] = beside.isCurrent ? beside.names.toReversed() : beside.names;
   const notes = [`this link compares two runs; its current one, "${current}", is used, and "${other}" is not`];
   if (!beside.isCurrent) return { scenario: first, moment, notes };
-  await loadProtocol(second.value);
   return { scenario: second.value, moment: moment && { atUs: moment.atUs, steps: beside.step }, notes };
 }
 

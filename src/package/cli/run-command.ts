@@ -33,6 +33,7 @@ import { isOverruledDecision } from '#timeline/editing/edit.ts';
 import { findLastScriptedStep, isScaffoldingStep } from '#timeline/source-map.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
+import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, extendWithProgress, printResult, showRunProgress } from './io.ts';
 import { DEFAULT_UNTIL_US } from './link-argument.ts';
 import { openRecorders } from './recorders.ts';
@@ -61,6 +62,7 @@ export const runSubcommand: Subcommand = {
     --state          prints every server and every message in flight
     --trace OUT      writes every event as a line of JSON; use - for standard output
     --shiviz OUT     writes the run as a log for ShiViz, with a vector clock for each event
+    ${CODE_OPTION_HELP}
     --json           prints one JSON object instead of text`,
   parse: (argv, note) => {
     const { values, positionals } = parseArguments(
@@ -71,6 +73,7 @@ export const runSubcommand: Subcommand = {
         trace: { type: 'string' },
         shiviz: { type: 'string' },
         state: { type: 'boolean' },
+        code: { type: 'string' },
         json: { type: 'boolean' },
         strict: { type: 'boolean' },
       },
@@ -91,6 +94,7 @@ export const runSubcommand: Subcommand = {
     return {
       file,
       strict,
+      codeFile: values.code,
       linkParts: hasLimit ? [] : ['moment'],
       execute: (io, scenario, link) => {
         const moment = link?.moment ?? { atUs: 0, steps: 0 };

@@ -37,7 +37,7 @@ export function listPlayedLines(
 ): { script: DescribedScript; lines: DescribedLine[] } | undefined {
   if (scenario.script === undefined) return undefined;
 
-  const read = readScriptOnce(scenario.script.text);
+  const read = readScriptOnce(scenario.script.text, scenario.code);
   if (read.ok) {
     const lines = read.value.lines.filter(({ lastStep }) => lastStep <= step);
     const end = lines.at(-1)?.lastStep ?? 0;

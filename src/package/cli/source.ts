@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '#base/result.ts';
+import { listCodeWarnings, prepareScenario } from '#scenario/checks/check-code.ts';
 import { findUnusedInput } from '#scenario/checks/unused-input.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
@@ -6,7 +7,6 @@ import { DEMONSTRATION_PREFIX, readDemonstrationFile } from '#scenario/library/d
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { parseScenarioFile, reportGuessedEncoding } from '#scenario/parse.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '#scenario/problem.ts';
-import { loadProtocol } from '#scenario/protocols.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { isScript } from '#script/detect.ts';
 import { describeUnusedInput } from '#texts/describe/problems.ts';
@@ -54,8 +54,11 @@ export async function loadScenarioArgument(
     return fail([`${file}: this file contains a link; pass the link itself, in quotes`]);
   if (!read.ok) return fail(formatScenarioProblems(file, read.error));
 
-  const { scenario, warnings, notes } = read.value;
-  await loadProtocol(scenario);
+  const { scenario, notes } = read.value;
+  const prepared = await prepareScenario(ok(scenario));
+  if (!prepared.ok) return fail(formatScenarioProblems(file, prepared.error));
+
+  const warnings = [...read.value.warnings, ...listCodeWarnings(scenario)];
   const unused = findUnusedInput(scenario).map((input) => `${file}: ${describeUnusedInput(input, texts)}`);
   return loaded(scenario, formatScenarioProblems(file, warnings), [...formatScenarioProblems(file, notes), ...unused]);
 }

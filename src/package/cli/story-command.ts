@@ -22,6 +22,7 @@ import { isActionRefusal } from '#timeline/changes.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { storyRowToJson } from '../story-rows.ts';
+import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, extendWithProgress, printDiagnostics } from './io.ts';
 import { chooseMoment, DEFAULT_UNTIL_US, type RunLimit } from './link-argument.ts';
 import { findScriptLimit, listPlayedLines } from './script.ts';
@@ -45,6 +46,7 @@ export const storySubcommand: Subcommand = {
     --from 1.5s      begins at this time
     --about violation  collapses rows unrelated to the first violation; or use e68 for an event, 3 for an entry, S1 for a server
     --script         prints the run as a script instead, or exits with 2 if no script has the same outcome
+    ${CODE_OPTION_HELP}
     --json           prints every row with its events, as one JSON object`,
   parse: (argv, note) => {
     const { values, positionals } = parseArguments(
@@ -54,6 +56,7 @@ export const storySubcommand: Subcommand = {
         from: { type: 'string' },
         about: { type: 'string' },
         script: { type: 'boolean' },
+        code: { type: 'string' },
         json: { type: 'boolean' },
         strict: { type: 'boolean' },
       },
@@ -71,6 +74,7 @@ export const storySubcommand: Subcommand = {
     return {
       file: getFileArgument(positionals),
       strict,
+      codeFile: values.code,
       linkParts: untilUs === null ? ['moment'] : [],
       execute: (io, scenario, link) => {
         const until = untilUs === null && !link?.moment ? findScriptLimit(scenario, null) : chooseMoment(untilUs, link);

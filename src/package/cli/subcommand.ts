@@ -30,6 +30,8 @@ export type CliInvocation =
       /** The scenario to load first. With `strict`, warnings about it are errors. */
       readonly file: string;
       readonly strict: boolean;
+      /** The value of `--code`: the path of a program that becomes the scenario's code. */
+      readonly codeFile?: string | undefined;
       /** The parts of a link that this command line uses besides its scenario. The user is told about the others. */
       readonly linkParts?: readonly LinkPart[] | 'all';
       readonly execute: (io: CliIo, scenario: Scenario, link: LinkArgument | null) => ExitCode | Promise<ExitCode>;

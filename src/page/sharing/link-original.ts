@@ -1,10 +1,10 @@
 import { omit } from '#base/omit.ts';
 import type { AsyncWork, Work } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
+import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { RunLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch, createScenarioPatch, type LinkOriginal } from '#scenario/links/link-screen.ts';
-import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { getTexts } from '#texts/index.ts';
@@ -18,7 +18,13 @@ import { withStopsOrNone } from '../store/scene/stop-list.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
 
-/** Converts between the run that a what-if has left and what its link says about that run. */
+/**
+ * Converts between the run that a what-if has left and what its link says about that run.
+ *
+ * For example, a user removes a line of the code in free play. The link's own run has the code, and its `original` is the
+ * patch `{ members: { code: null } }` with the moment to return to. The recipient's page opens the original first, and then
+ * adds the link's run as a what-if of it.
+ */
 
 /** Returns null if the current run is not a what-if with a way back. */
 export function* describeOriginal(state: AppState): Work<LinkOriginal | null, number> {
@@ -41,6 +47,7 @@ function describeRun(state: AppState, original: Branch): LinkOriginal['run'] | n
 
   // Another text would bring its notes and comments along.
   if (scenario.script?.text !== state.scenario.script?.text) return null;
+
   const stops = getStops(scenario).map((stop) => omit(stop, 'notes'));
   return createScenarioPatch(
     toScenarioWithActions(state.scenario, currentTimeline(state)),
@@ -70,11 +77,12 @@ export interface OriginalRun {
 export async function* loadOriginal(whatIf: Scenario, original: LinkOriginal): AsyncWork<OriginalRun | null, number> {
   const { run, forkStep, cursor, fingerprint } = original;
   const isScene = 'scene' in run;
-  const parsed = isScene ? await loadSceneScenario(run.scene, run.variant) : applyScenarioPatch(whatIf, run);
+  const parsed = await (isScene
+    ? loadSceneScenario(run.scene, run.variant)
+    : prepareScenario(applyScenarioPatch(whatIf, run)));
   if (!parsed.ok) return null;
 
   const scenario = parsed.value;
-  await loadProtocol(scenario);
   const timeline = Timeline.of(scenarioToSpec(scenario));
   if ((yield* computeFingerprint(timeline, cursor)) !== fingerprint) return null;
 
@@ -92,6 +100,8 @@ export function branchFromOriginal(original: OriginalRun, { scenario, branch }: 
     cursor: { step: 0, atUs: 0 },
     isReceived: true,
   };
+
+  // A what-if with other settings carries its own scenario. One with only other actions shares the original's.
   const { members } = createScenarioPatch(original.scenario, scenario);
   const hasOwnSettings = Object.keys(members).some((name) => name !== 'beats');
 

@@ -1,12 +1,12 @@
 import type { AsyncWork, Work } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
+import { prepareScenario } from '#scenario/checks/check-code.ts';
 import {
   applyScenarioPatch,
   createScenarioPatch,
   isAboutExistingHosts,
   type LinkScreen,
 } from '#scenario/links/link-screen.ts';
-import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { findMatchingStep } from '#timeline/editing/comparison.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
@@ -117,10 +117,10 @@ export function* describeBeside(
 export async function* openBeside(beside: Beside): AsyncWork<'fine' | 'damaged' | 'differs'> {
   const { patch, names, step, fingerprint, isCurrent } = beside;
   const first = currentBranch(appStore.getState());
-  const parsed = applyScenarioPatch(toScenarioWithActions(appStore.getState().scenario, first.timeline), patch);
+  const patched = applyScenarioPatch(toScenarioWithActions(appStore.getState().scenario, first.timeline), patch);
+  const parsed = await prepareScenario(patched);
   if (!parsed.ok) return 'damaged';
   const scenario = parsed.value;
-  await loadProtocol(scenario);
   const timeline = Timeline.of(shareActions(scenarioToSpec(scenario), first.timeline.spec.actions));
   const { atUs } = appStore.playhead.position();
   while (timeline.extendTo({ steps: step, atUs, maxSteps: MAX_SYNC_SEEK_STEPS }) > 0) yield;

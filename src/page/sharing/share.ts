@@ -1,6 +1,8 @@
+import { ok } from '#base/result.ts';
 import { US_PER_MS } from '#base/time.ts';
 import type { AsyncWork } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
+import { listCodeWarnings, prepareScenario } from '#scenario/checks/check-code.ts';
 import { findUnusedInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
 import { formatScenario } from '#scenario/format.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
@@ -29,7 +31,6 @@ import { failWithLinkProblem } from '#scenario/links/mangled-link.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '#scenario/links/scene-link.ts';
 import { parseScenarioFile } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { loadProtocol } from '#scenario/protocols.ts';
 import { listQuestionParseErrors } from '#scenario/question.ts';
 import { finalServerCount, getStops, type Scenario, withStops } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
@@ -122,9 +123,9 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   const beside = pair && (await runWork(describeBeside(state, pair, cursor)));
   const exact = await appendLinkScreen(hash, { ...screen, ...(beside && { beside }) }, deflateCompression);
 
-  // The text of a script is much shorter than the actions that it compiles to.
-  const { script } = state.scenario;
-  const isOnlyScript = pair === null && getCurrentRun(state).kind === 'script';
+  // The text of a script is much shorter than the actions that it compiles to, but it does not hold edited code.
+  const { script, code } = state.scenario;
+  const isOnlyScript = pair === null && code === undefined && getCurrentRun(state).kind === 'script';
   if (script === undefined || !isOnlyScript || !isLinkTooLong(getPageBaseUrl().url + exact)) return exact;
   return formatScriptLink(script.text, cursor.step, view);
 }
@@ -137,9 +138,12 @@ async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCurso
   const { source } = id === state.branchId ? state : (setup ?? state);
   const isScene = ['scene', 'own'].includes(source.kind) && parent === null && hasOnlyOwnActions(own, timeline);
   const atStart = position.step === 0 && position.offsetUs === 0;
-  const short = isScene
-    ? await buildSceneHash(source, { position: atStart ? null : position, fingerprint, view })
-    : null;
+  // A scene link has no version, which a comparison with edited code needs.
+  const comparesCode = getComparedBranches(state)?.some((each) => each.timeline.spec.code !== undefined) === true;
+  const short =
+    isScene && !comparesCode
+      ? await buildSceneHash(source, { position: atStart ? null : position, fingerprint, view })
+      : null;
   if (short !== null) return short;
   const scenario = toScenarioWithActions(own, timeline);
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
@@ -426,9 +430,11 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   const read = parseScenarioFile(bytes);
   if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
   const { scenario } = read.value;
-  const warnings = [...read.value.warnings, ...read.value.notes];
 
-  await loadProtocol(scenario);
+  const prepared = await prepareScenario(ok(scenario));
+  if (!prepared.ok) return { kind: 'problem', message: prepared.error.map(formatScenarioProblem).join('\n') };
+  const warnings = [...read.value.warnings, ...listCodeWarnings(scenario), ...read.value.notes];
+
   const problem = await runWork(validateQuestions(scenario));
   if (problem !== null) return { kind: 'problem', message: problem };
   if (!navigation.open(scenario, { kind: 'file', name: file.name })) return SUPERSEDED;

@@ -1,4 +1,5 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
+import { checkCode } from '#scenario/checks/check-code.ts';
 import { fromStoredMode, type LinkViewOptions, toStoredView } from '#scenario/links/scene-link.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
@@ -89,10 +90,11 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
   return { session: 1, scenario, source, view, branches, branchId, cursor, firstVisit, guesses, ...optional };
 }
 
-/** Loads the small protocol that a session may need. Await this before `restoreSession`. */
+/** Loads the small protocol or the interpreter that a session may need. Await this before `restoreSession`. */
 export async function loadSessionDependencies(stored: unknown): Promise<void> {
-  const { scenario } = (stored ?? {}) as Partial<SerializedSession>;
+  const { scenario, branches = [] } = (stored ?? {}) as Partial<SerializedSession>;
   if (scenario !== undefined) await loadProtocol(scenario);
+  for (const { setup } of branches) if (setup !== undefined) await loadProtocol(setup.scenario);
 }
 
 function restoreBranches(session: SerializedSession): Branch[] | null {
@@ -101,7 +103,7 @@ function restoreBranches(session: SerializedSession): Branch[] | null {
   if (session.recorded !== undefined && !record) return null;
   for (const { actions = session.scenario.actions, ...branch } of session.branches) {
     const own = branch.id === session.branchId ? session : (branch.setup ?? session);
-    const parsed = parseScenario({ ...own.scenario, actions });
+    const parsed = checkCode(parseScenario({ ...own.scenario, actions }));
     if (!parsed.ok) return null;
     const parent = branches.find(({ id }) => id === branch.parent);
     const spec = shareActions(scenarioToSpec(parsed.value), parent?.timeline.spec.actions ?? []);

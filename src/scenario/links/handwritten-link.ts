@@ -64,7 +64,9 @@ export interface HandwrittenLink {
 }
 
 /** A page that gets a link of a later version looks for an update of itself. */
-export const LATEST_LINK_VERSION = 3;
+export const LATEST_LINK_VERSION = 4;
+/** A link with only a script's text never has code, so pages that know nothing of code can open it. */
+const SCRIPT_LINK_VERSION = 3;
 
 const VIEW_PARAMS = ['language', 'mode', 'theme'];
 const MOMENT_PARAMS = ['at', 'event'];
@@ -185,7 +187,7 @@ const SCRIPT_LINK = /^#\/?run\/?\?(.*?&(?:amp;)?)??script=(.*?)(&(?:amp;)?[\w-]+
 
 /** Formats a link that holds only the text of a script. Without an event, it opens at the last line. */
 export function formatScriptLink(script: string, event: number | null, view: LinkViewOptions): string {
-  const params = new URLSearchParams({ script, v: String(LATEST_LINK_VERSION) });
+  const params = new URLSearchParams({ script, v: String(SCRIPT_LINK_VERSION) });
   if (event !== null) params.set('event', String(event));
 
   const stored = toStoredView(view);

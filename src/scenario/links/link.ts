@@ -4,16 +4,17 @@ import type { Compression } from '#base/compression.ts';
 import { hash64 } from '#base/hash.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { type AsyncWork, runToCompletionAsync, type Work } from '#base/work.ts';
+import { prepareScenario } from '../checks/check-code.ts';
 import { canonicalScenario } from '../format.ts';
 import { formatPlaylist, type Playlist, playlistToJson } from '../library/playlist.ts';
 import { validatePlaylist } from '../library/playlist-file.ts';
-import { parseScenario } from '../parse.ts';
+import { type ParsedScenario, parseScenario } from '../parse.ts';
 import { formatScenarioProblem } from '../problem.ts';
-import { loadProtocol } from '../protocols.ts';
 import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
 import type { Scenario, ScheduledActionJson } from '../types.ts';
 import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
 import { type LinkOriginal, type LinkScreen, linkOriginalSchema, linkScreenSchema } from './link-screen.ts';
+import { hasCode, unpackLinkedCode, withPackedCode } from './linked-code.ts';
 import {
   decodeMangledLink,
   extractLinkPath,
@@ -52,6 +53,8 @@ const LINK_VERSION = 1;
 const LINK_VERSION_WITH_CHOICES = 2;
 /** A page that cannot present such a script would open it without its stops. A version that it does not know makes it update. */
 const LINK_VERSION_WITH_NARRATION = 3;
+/** A link with edited code in any of its parts. An older page must not open it, since it might show plain Raft. */
+const LINK_VERSION_WITH_CODE = 4;
 
 /**
  * The maximum length of a whole URL in characters. A longer link may not survive being sent, so a file is offered
@@ -107,7 +110,7 @@ export async function* encodeRunLinkIncrementally(
   const packedChoices = yield* packChoices(scenario);
 
   const payload = canonicalJsonChunks({
-    scenario: (packedChoices?.scenario ?? scenario) as unknown as Json,
+    ...(await withPackedCode({ scenario: packedChoices?.scenario ?? scenario })),
     choices: packedChoices?.choices as unknown as Json | undefined,
     engine: ENGINE_VERSION,
     step: position.step,
@@ -131,6 +134,8 @@ export async function* encodeRunLinkIncrementally(
 
 /** Returns the oldest version that can hold the link. */
 function chooseVersion(scenarios: readonly Scenario[], hasChoices: boolean): number {
+  if (scenarios.some(({ code }) => code !== undefined)) return LINK_VERSION_WITH_CODE;
+
   const mayHaveNarration = ({ script }: Scenario): boolean => /\b(?:say|note) *[:：]/i.test(script?.text ?? '');
   if (scenarios.some(mayHaveNarration)) return LINK_VERSION_WITH_NARRATION;
   return hasChoices ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
@@ -147,7 +152,7 @@ export async function encodeListLink(link: ListLink, compression: Compression): 
   const { list: _, ...view } = toStoredView(link.view);
   const { index, position, fingerprint } = link;
   const moment = position === null ? {} : { position, fingerprint };
-  const json = JSON.stringify({ playlist: playlistToJson(link.list), index, ...moment, view });
+  const json = JSON.stringify(await withPackedCode({ playlist: playlistToJson(link.list), index, ...moment, view }));
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
   const scenarios = link.list.flatMap(({ own }) => own?.scenario ?? []);
   return `#/list/v${chooseVersion(scenarios, false)}.${packed}.${computeChecksum(packed)}`;
@@ -179,8 +184,10 @@ export function withoutLinkOriginal(link: string): string {
 type PartName = 'show' | 'original';
 
 async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
-  const packed = toBase64url(await compression.deflate(asciiBytes(canonicalJson(value as Json))));
-  return `${hash}${hash.includes('?') ? '&' : '?'}${name}=${packed}${computeChecksum(packed)}`;
+  const json = canonicalJson((await withPackedCode(value)) as Json);
+  const packed = toBase64url(await compression.deflate(asciiBytes(json)));
+  const versioned = hasCode(value) ? hash.replace(/^(#\/\w+\/v)\d+\./, `$1${LINK_VERSION_WITH_CODE}.`) : hash;
+  return `${versioned}${hash.includes('?') ? '&' : '?'}${name}=${packed}${computeChecksum(packed)}`;
 }
 
 /** Splits a link at a parameter. The value keeps its `=`, which mail programs write as `=3D`. */
@@ -207,7 +214,8 @@ async function parsePart<Part>(
     const bytes = packed === null ? null : fromBase64url(packed);
     if (bytes?.ok !== true) continue;
     const inflated = await compression.inflate(bytes.value, MAX_INFLATED_BYTES);
-    const part = v.safeParse(schema, inflated.ok ? readJson(inflated.value) : null);
+    const json = await unpackLinkedCode(inflated.ok ? readJson(inflated.value) : null);
+    const part = v.safeParse(schema, json.ok ? json.value : null);
     if (part.success) return part.output;
   }
   return 'damaged';
@@ -293,7 +301,7 @@ async function* parseRunLink(
 ): AsyncWork<Result<PageLink, LinkProblem>, number> {
   const payload = await inflatePayload(received, compression);
   if (!payload.ok) return payload;
-  const link = yield* parsePayload(payload.value.bytes, payload.value.version);
+  const link = yield* parsePayload(payload.value.json, payload.value.version);
 
   const [, original] = splitAtPart(received, 'original') ?? [];
   if (!link.ok || original === undefined) return link;
@@ -303,7 +311,7 @@ async function* parseRunLink(
 async function inflatePayload(
   received: string,
   compression: Compression,
-): Promise<Result<{ readonly bytes: Uint8Array; readonly version: number }, LinkProblem>> {
+): Promise<Result<{ readonly json: unknown; readonly version: number }, LinkProblem>> {
   const parts = findRunParts(received);
   if (!parts.ok) return parts;
   const { packed, version } = parts.value;
@@ -311,7 +319,9 @@ async function inflatePayload(
   if (!bytes.ok) return failWithLinkProblem('foreign');
   const inflated = await compression.inflate(bytes.value, MAX_INFLATED_BYTES);
   if (!inflated.ok) return failWithLinkProblem(inflated.error === 'tooLarge' ? 'tooLarge' : 'foreign');
-  return ok({ bytes: inflated.value, version });
+
+  const json = await unpackLinkedCode(readJson(inflated.value));
+  return json.ok ? ok({ json: json.value, version }) : failWithLinkProblem(json.error);
 }
 
 interface RunParts {
@@ -363,7 +373,7 @@ const listPayloadSchema = objectSchema({
 async function parseListLink(received: string, compression: Compression): Promise<Result<PageLink, LinkProblem>> {
   const inflated = await inflatePayload(received, compression);
   if (!inflated.ok) return inflated;
-  const payload = v.safeParse(listPayloadSchema, readJson(inflated.value.bytes));
+  const payload = v.safeParse(listPayloadSchema, inflated.value.json);
   if (!payload.success) return failWithLinkProblem('foreign');
   const { playlist, index, position = null, fingerprint = '' } = payload.output;
   const list = validatePlaylist(playlist);
@@ -373,7 +383,8 @@ async function parseListLink(received: string, compression: Compression): Promis
   const common = { fingerprint, view: { ...payload.output.view, list: formatPlaylist(list.value) } };
   if (ref.own === undefined) return ok({ ...common, kind: 'scene', scene: ref.id, variant: ref.variant, position });
   const { scenario } = ref.own;
-  await loadProtocol(scenario);
+  const prepared = toLinkedScenario(await prepareScenario(ok(scenario)));
+  if (!prepared.ok) return fail({ kind: 'scenario', message: prepared.error });
   const run = { scenario, position: position ?? { step: 0, offsetUs: 0 }, engine: FIRST_ENGINE_VERSION, branch: null };
   return ok({ ...common, ...run, kind: 'run', ownScene: ref.id });
 }
@@ -389,16 +400,14 @@ const payloadSchema = objectSchema({
   view: v.exactOptional(linkViewSchema),
 });
 
-async function* parsePayload(bytes: Uint8Array, version: number): AsyncWork<Result<RunLink, LinkProblem>, number> {
-  const json = readJson(bytes);
+async function* parsePayload(json: unknown, version: number): AsyncWork<Result<RunLink, LinkProblem>, number> {
   if (json === null) return failWithLinkProblem('foreign');
   const payload = v.safeParse(payloadSchema, json);
   if (!payload.success) return failWithLinkProblem('foreign');
   const { step, offsetUs = 0, engine, fingerprint, branch = null, view = {}, choices } = payload.output;
   const excludedVersion = choices === undefined ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
   if (version === excludedVersion) return failWithLinkProblem('foreign');
-  const read = parseLinkedScenario(payload.output.scenario);
-  if (read.ok) await loadProtocol(read.value.scenario);
+  const read = toLinkedScenario(await prepareScenario(parseScenario(payload.output.scenario)));
   const restored = read.ok && choices !== undefined ? yield* restoreChoices(read.value, choices) : read;
   if (!restored.ok) return fail({ kind: 'scenario', message: restored.error });
   const { scenario, same } = restored.value;
@@ -409,8 +418,7 @@ async function* parsePayload(bytes: Uint8Array, version: number): AsyncWork<Resu
 
 type LinkedScenario = Result<{ readonly scenario: Scenario; readonly same: boolean }, string>;
 
-function parseLinkedScenario(json: unknown): LinkedScenario {
-  const parsed = parseScenario(json);
+function toLinkedScenario(parsed: ParsedScenario): LinkedScenario {
   if (parsed.ok) return ok({ scenario: parsed.value, same: true });
   const [first] = parsed.error;
   const reason = first === undefined ? '' : `: ${formatScenarioProblem(first)}`;
@@ -424,7 +432,7 @@ function* restoreChoices(
 ): Work<LinkedScenario, number> {
   const unpacked = yield* unpackChoices(scenario, choices);
   if (!unpacked.ok) return unpacked;
-  const read = parseLinkedScenario(unpacked.value.scenario);
+  const read = toLinkedScenario(parseScenario(unpacked.value.scenario));
   return read.ok ? ok({ scenario: read.value.scenario, same: unpacked.value.same }) : read;
 }
 

@@ -1,6 +1,7 @@
 import { at } from '#base/assert.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import { checkCode } from '#scenario/checks/check-code.ts';
 import { scheduledActionsFromJson, scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
@@ -47,7 +48,7 @@ export function createVariant(
   const removed = new Set([...own].filter(([json]) => !kept.has(json)).map(([, action]) => action));
   const added = written.filter((json) => !own.has(json));
   const settings = withoutNarration(changed, scenario);
-  const checked = parseScenario({ ...settings, actions: added });
+  const checked = checkCode(parseScenario({ ...settings, actions: added }));
   if (!checked.ok) return checked;
 
   const origin = origins.get(timeline) ?? { timeline, actions: timeline.spec.actions };
@@ -73,7 +74,7 @@ export function createVariant(
 
 /** The title goes too if it heads a narration or if the rules change, since it often names a broken rule. */
 function withoutNarration({ beats: stops, about: _, title, ...rest }: Scenario, before: Scenario): Scenario {
-  const rulesOf = ({ broken = [], rules = {} }: Scenario): string => JSON.stringify([broken, rules]);
+  const rulesOf = ({ broken = [], rules = {}, code }: Scenario): string => JSON.stringify([broken, rules, code]);
   const isOutdated = title === before.title && (stops !== undefined || rulesOf(rest) !== rulesOf(before));
   return title === undefined || isOutdated ? rest : { title, ...rest };
 }
@@ -101,7 +102,7 @@ function selectFittingActions(
   actions: readonly ClusterPlacedAction[],
 ): Result<readonly ClusterPlacedAction[], readonly ScenarioProblem[]> {
   for (let fitting = actions; ; ) {
-    const parsed = parseScenario({ ...settings, actions: fitting.map(scheduledActionToJson) });
+    const parsed = checkCode(parseScenario({ ...settings, actions: fitting.map(scheduledActionToJson) }));
     if (parsed.ok) return ok(fitting);
     const refused = new Set(parsed.error.map(({ path }) => Number(/^actions\[(\d+)\]/.exec(path)?.[1])));
     if (refused.has(Number.NaN)) return fail(parsed.error);

@@ -1,6 +1,7 @@
 import { US_PER_MS, US_PER_SECOND, usToMs } from '#base/time.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { INVARIANTS } from '#engine/safety/invariants.ts';
+import { checkCode } from '#scenario/checks/check-code.ts';
 import { scheduledActionsFromJson } from '#scenario/json/action-json.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
@@ -103,7 +104,7 @@ async function runHostCommand({ raftlight, text, step, ms, action, shown }: Host
       return null;
     case 'act': {
       const placed = { ...(action as object), at: 0 } as ScheduledActionJson;
-      const checked = parseScenario({ ...state.scenario, actions: [placed] });
+      const checked = checkCode(parseScenario({ ...state.scenario, actions: [placed] }));
       if (!checked.ok) return checked.error.map(formatScenarioProblem).join('\n');
       state.applyActions(...scheduledActionsFromJson(placed).map((scheduled) => scheduled.action));
       return describeRefusal();

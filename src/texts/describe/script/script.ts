@@ -42,8 +42,12 @@ export const VERDICT_MARKS: Record<PlayedLine['status'], string> = {
 };
 
 /** Compiles a script, and puts its verdicts and mistakes into words. */
-export function readScript(text: string, texts: Texts): Result<DescribedScript, readonly ScenarioProblem[]> {
-  const compiled = compileScript(text);
+export function readScript(
+  text: string,
+  texts: Texts,
+  code?: string,
+): Result<DescribedScript, readonly ScenarioProblem[]> {
+  const compiled = compileScript(text, code);
   return compiled.ok ? ok(describeScript(compiled.value, texts)) : fail(describeScriptProblems(compiled.error, texts));
 }
 

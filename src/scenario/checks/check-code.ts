@@ -1,0 +1,56 @@
+import { omit } from '#base/omit.ts';
+import { fail } from '#base/result.ts';
+import { getInterpreter } from '../code.ts';
+import { scheduledActionsFromJson } from '../json/action-json.ts';
+import type { ParsedScenario } from '../parse.ts';
+import { MAX_PROBLEMS, type ScenarioProblem } from '../problem.ts';
+import { loadProtocol } from '../protocols.ts';
+import { scenarioToSpec } from '../spec.ts';
+import type { Scenario } from '../types.ts';
+
+/** `parseScenario` checks only the size of `code`. The checks here need the interpreter. */
+
+/** Loads what a scenario needs in order to run, and checks its code. */
+export async function prepareScenario(parsed: ParsedScenario): Promise<ParsedScenario> {
+  if (parsed.ok) await loadProtocol(parsed.value);
+  return checkCode(parsed);
+}
+
+/** If the scenario has code, the interpreter must be loaded. */
+export function checkCode(parsed: ParsedScenario): ParsedScenario {
+  if (!parsed.ok || parsed.value.code === undefined) return parsed;
+
+  const compiled = getInterpreter().compileProgram(parsed.value.code, parsed.value.raft ?? {});
+  const problems = compiled.ok ? listConflicts(parsed.value) : compiled.error.map(toScenarioProblem);
+  return problems.length === 0 ? parsed : fail(problems.slice(0, MAX_PROBLEMS));
+}
+
+export function listCodeWarnings({ code, raft = {} }: Scenario): ScenarioProblem[] {
+  const compiled = code === undefined ? null : getInterpreter().compileProgram(code, raft);
+  return compiled?.ok === true ? compiled.value.warnings.map(toScenarioProblem) : [];
+}
+
+/** The position goes into the message, because it is one in the program and not in the scenario's file. */
+function toScenarioProblem({ line, column, message }: Omit<ScenarioProblem, 'path'>): ScenarioProblem {
+  return { path: 'code', message: `line ${line}, column ${column}: ${message}` };
+}
+
+/** Lists what a scenario uses although its code alone decides. */
+function listConflicts(scenario: Scenario): ScenarioProblem[] {
+  const { findActionGap, formatGap, listGaps } = getInterpreter();
+  const problems: ScenarioProblem[] = [];
+  const refuse = (path: string, what: string): void => {
+    problems.push({ path, message: `edited code has no lines for ${what}; remove that, or the code` });
+  };
+
+  const gaps = listGaps(scenarioToSpec({ ...omit(scenario, 'code'), actions: [] }));
+  if (gaps.length > 0) refuse('code', gaps.map(formatGap).join(', '));
+  else if ((scenario.broken ?? []).length > 0)
+    problems.push({ path: 'broken', message: 'edited code decides alone; write the mistake into the code instead' });
+
+  for (const [index, json] of (scenario.actions ?? []).entries()) {
+    const [kind] = scheduledActionsFromJson(json).flatMap(({ action }) => findActionGap(action) ?? []);
+    if (kind !== undefined) refuse(`actions[${index}]`, formatGap({ kind }));
+  }
+  return problems;
+}

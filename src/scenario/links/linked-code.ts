@@ -1,0 +1,47 @@
+import { ok, type Result } from '#base/result.ts';
+import { getInterpreter, loadInterpreter } from '../code.ts';
+
+/** Converts between a scenario's `code`, which is a whole program, and the short form that links hold. */
+
+/** The places of a scenario or its members in a link's parts: a run, a playlist, an original and a compared run. */
+const SCENARIO_PATHS = ['scenario', 'playlist.scenes.*.scenario', 'run.members', 'beside.patch.members'];
+
+type JsonObject = Record<string, unknown>;
+
+function isObject(value: unknown): value is JsonObject {
+  return typeof value === 'object' && value !== null;
+}
+
+/** Finds the scenarios with code in JSON that may not be validated yet. In a patch, null stands for no code. */
+function findCodeHolders(part: unknown): JsonObject[] {
+  return SCENARIO_PATHS.flatMap((path) => {
+    let values = [part];
+    for (const key of path.split('.'))
+      values = values.filter(isObject).flatMap((value) => (key === '*' ? Object.values(value) : [value[key]]));
+    return values.filter(isObject).filter(({ code }) => code !== undefined && code !== null);
+  });
+}
+
+export function hasCode(part: object): boolean {
+  return findCodeHolders(part).length > 0;
+}
+
+export async function withPackedCode(part: object): Promise<object> {
+  if (!hasCode(part)) return part;
+  await loadInterpreter();
+
+  const copy = JSON.parse(JSON.stringify(part)) as object;
+  for (const holder of findCodeHolders(copy)) holder['code'] = getInterpreter().packCode(holder['code'] as string);
+  return copy;
+}
+
+/** Restores the programs in freshly parsed JSON, in place. */
+export async function unpackLinkedCode(part: unknown): Promise<Result<unknown, 'newer' | 'foreign'>> {
+  for (const holder of findCodeHolders(part)) {
+    await loadInterpreter();
+    const text = getInterpreter().unpackCode(holder['code']);
+    if (!text.ok) return text;
+    holder['code'] = text.value;
+  }
+  return ok(part);
+}
