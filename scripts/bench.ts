@@ -28,6 +28,7 @@ import { en } from '#texts/en/index.ts';
 import { findDivergenceStep, replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { findHitsBetween } from '#timeline/query-scan.ts';
 import { Timeline } from '#timeline/timeline.ts';
+import { withCode } from '../test/code/programs.ts';
 
 const SECOND = 1_000_000;
 
@@ -107,6 +108,16 @@ const collectGarbage = runInNewContext('gc') as () => void;
 function heapBytes(): number {
   collectGarbage();
   return process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers;
+}
+
+/** Alternates between the engine and its own listing as edited code, so that both meet the same machine. */
+function benchEditedCode(): void {
+  const engine = specUnderLoad(10, 1000);
+  const edited = withCode(engine);
+  const measure = (spec: ClusterSpec): number => timed(() => Timeline.of(spec).extendTo({ atUs: 11 * SECOND })).ms;
+
+  const ratios = Array.from({ length: 9 }, () => measure(engine) / measure(edited));
+  print("edited code under load, as a share of the engine's speed", median(ratios).toFixed(2));
 }
 
 function benchIdle(): void {
@@ -378,6 +389,7 @@ function benchScripts(): void {
 
 console.log(`node ${process.version}, one core, switches: ${preset.title}`);
 benchIdle();
+if (chosen === 'paper-basics') benchEditedCode();
 benchIdleMemory();
 benchLoad();
 benchLinearizability();

@@ -3,7 +3,9 @@
  * Chromium, Firefox, SpiderMonkey and JavaScriptCore and compares the output. It must not use Node or browser APIs.
  */
 import { hash64 } from '#base/hash.ts';
+import { omit } from '#base/omit.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { accountsProtocol } from '#engine/protocols/accounts.ts';
 import { bullyElectionProtocol } from '#engine/protocols/bully.ts';
@@ -20,7 +22,10 @@ import { primaryBackupProtocol } from '#engine/protocols/replicas.ts';
 import { ringElectionProtocol } from '#engine/protocols/ring.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
+import { withCode } from '../../test/code/programs.ts';
 import { hashInternalState } from '../../test/engine/cluster/internal-hash.ts';
+import { WITH_OWN_VARIABLES, WITHOUT_TRUNCATION } from '../../test/golden/edited-code.ts';
+import { simulateToStep } from '../../test/golden/world-at.ts';
 
 const STEPS = 400;
 
@@ -94,6 +99,10 @@ export function report(scenarioCount: number): string {
   }
   for (const [name, protocol, ...acts] of PROTOCOL_RUNS) {
     lines.push(`${name}: ${chainStateHashes(createProtocolSpec(protocol, acts), STEPS)}`);
+  }
+  for (const scenario of [WITHOUT_TRUNCATION, WITH_OWN_VARIABLES]) {
+    const spec = withCode(scenarioToSpec(omit(scenario, 'code')), scenario.code);
+    lines.push(`edited code: ${stateHash(simulateToStep(spec, STEPS))}`);
   }
   return lines.join('\n');
 }

@@ -3,8 +3,10 @@ import { loadProtocol } from '#scenario/protocols.ts';
 import type { Playlist } from '#scenario/library/playlist.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { compileScript } from '#script/compile.ts';
+import { WITH_OWN_VARIABLES, WITHOUT_TRUNCATION } from './edited-code.ts';
 
-// One scenario uses a small protocol, which must be loaded before it runs.
+// A small protocol and the interpreter must be loaded before their scenarios run.
+await loadProtocol(WITHOUT_TRUNCATION);
 await loadProtocol({ lesson: { protocol: 'bully' } });
 
 export interface GoldenLinkSource {
@@ -256,4 +258,6 @@ export const GOLDEN_LINK_SOURCES: readonly GoldenLinkSource[] = [
     step: 20,
     scenario: compileToScenario('servers: A B C', 'A wins', 'B cannot reach A', 'A commits x=1'),
   },
+  { name: 'edited code without a line', step: 70, scenario: WITHOUT_TRUNCATION },
+  { name: 'edited code with variables of its own', step: 90, scenario: WITH_OWN_VARIABLES },
 ];

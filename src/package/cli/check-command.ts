@@ -11,6 +11,7 @@ import { formatScenario } from '#scenario/format.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import { type CodeFailure, formatCodeFailure, listCodeFailures } from './code-failures.ts';
 import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
 import { isLink, type LinkArgument } from './link-argument.ts';
@@ -80,6 +81,8 @@ interface SeedOutcome {
   readonly violations: readonly Violation[];
   readonly healing: RecoveryResult;
   readonly faults: readonly ClusterPlacedAction[];
+  /** The first failure of edited code before the healing. */
+  readonly codeFailure: CodeFailure | undefined;
 }
 
 /**
@@ -98,7 +101,7 @@ function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): Exit
   for (let seed = args.firstSeed; seed <= args.lastSeed; seed++) {
     io.progress?.(`Seed ${seed} of ${args.firstSeed}..${args.lastSeed}, ${failures.length} failed`);
     const outcome = args.faults ? runWithFaults(spec, seed) : runWithoutFaults(spec, seed, io);
-    if (outcome.violations.length === 0 && outcome.healing.ok) continue;
+    if (outcome.violations.length === 0 && outcome.healing.ok && outcome.codeFailure === undefined) continue;
     failures.push(outcome);
     if (!args.json) io.out(`${failureText(outcome, scenario)}\n`);
     if (args.out !== null && !saveCounterexample(scenario, outcome, args.out, io)) return ExitCode.badInput;
@@ -106,17 +109,31 @@ function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): Exit
 
   const unsafe = failures.filter((outcome) => outcome.violations.length > 0).length;
   const total = args.lastSeed - args.firstSeed + 1;
-  const stuck = failures.length - unsafe;
+  const crashed = failures.filter((each) => each.violations.length === 0 && each.codeFailure !== undefined).length;
+  const stuck = failures.length - unsafe - crashed;
   if (args.json) io.out(`${JSON.stringify(buildJsonReport(args, total, failures), null, 2)}\n`);
-  else io.out(`${formatSummary(args, total, unsafe, stuck)}\n`);
+  else io.out(`${formatSummary(args, total, unsafe, stuck, crashed)}\n`);
 
-  if (unsafe > 0) return ExitCode.unsafe;
+  if (unsafe + crashed > 0) return ExitCode.unsafe;
   return stuck > 0 ? ExitCode.stuck : ExitCode.ok;
 }
 
 function runWithFaults(spec: ClusterSpec, seed: number): SeedOutcome {
-  const { violations, healing, spec: played } = runSwarm(seed, () => ({ ...spec, seed }));
-  return { seed, violations, healing, faults: played.actions };
+  const { violations, healing, spec: played, faultySteps } = runSwarm(seed, () => ({ ...spec, seed }));
+  const codeFailure = findCodeFailure({ ...played, actions: [...spec.actions, ...played.actions] }, faultySteps);
+  return { seed, violations, healing, faults: played.actions, codeFailure };
+}
+
+/** Replays a run with trace events, which alone name a failing line. */
+function findCodeFailure(spec: ClusterSpec, steps: number): CodeFailure | undefined {
+  if (spec.code === undefined) return undefined;
+
+  const run = openClusterRun(spec, null, true);
+  do {
+    const [failure] = listCodeFailures(spec, run);
+    if (failure !== undefined) return failure;
+  } while (run.step < steps && run.advance());
+  return undefined;
 }
 
 /** Runs only the scenario's own actions, and heals the cluster ten election timeouts after the last timed one. */
@@ -131,12 +148,19 @@ function runWithoutFaults(spec: ClusterSpec, seed: number, io: CliIo): SeedOutco
     showRunProgress(io, run.step, run.nowUs, untilUs);
   }
   const healing = healAndCheckRecovery(own, run.world(), monitor);
-  return { seed, violations: [...violations, ...healing.violations], healing, faults: [] };
+  return {
+    seed,
+    violations: [...violations, ...healing.violations],
+    healing,
+    faults: [],
+    codeFailure: findCodeFailure(own, run.step),
+  };
 }
 
-function failureText({ seed, violations, healing }: SeedOutcome, scenario: Scenario): string {
+function failureText({ seed, violations, healing, codeFailure }: SeedOutcome, scenario: Scenario): string {
   const name = (address: number): string => getHostLabel(scenario, address);
   const lines = violations.map((violation) => `  ${formatViolation(violation, name)}`);
+  if (codeFailure !== undefined) lines.push(`  ${formatCodeFailure(codeFailure, scenario)}`);
   if (!healing.ok) lines.push(`  NO PROGRESS ${stuckText(healing)}`);
   return joinLines([`seed ${seed}`, ...lines]);
 }
@@ -149,9 +173,10 @@ function stuckText({ leader, committed, equalLogs }: RecoveryResult): string {
   return `within ${RECOVERY_LIMIT_IN_TIMEOUTS} election timeouts of healing: ${missing.join(' and ')}`;
 }
 
-function formatSummary(args: CheckArguments, total: number, unsafe: number, stuck: number): string {
-  const passed = total - unsafe - stuck;
-  return `seeds ${args.firstSeed}..${args.lastSeed}: ${passed} passed, ${unsafe} unsafe, ${stuck} without progress`;
+function formatSummary(args: CheckArguments, total: number, unsafe: number, stuck: number, crashed: number): string {
+  const passed = total - unsafe - stuck - crashed;
+  const failedCode = crashed > 0 ? `, ${crashed} with failed code` : '';
+  return `seeds ${args.firstSeed}..${args.lastSeed}: ${passed} passed, ${unsafe} unsafe, ${stuck} without progress${failedCode}`;
 }
 
 function buildJsonReport(args: CheckArguments, total: number, failures: readonly SeedOutcome[]): unknown {
@@ -159,8 +184,9 @@ function buildJsonReport(args: CheckArguments, total: number, failures: readonly
     seeds: [args.firstSeed, args.lastSeed],
     faults: args.faults,
     passed: total - failures.length,
-    failures: failures.map(({ seed, violations, healing }) => ({
+    failures: failures.map(({ seed, violations, healing, codeFailure }) => ({
       seed,
+      codeFailure,
       violations: violations.map(({ clause: _, ...violation }) => ({
         ...violation,
         invariant: INVARIANTS[violation.invariant].code,

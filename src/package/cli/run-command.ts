@@ -33,6 +33,7 @@ import { isOverruledDecision } from '#timeline/editing/edit.ts';
 import { findLastScriptedStep, isScaffoldingStep } from '#timeline/source-map.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
+import { type CodeFailure, formatCodeFailure, listCodeFailures } from './code-failures.ts';
 import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, extendWithProgress, printResult, showRunProgress } from './io.ts';
 import { DEFAULT_UNTIL_US } from './link-argument.ts';
@@ -116,7 +117,8 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
   const recorders = openRecorders(args.trace, args.shiviz, io);
   if (recorders === null) return ExitCode.badInput;
 
-  const run = openClusterRun(spec, null, recorders.length > 0);
+  const run = openClusterRun(spec, null, recorders.length > 0 || spec.code !== undefined);
+  const codeFailures = listCodeFailures(spec, run);
   const monitor = createInvariantMonitor(spec, run.world());
   const violations: Violation[] = [...monitor.atStart];
   for (const recorder of recorders) recorder.write(run);
@@ -129,6 +131,7 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
     actions.afterStep(run);
     for (const recorder of recorders) recorder.write(run);
     violations.push(...monitor.observe(run));
+    if (spec.code !== undefined) codeFailures.push(...listCodeFailures(spec, run));
   }
   for (const recorder of recorders) recorder.close();
 
@@ -138,6 +141,7 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
     violations,
     staleReads: monitor.staleReads,
     broken,
+    codeFailures,
     interventions: actions.interventions,
     name: getNamerAt(scenario, spec, Math.min(run.step, findLastScriptedStep(spec))),
   };
@@ -165,7 +169,7 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
       );
   printResult(output, [args.trace, args.shiviz], io);
 
-  if (violations.length > 0) return ExitCode.unsafe;
+  if (violations.length + codeFailures.length > 0) return ExitCode.unsafe;
   if (isRefused(lines)) return ExitCode.refused;
   return args.strict && undone.undone.length + undone.unreachedStops.length > 0 ? ExitCode.undone : ExitCode.ok;
 }
@@ -203,6 +207,7 @@ interface RunFindings {
   readonly violations: readonly Violation[];
   readonly staleReads: readonly Violation[];
   readonly broken: readonly string[];
+  readonly codeFailures: readonly CodeFailure[];
   readonly interventions: readonly Intervention[];
   readonly name: HostNamer;
 }
@@ -217,7 +222,7 @@ interface Intervention {
 function buildJsonReport(
   scenario: Scenario,
   world: World,
-  { violations, staleReads, broken, interventions }: RunFindings,
+  { violations, staleReads, broken, codeFailures, interventions }: RunFindings,
 ): { readonly [member: string]: Json | undefined } {
   const withNames = ({ otherStep: _, clause: __, ...violation }: Violation): Json => {
     return { ...violation, servers: violation.servers.map((id) => `S${id}`) };
@@ -231,6 +236,8 @@ function buildJsonReport(
     atUs: world.nowUs,
     broken,
     rules: scenario.rules,
+    code: scenario.code,
+    codeFailures: scenario.code === undefined ? undefined : codeFailures.map((failure) => ({ ...failure })),
     interventions: interventions.map(({ message }) => message),
     violations: violations.map(withNames),
     staleReads: staleReads.map(withNames),
@@ -246,12 +253,13 @@ function buildJsonReport(
 function formatReport(
   scenario: Scenario,
   world: World,
-  { violations, staleReads, broken, interventions, name }: RunFindings,
+  { violations, staleReads, broken, codeFailures, interventions, name }: RunFindings,
   state: boolean,
 ): string[] {
   const seed = scenario.seed ?? SCENARIO_DEFAULTS.seed;
   const lines: string[] = [];
 
+  if (scenario.code !== undefined) lines.push('NOT RAFT: edited code');
   if (broken.length > 0) lines.push(`NOT RAFT: broken on purpose: ${broken.join(', ')}`);
   for (const [rule, source] of Object.entries(scenario.rules ?? {})) {
     lines.push(`NOT RAFT: custom rule ${rule}: ${formatOnOneLine(source)}`);
@@ -266,6 +274,7 @@ function formatReport(
     for (const line of formatClusterState(scenario, world)) lines.push(line);
   }
   for (const violation of violations) lines.push(formatViolation(violation, name));
+  for (const failure of codeFailures) lines.push(formatCodeFailure(failure, scenario));
 
   // A script specifies no times, so the virtual time would mean nothing to its author.
   const isScripted = spec.script !== undefined && world.step <= findLastScriptedStep(spec);

@@ -22,6 +22,7 @@ import { isActionRefusal } from '#timeline/changes.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { storyRowToJson } from '../story-rows.ts';
+import { FLOOD_MESSAGE } from './code-failures.ts';
 import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, extendWithProgress, printDiagnostics } from './io.ts';
 import { chooseMoment, DEFAULT_UNTIL_US, type RunLimit } from './link-argument.ts';
@@ -166,6 +167,8 @@ function listRefusedActions({ timeline, name }: FigureInput, firstStep: number):
 }
 
 function findWindowProblem({ timeline, fromUs, atUs }: FigureInput, firstStep: number): string | null {
+  if (timeline.isFlooded)
+    return `${formatFixedMs(timeline.endUs)} ms: ${FLOOD_MESSAGE} Give an earlier time with --until.`;
   if (timeline.isFull)
     return `--until: the run has become too large at ${formatFixedMs(timeline.endUs)} ms; expected an earlier time`;
   if (fromUs > atUs)

@@ -246,7 +246,8 @@ export function sampleClientCommand(run: ClusterRun, spec: ClusterSpec, random: 
   const [leader] = pickMatching(run.hosts.slice(0, spec.servers), random, isLeader);
   const server = leader !== undefined && random.chance(50) ? leader.address : null;
   const address = CLIENT_ADDRESS_BASE + random.between(1, spec.clients);
-  if (operation.kind !== 'get') return { do: 'tell', address, order: { operation, server } };
+  // Edited code reads only through the log.
+  if (operation.kind !== 'get' || spec.code !== undefined) return { do: 'tell', address, order: { operation, server } };
 
   // Most reads use the configured mode. A local read may be stale without being a violation.
   const read = random.weighted<ReadMode | undefined>([
