@@ -6,6 +6,7 @@ import { weakMemoize } from '#base/memoize.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { AttachedScript, ClusterAction, ClusterEnvelope, ClusterSpec, World } from '#engine/cluster/types.ts';
 import { ELECTION_TIMER, isDecideOrder, isEditOrder } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
 import type { MessageRef } from '#engine/simulation/types.ts';
 import { formatMessageName } from '#engine/simulation/world.ts';
 
@@ -52,7 +53,18 @@ export function isScaffoldingStep(spec: ClusterSpec, step: number): boolean {
   if (action === undefined || findScriptLine(spec, step) === null) return false;
   // The line of an `anyway` says what the server does. The order that makes it do so is no event of its own.
   if (action.do === 'tell') return isDecideOrder(action.order);
+  if (action.do === 'hold') return isLostInSameLine(spec, step, action.message);
   return SCAFFOLDING.includes(action.do) && spec.script?.losses.includes(step) === false;
+}
+
+/** A line that loses a snapshot holds it first, and drops it at its end. */
+function isLostInSameLine(spec: ClusterSpec, step: number, message: MessageRef): boolean {
+  const losses = spec.script?.losses ?? [];
+  return losses.some((lossStep) => {
+    const action = spec.actions[lossStep - 1]?.action;
+    if (action?.do !== 'drop' || !isSameMessage(action.message, message)) return false;
+    return findScriptLine(spec, lossStep) === findScriptLine(spec, step);
+  });
 }
 
 /** Whether an `anyway` or a `set` has overruled Raft by this step. */

@@ -104,10 +104,12 @@ export const story = {
     replaces: {
       byCommand: '{leader} replaces {removed} with {entries} on {who}.',
       byIndex: '{leader} replaces {removed} on {who} with its own.',
+      byFewer: '{leader} replaces {removed} on {who} with its own {entries}.',
     },
     replacesOwn: {
       byCommand: '{who} {count:replaces|replace} {removed} with {entries}.',
       byIndex: '{who} {count:replaces|replace} {removed} with {leader}’s.',
+      byFewer: '{who} {count:replaces|replace} {removed} with {leader}’s {entries}.',
     },
     erases: '{who} {count:erases|erase} {removed}.',
     erasedUncommitted: '{removed} {size:was|were} not committed.',

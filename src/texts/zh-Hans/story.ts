@@ -95,10 +95,12 @@ export const story = {
     replaces: {
       byCommand: '{leader} 把 {who} 上的 {removed} 替换为 {entries}。',
       byIndex: '{leader} 用自己的条目替换 {who} 上的 {removed}。',
+      byFewer: '{leader} 用自己的 {entries} 替换 {who} 上的 {removed}。',
     },
     replacesOwn: {
       byCommand: '{who} 把 {removed} 替换为 {entries}。',
       byIndex: '{who} 用 {leader} 的条目替换 {removed}。',
+      byFewer: '{who} 用 {leader} 的 {entries} 替换 {removed}。',
     },
     erases: '{who} 移除 {removed}。',
     erasedUncommitted: '{removed} 此前没有提交。',

@@ -74,3 +74,23 @@ it('notes an action without effect in the words of run', async () => {
   expect(refusal).toMatch(/^NOT DONE/);
   expect((await runCliInMemory('story a.json', { 'a.json': { actions } })).errors).toBe(`note: ${refusal}\n`);
 });
+
+async function tellScript(...lines: string[]): Promise<string> {
+  return (await runCliInMemory(['story', `#/run?script=${encodeURIComponent(lines.join('\n'))}`])).output;
+}
+
+it('does not call a lost snapshot delayed', async () => {
+  const output = await tellScript(
+    'S2 wins',
+    'S2 commits k=1 with S3',
+    'S2 takes a snapshot',
+    'S2 sends its snapshot to S1, lost',
+  );
+  expect(output).toContain('InstallSnapshot to S1 is lost');
+  expect(output).not.toContain('delayed');
+});
+
+it('names the new entries if they are fewer than those that they replace', async () => {
+  const output = await tellScript('A: 1 2', 'B: 1 1 1 1', 'C: 1', 'A wins', 'A replicates to B');
+  expect(output).toContain('on B with its own entry 2.');
+});

@@ -294,7 +294,11 @@ function describeErasure(fact: StatementOf<'erases'>, context: Wording): string 
     if (isByIndex) removed = indexes;
     const templates = senderChange === null ? logs.replaces : logs.replacesOwn;
     const values = { ...subjects, removed, entries: added, leader: context.name(replacement.leader) };
-    sentence = fillTemplate(isByIndex ? templates.byIndex : templates.byCommand, values);
+
+    if (!isByIndex) sentence = fillTemplate(templates.byCommand, values);
+    else if (countEntries(replacement.entries) >= countEntries(entries))
+      sentence = fillTemplate(templates.byIndex, values);
+    else sentence = fillTemplate(templates.byFewer, { ...values, entries: nameIndexes(replacement.entries, context) });
   }
   if (!wasUncommitted) return sentence;
 
