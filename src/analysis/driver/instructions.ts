@@ -105,7 +105,8 @@ export interface ActionArguments {
   stepDown: ByServer;
   /** With `mayMeanCopy`, the instruction is an error if it could also be about an entry that another server has. */
   append: ByServer & AboutEntries & InTerm & { readonly mayMeanCopy?: 'always' | 'unlessLeader' };
-  replicate: Transfer & UpToEntries;
+  /** `readsAsOneRequest` is set for "sends an AppendEntries", which plays as many as the logs need. */
+  replicate: Transfer & UpToEntries & { readonly readsAsOneRequest?: boolean };
   sendSnapshot: Transfer;
   /**
    * Commits the entries, or the whole log if there are none. `appends` says which entries are new: those that no log

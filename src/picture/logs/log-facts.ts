@@ -200,7 +200,7 @@ function describeLastEntries(
 ): Pick<LogComparison, 'label' | 'relations'> {
   return {
     label: byTerm ? labels.newerTerm(theirs, own, verdict) : labels.sameTerm(theirs, own, verdict),
-    relations: listRelations(byTerm ? labels.term : labels.index, theirs, theirs < own ? '<' : '>', own),
+    relations: listRelations(byTerm ? labels.lastTerm : labels.index, theirs, theirs < own ? '<' : '>', own),
   };
 }
 

@@ -270,12 +270,12 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
       {
         spellings: [
           `{subject} (replicate|copy) [[up to] ${ENTRIES}|${WHOLE_LOG}] [(to|on|onto) ${OTHERS}] ${TRANSFER_FATE}`,
-          `{subject} (send|get|push) (${ENTRIES}|${WHOLE_LOG}|[an] appendentries [with {entries}]) to ${OTHERS} ${TRANSFER_FATE}`,
+          `{subject} (send|get|push) (${ENTRIES}|${WHOLE_LOG}|[an] appendentries <request> [with {entries}]) to ${OTHERS} ${TRANSFER_FATE}`,
           `{actors} (receive|get) {entries} from {server} ${TRANSFER_FATE}`,
           `{entries} (be (replicated|copied) (to|on)|reach) ${OTHERS} <byLeader> ${TRANSFER_FATE}`,
           '{actors} catch up ((with|from) {server}|<byLeader>)',
         ],
-        toInstructions: forEachSubject((server, { others, except, entries, isExclusive, fate }) => ({
+        toInstructions: forEachSubject((server, { others, except, entries, isExclusive, fate, direction }) => ({
           kind: 'replicate',
           server,
           others,
@@ -283,6 +283,7 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
           entries,
           isExclusive,
           fate,
+          readsAsOneRequest: direction === 'request',
         })),
       },
     ],

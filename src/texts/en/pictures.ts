@@ -81,6 +81,7 @@ export const logs = {
   firstInSight: 'First visible index',
   verdicts: {
     term: 'term',
+    lastTerm: 'last term',
     index: 'index',
     grant: 'so it votes yes',
     refuse: 'so it refuses',

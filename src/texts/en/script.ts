@@ -141,6 +141,8 @@ export const scriptTexts = {
     brokenRule: 'The broken rule {value} decides this: under Raft’s rule, the step would work from here.',
     howToDisrupt: 'To give it that term, write “{server} becomes candidate in term {value}” before this line.',
     howToTimeOut: 'To play one, write “{server} times out”.',
+    tookRequests: 'This plays {value} requests from {server} to {others}.',
+    howToSendOne: 'To play a single one without entries, write “{server} sends a heartbeat to {others}” instead.',
     howToRestart: 'Only a frozen server can resume. Write “{server} restarts” instead.',
     winsWithDelayed: '{server} can win if it gets the delayed messages from {others}.',
     inDelayedMessage: 'But {server}’s delayed message to {others} still carries {value}.',
@@ -212,6 +214,8 @@ export const scriptTexts = {
     hasHappened: 'Yes, that has happened already.',
     willHappen: 'Yes. It happened in every trial run in which the cluster ran by itself.',
     willNotHappen: 'No. It happened in no trial run in which the cluster ran by itself.',
+    isPrevented: 'No.',
+    inNoTrialRun: 'It happened in no trial run.',
     mayHappen:
       'That depends on whose election timer runs out first. It happened in some trial runs, and not in others.',
     futureUnknown: 'That is unknown: the cluster did not settle in the trial runs.',
@@ -265,7 +269,8 @@ export const scriptTexts = {
   stops: {
     notElected: '{server} does not win the election.',
     lineFails: 'This line fails: “{line}”',
-    refused: 'Raft does not allow this. {reason}',
+    attemptFails: 'The attempt fails. {reason}',
+    attemptLoses: '{server} may try, but does not win. {reason}',
     whoCanWin: 'Who can win an election?',
     chooseLastSafe: '{question} Choose the last one.',
     outdated: 'This is the saved run. The script plays differently today, so this line has no verdict.',

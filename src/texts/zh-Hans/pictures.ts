@@ -65,6 +65,7 @@ export const logs: Texts['logs'] = {
   firstInSight: '显示的第一个索引',
   verdicts: {
     term: '任期',
+    lastTerm: '最后任期',
     index: '索引',
     grant: '投票',
     refuse: '拒绝',

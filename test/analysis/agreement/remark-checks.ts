@@ -208,6 +208,8 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   advice: (run, { quoted }) => run.reach(...quoted, run.line.played.text) !== null,
   howToRepeat: playsNext,
   howToTimeOut: playsNext,
+  tookRequests: (run, { server, others, value }) => others.every((id) => run.received(server, id).length === value),
+  howToSendOne: (run, { quoted }) => run.reach(...quoted) !== null,
   howToRestart: (run, { quoted }) => run.reach(...quoted) !== null,
   howToDisrupt: (run, { quoted, server, value }) =>
     run.reach(...quoted, run.line.played.text, `S${server} is in term ${value}`) !== null,
@@ -501,6 +503,8 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   hasHappened: ANSWER,
   willHappen: ANSWER,
   willNotHappen: ANSWER,
+  isPrevented: ANSWER,
+  inNoTrialRun: ANSWER,
   mayHappen: ANSWER,
   futureUnknown: ANSWER,
   needsLine: ANSWER,

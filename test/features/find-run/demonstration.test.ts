@@ -93,7 +93,7 @@ test('actions at the same time each keep their line in Raft’s run', () => {
 });
 
 test('an answer does not name the broken rule by its identifier', () => {
-  expect(play('forgetOwnOldVote').lines.at(-1)?.detail).toMatch(/new votes\.$/);
+  expect(play('forgetOwnOldVote').lines.at(-1)?.detail).toMatch(/new votes\. It happened in no trial run\.$/);
 });
 
 test('the picture of two leaders has both elections', () => {
@@ -153,7 +153,7 @@ test('a row has the time of its end too', () => {
 
 test('a vote for an older log has the comparison on both sides and in the harm', () => {
   for (const side of Object.values(draw('longerLogWins'))) expect(readTexts(side)).toContain('last term 1 < 2');
-  expect(readTexts(drawHarm('longerLogWins', LAPTOP_WIDTH))).toContain('S1: term 1 < 2');
+  expect(readTexts(drawHarm('longerLogWins', LAPTOP_WIDTH))).toContain('S1: last term 1 < 2');
 });
 
 test('a mistake that comes after the last line is red on its lanes', () => {

@@ -265,6 +265,20 @@ export function replicate(driver: ScriptDriver, instruction: InstructionArgument
 
   driver.entries.lastMentioned = driver.entries.findAt(log, upTo);
   transferOrRefuse(driver, instruction, upTo, defaultRecipients);
+  if (instruction.readsAsOneRequest === true) driver.remarks.push(...explainRequestCounts(driver, server));
+}
+
+/** Names each follower that has received more than one request. */
+function explainRequestCounts({ servers, events }: ScriptDriver, server: ServerId): Remark[] {
+  const arrivals = events.filter(({ fact }) => fact.type === 'MessageReceived' && fact.envelope.from === server);
+  const countRequests = (follower: ServerId): number => arrivals.filter((event) => event.server === follower).length;
+  const followers = servers.filter((follower) => countRequests(follower) > 1);
+  if (followers.length === 0) return [];
+
+  const counts = followers.map(
+    (follower): Remark => ({ key: 'tookRequests', server, others: [follower], value: countRequests(follower) }),
+  );
+  return [...counts, { key: 'howToSendOne', server, others: followers.slice(0, 1) }];
 }
 
 function hasEntryOf(driver: ScriptDriver, follower: ServerId, leader: ServerId, index: number): boolean {

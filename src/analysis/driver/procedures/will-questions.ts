@@ -96,9 +96,12 @@ export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): 
   if (!isWholeLine && answer !== 'no') return false;
 
   const keys = { yes: 'willHappen', no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
-  driver.remarks.push({ key: keys[answer] }, ...start.remarks, ...explainAssumptions(driver));
+  const reasons = answer === 'no' ? explainObstacle(driver, line) : [];
+  if (reasons.length === 0) driver.remarks.push({ key: keys[answer] }, ...start.remarks);
+  else driver.remarks.push({ key: 'isPrevented' }, ...start.remarks, ...reasons, { key: 'inNoTrialRun' });
+
+  driver.remarks.push(...explainAssumptions(driver));
   if (answer === 'yes') driver.remarks.push(...explainOwnEntries(driver, line));
-  if (answer === 'no') driver.remarks.push(...explainObstacle(driver, line));
   driver.answers.push(answer);
   return true;
 }
@@ -146,14 +149,14 @@ function summarizeRuns(runs: readonly FreeRun<GoalObserver>[]): Answer {
 
 /** Gives the reason why a single instruction fails even if a line asks for it. */
 function explainObstacle(driver: ScriptDriver, line: readonly Clause[]): readonly Remark[] {
-  const [instruction, ...more] = line.flatMap(({ instructions }) => instructions);
-  if (
-    instruction === undefined ||
-    more.length > 0 ||
-    !('server' in instruction) ||
-    instruction.server === LEADER_PLACEHOLDER
-  )
-    return [];
+  const [written, ...more] = line.flatMap(({ instructions }) => instructions);
+  if (written === undefined || more.length > 0) return [];
+
+  // "Will x=1 be committed?" names no server, so the reason is what stops the current leader.
+  const leader = findCurrentLeader(driver.run)?.raft;
+  const isByAnyLeader = written.kind === 'commit' && written.server === LEADER_PLACEHOLDER;
+  const instruction = isByAnyLeader && leader !== undefined ? { ...written, server: leader.id } : written;
+  if (!('server' in instruction) || instruction.server === LEADER_PLACEHOLDER) return [];
 
   if (instruction.kind === 'elect') return explainDefeat(driver, instruction.server) ?? [];
   const isByLeader = instruction.kind === 'commit' && driver.serverAt(instruction.server)?.role === 'leader';

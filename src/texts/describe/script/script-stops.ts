@@ -13,7 +13,14 @@ import { fillTemplate } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
 import { type DescribedLine, type DescribedScript, describeRemark } from './script.ts';
 
-/** Turns the lines of a script into the stops of a scene. They are derived when it is shown, and never stored. */
+/**
+ * Turns the lines of a script into the stops of a scene. They are derived when it is shown, and never stored.
+ *
+ *     say: A is elected.   the headline of stop 1, in place of the next line
+ *     A wins               stop 1, after the line's last step
+ *     note: Ask the room.  a speaker's note on stop 2
+ *     can B win?           stop 2, a question whose key and explanation are the line's verdict
+ */
 
 /** The texts of a stop are keyed by language, with English as the fallback. These are in the reader's language. */
 const toText = (text: string) => ({ en: text });
@@ -23,6 +30,7 @@ export function listScriptStops(script: DescribedScript, texts: Texts): RunStop[
   const hasOnlyLogs = script.lines.length === 0 && reachability !== null;
   const { broken = [], rules } = script.scenario;
   const isRaft = broken.length === 0 && rules === undefined;
+
   const stops: RunStop[] = [];
   let previous = { line: 0, lastStep: 0 };
 
@@ -46,6 +54,8 @@ export function listScriptStops(script: DescribedScript, texts: Texts): RunStop[
 
   const trailing = narration.filter(({ line }) => line > previous.line);
   stops.push(...narrate(trailing, previous.lastStep, null));
+
+  // Notes at the very end have no stop after them, so they go to the last one.
   const lastSaid = trailing.findLastIndex(({ kind }) => kind === 'say');
   const last = stops.pop();
   return last === undefined ? [] : [...stops, withNotes(last, trailing.slice(lastSaid + 1))];
@@ -159,22 +169,37 @@ function createLineStop(played: DescribedLine, parts: LineParts, names: readonly
   const { line, lastStep: afterStep, status, verdict } = played;
   if (status === 'answered') return createQuestionStop(played, parts, texts);
 
-  const outcome = status === 'done' ? verdict : fillTemplate(texts.scriptTexts.stops.refused, { reason: verdict });
+  const outcome = status === 'tried' ? describeFailedAttempt(played, names, texts) : verdict;
   const headline = status === 'refused' ? describeRefusedLine(played, names, texts) : parts.said || played.text;
   return { afterStep, line, text: toText(headline), outcome, isAttempt: status !== 'done', parts };
 }
 
 /** A refused line and its `say:` state something that has not happened, so neither can be the headline. */
-function describeRefusedLine({ clauses, text }: DescribedLine, names: readonly string[], texts: Texts): string {
+function describeRefusedLine(played: DescribedLine, names: readonly string[], texts: Texts): string {
   const { stops } = texts.scriptTexts;
+  const server = findPlainCandidate(played, names);
+  return server === undefined
+    ? fillTemplate(stops.lineFails, { line: played.text })
+    : fillTemplate(stops.notElected, { server });
+}
+
+/** Raft lets any voter try to become leader, so it is the outcome that fails and not the attempt that is forbidden. */
+function describeFailedAttempt(played: DescribedLine, names: readonly string[], texts: Texts): string {
+  const { stops } = texts.scriptTexts;
+  const { verdict: reason, remarks } = played;
+  const server = findPlainCandidate(played, names);
+  const lacksVotes = remarks.some(({ key }) => key === 'tooFewVotes');
+  return server !== undefined && lacksVotes
+    ? fillTemplate(stops.attemptLoses, { server, reason })
+    : fillTemplate(stops.attemptFails, { reason });
+}
+
+/** Returns A for "A wins". With a term, voters or further steps, a line can fail although its server wins. */
+function findPlainCandidate({ clauses }: DescribedLine, names: readonly string[]): string | undefined {
   const [first, ...rest] = clauses.flatMap(({ instructions }) => instructions);
-  // With a term, voters or further steps, the line can fail although the server wins.
   const isPlainElection =
     first?.kind === 'elect' && first.term === null && first.others.length === 0 && rest.length === 0;
-  const server = isPlainElection ? names[first.server - 1] : undefined;
-  return server === undefined
-    ? fillTemplate(stops.lineFails, { line: text })
-    : fillTemplate(stops.notElected, { server });
+  return isPlainElection ? names[first.server - 1] : undefined;
 }
 
 function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Texts): RunStop {
