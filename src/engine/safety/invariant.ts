@@ -13,6 +13,7 @@ export type StaleReadExcuse = 'localRead' | 'leaseWithoutStickiness' | 'leaseByW
 export type InvariantClause =
   | 'formerLeader'
   | 'termDecreased'
+  | 'termLostWithDisk'
   | 'voteForgotten'
   | 'voteNotOnDisk'
   | 'voteOfOlderTerm'

@@ -127,10 +127,23 @@ function withViolation(
   // A later stop has something of its own to say, so the violation steps back, and does not return after it.
   if (content.kind === 'stop' && !isNow) return { ...content, above: content.above ?? rule };
   if (!isNow && hasSceneMovedOn(state, broken)) return content;
+  if (!isNow && hasRunMovedOn(state, context, broken))
+    return { ...content, above: [content.above, rule].filter(Boolean).join(betweenSentences) };
+
   const main = narrator.peek()?.describeViolationDetails(broken, context.name, context.texts) ?? title;
   if (isNow && content.kind !== 'stop') return { kind: 'broken', main, below: rule };
   // The stop's text or the current event goes below the violation, to keep the chronological order.
   return { kind: 'broken', main, below: rule + betweenSentences + content.main };
+}
+
+/** A violation is the headline until the story has something later to tell, and for an election timeout at most. */
+function hasRunMovedOn(state: AppState, { texts, name }: PageTextContext, { atUs }: Violation): boolean {
+  const timeline = currentTimeline(state);
+  const { step } = state.cursor;
+  if (timeline.index.atUs(step) - atUs > timeline.spec.electionTimeout.highUs) return true;
+
+  const laterFact = isNarrated(state) && narrator.peek()?.describeCurrentFact({ timeline, step }, texts, name, atUs);
+  return Boolean(laterFact);
 }
 
 /** Returns whether the cursor has reached a stop that comes after the violation. */

@@ -49,6 +49,7 @@ export const findings = {
   appliedOther: '{first} applies a different entry at index {index} than it did before.',
   committedIsDurable: 'An event at {first} leaves the committed index {index} on only {disks} of {voters} disks.',
   termDecreased: '{first} goes back from term {currentTermBefore} to term {currentTerm}.',
+  termLostWithDisk: 'Without its disk, {first} goes back from term {currentTermBefore} to term {currentTerm}.',
   votedTwice: '{first} votes for {votedFor} in term {term}, but it has already voted for {votedForBefore}.',
   voteForgotten: '{first} has forgotten that it voted for {votedForBefore} in term {term}.',
   commitIndexOrder: '{first}’s commitIndex goes back from {commitIndexBefore} to {index}.',

@@ -45,6 +45,7 @@ export const findings = {
   appliedOther: '{first} 在索引 {index} 处应用的条目与以前不同。',
   committedIsDurable: '{first} 上的一个事件之后，{voters} 块磁盘中只有 {disks} 块存有已提交的索引 {index}。',
   termDecreased: '{first} 从任期 {currentTermBefore} 退回到任期 {currentTerm}。',
+  termLostWithDisk: '{first} 因丢失磁盘，从任期 {currentTermBefore} 退回到任期 {currentTerm}。',
   votedTwice: '{first} 在任期 {term} 投票给 {votedFor}，但此前已投票给 {votedForBefore}。',
   voteForgotten: '{first} 忘了自己在任期 {term} 已投票给 {votedForBefore}。',
   commitIndexOrder: '{first} 的 commitIndex 从 {commitIndexBefore} 退回到 {index}。',

@@ -164,3 +164,20 @@ it('is automatic unless the scenario, the user or a frame fixes the speed', asyn
   openDefaultRun();
   expect(screen.getByRole('button', { name: `1/2× ${en.transport.speed}` })).toHaveClass('changed');
 });
+
+it('names a wiped disk, and then tells later events below the violated rule', () => {
+  openDefaultRun({
+    ...THREE,
+    actions: [
+      { at: 100, do: 'wipe', server: 'S3' },
+      { at: 200, do: 'crash', server: 'S1' },
+    ],
+  });
+  render(<Headline />);
+  seekToMs(100);
+  expect(read('main')).toMatch(patternOf(en.findings.termLostWithDisk, { first: 'S3' }));
+
+  seekToMs(201);
+  expect(read('main')).toMatch(/S1.* crashes/);
+  expect(document.querySelector('.headline-above')).toHaveTextContent(en.invariants.termsAndVotes.title);
+});

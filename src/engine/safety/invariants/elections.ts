@@ -61,14 +61,14 @@ export const ELECTION_INVARIANTS = {
      * Checks memory while the server is up, the disk always, and memory against disk on a restart. Persisted votes are
      * also recorded here, because a wiped disk loses them.
      */
-    check({ before, after, was, is, ran }, { votes }, report) {
+    check({ before, after, was, is, ran, step }, { votes }, report) {
       if (ran) checkTermAndVote('memory', is.id, was, is, report);
       else if (after.disk !== null) checkRestart(is.id, after.disk, is, report);
       const { disk } = after;
       if (disk === before.disk || disk === null || before.disk === null) return;
       // Skip the check for a wipe that the server knows of: it does not rely on the term or vote that it has lost.
       const wasEmptied = disk.mayVote === 'onceCaughtUp' && before.disk.mayVote !== 'onceCaughtUp';
-      if (!wasEmptied) checkTermAndVote('disk', is.id, before.disk, disk, report);
+      if (!wasEmptied) checkTermAndVote('disk', is.id, before.disk, disk, report, step?.action?.do === 'wipe');
       if (disk.votedFor === null) return;
       const other = votes.findOtherCandidate(is.id, disk.currentTerm, disk.votedFor);
       votes.add(is.id, disk.currentTerm, disk.votedFor);
@@ -88,6 +88,7 @@ function checkTermAndVote(
   was: TermAndVote,
   is: TermAndVote,
   report: ViolationReporter,
+  isWipe = false,
 ): void {
   if (is.currentTerm === was.currentTerm) {
     if (was.votedFor !== null && is.votedFor !== was.votedFor) {
@@ -95,7 +96,8 @@ function checkTermAndVote(
     }
   } else if (is.currentTerm < was.currentTerm) {
     const values = { where, currentTermBefore: was.currentTerm, currentTerm: is.currentTerm };
-    report({ servers: [id], clause: 'termDecreased', values, term: is.currentTerm }, `${id}:${was.currentTerm}:back`);
+    const clause = isWipe ? 'termLostWithDisk' : 'termDecreased';
+    report({ servers: [id], clause, values, term: is.currentTerm }, `${id}:${was.currentTerm}:back`);
   }
 }
 

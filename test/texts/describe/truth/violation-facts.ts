@@ -172,7 +172,7 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
     ),
   ],
   termsAndVotes: [
-    fact(findings.termDecreased, (at, { first, currentTermBefore, currentTerm }) =>
+    fact([findings.termDecreased, findings.termLostWithDisk], (at, { first, currentTermBefore, currentTerm }) =>
       does(at, first, ({ was, is }) => was.currentTerm === currentTermBefore && is.currentTerm === currentTerm),
     ),
     fact(
