@@ -304,3 +304,14 @@ test('a leader gives up promoting a learner that is up to date but down, and acc
   cluster.change(1, { kind: 'removeServer', server: 4 }).until(1400);
   expect(changeStatuses(cluster)).toEqual(['OK', 'TIMEOUT', 'OK']);
 });
+
+test('one answer starts the promotion of several learners that are up to date, even if another is down', () => {
+  const cluster = ledByS1WithVoters(3, 5, { raft: { ...singleChanges, membership: 'joint', catchUpRounds: 3 } });
+  cluster.change(1, { kind: 'addLearner', server: 4 }).until(600);
+  cluster.change(1, { kind: 'addLearner', server: 5 }).until(900);
+  cluster
+    .crash(5)
+    .change(1, { kind: 'setVoters', voters: [1, 2, 3, 4, 5] })
+    .until(1500);
+  expect(changeStatuses(cluster)).toEqual(['OK', 'OK', 'OK']);
+});
