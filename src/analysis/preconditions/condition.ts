@@ -91,8 +91,11 @@ interface ConditionClaims {
   };
   /** The candidate has received the voter's response. */
   voteArrived: { voter: ServerId; candidate: ServerId; of: 'votes' | 'preVotes' };
-  /** `server` is the leader, or the server that is easiest to elect. Null if no server can be elected at present. */
-  leads: { server: ServerId | null; deposed: ServerId | null };
+  /**
+   * `server` is the leader, or the server that is easiest to elect. Null if no server can be elected at present. With
+   * `needsEntry`, only the servers that have the entry in question were considered.
+   */
+  leads: { server: ServerId | null; deposed: ServerId | null; needsEntry?: boolean };
   /** The voters that are not in a newer term than the leader still form a majority. */
   undisputed: { server: ServerId; term: number; newer: readonly ServerId[] };
   /** A majority has answered the leader within an election timeout. */

@@ -3,7 +3,7 @@ import { isQuorum, votersOf } from '#raft/configuration.ts';
 import type { Leader, Server } from '#raft/server.ts';
 import { type ClusterView, dryRunRaftStep, findDecisionByRule } from '#timeline/cluster-view.ts';
 import { createCondition, filterUnmetConditions, serverRunningCondition, type WhyNotCondition } from './condition.ts';
-import { type ElectionProspect, rankElectionProspects } from './election.ts';
+import { rankElectionProspects } from './election.ts';
 
 /** The current leader or the most likely next one, with the conditions for its leadership. */
 export interface LeaderWithConditions {
@@ -64,12 +64,12 @@ function stepsDownForNewerTerm(view: ClusterView, leader: Leader): boolean {
 }
 
 /**
- * Returns the current leader if it can stay, otherwise the next one. `fits` selects the preferred successors by their
- * logs.
+ * Returns the current leader if it can stay, otherwise the next one. For a question about an entry, `holdsEntry`
+ * selects the successors, because electing any other server would not help it.
  */
 export function findCurrentOrNextLeader(
   view: ClusterView,
-  fits: (server: Server) => boolean = () => true,
+  holdsEntry?: (server: Server) => boolean,
 ): LeaderWithConditions {
   const actual = findCurrentLeader(view.world)?.raft ?? null;
   const staying = actual === null ? [] : stayLeaderConditions(view, actual);
@@ -77,20 +77,22 @@ export function findCurrentOrNextLeader(
     const leads = createCondition({ key: 'leads', server: actual.id, deposed: null }, 'electionRule', true);
     return { conditions: [leads, serverRunningCondition(view, actual.id), ...staying], leader: actual, isActual: true };
   }
-  return findNextLeader(view, fits, actual, filterUnmetConditions(staying));
+  return findNextLeader(view, holdsEntry, actual, filterUnmetConditions(staying));
 }
 
-/** Returns the next leader: an electable server whose log fits if there is one, otherwise any server. */
+/** Returns the server that is easiest to elect. If none can win, the conditions say what stops one of them. */
 function findNextLeader(
   view: ClusterView,
-  fits: (server: Server) => boolean,
+  holdsEntry: ((server: Server) => boolean) | undefined,
   actual: Leader | null,
   lost: readonly WhyNotCondition[],
 ): LeaderWithConditions {
-  const fitting = rankElectionProspects(view, fits).find(({ leader }) => leader !== null);
-  const best: ElectionProspect | undefined = fitting ?? rankElectionProspects(view)[0];
+  const prospects = rankElectionProspects(view, holdsEntry);
+  const best = prospects.find(({ leader }) => leader !== null) ?? prospects[0];
   const leader = best?.leader ?? null;
-  const claim = { key: 'leads', server: leader?.id ?? null, deposed: actual?.id ?? null } as const;
+
+  const needsEntry = holdsEntry !== undefined;
+  const claim = { key: 'leads', server: leader?.id ?? null, deposed: actual?.id ?? null, needsEntry } as const;
   const parts = best === undefined ? lost : [...lost, ...best.starting, ...best.winning];
   return { conditions: [createCondition(claim, 'electionRule', false, { parts })], leader, isActual: false };
 }

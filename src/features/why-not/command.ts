@@ -32,7 +32,7 @@ import { mergeTexts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { CommitHistory } from '#timeline/commitments.ts';
 import { describeWhyNotDetails } from './describe/outlook.ts';
-import { describeExperiment, type ExperimentReport } from './describe/repairs.ts';
+import { describeExperiment, type ExperimentReport, formatRemedy } from './describe/repairs.ts';
 import { describeWhyNotAnswer } from './describe/why-answer.ts';
 import {
   getConditionDisplayState,
@@ -184,8 +184,10 @@ function formatJson(finding: WhyNotFinding, { step, nowUs: atUs }: World, name: 
   const report = describeExperiment(finding, { name, texts });
 
   const repairs = [];
-  for (const { text, actions } of report?.helping ?? []) {
+  for (const remedy of report?.helping ?? []) {
+    const { actions } = remedy;
     if (actions === null) continue;
+    const text = formatRemedy(remedy, texts);
     repairs.push({ text, actions: actions.map((action) => scheduledActionToJson({ place: { atUs }, action })) });
   }
 
@@ -202,7 +204,7 @@ function formatJson(finding: WhyNotFinding, { step, nowUs: atUs }: World, name: 
     repairs,
     conditions: finding.conditions.map((condition) => describeWithParts(condition, name)),
     experiment: report && {
-      helping: report.helping.map(({ text }) => text),
+      helping: report.helping.map((remedy) => formatRemedy(remedy, texts)),
       tried: report.tried,
       trials: experiment?.trials,
     },
@@ -239,7 +241,9 @@ function formatText(finding: WhyNotFinding, listsConditions: boolean, name: Host
 
 function formatReport({ heading, helping, summary }: ExperimentReport): string[] {
   const tried = `${summary} (--json lists them)`;
-  return helping.length === 0 ? [tried] : [heading, ...helping.map(({ text }) => `  ${text}`), tried];
+  return helping.length === 0
+    ? [tried]
+    : [heading, ...helping.map((remedy) => `  ${formatRemedy(remedy, texts)}`), tried];
 }
 
 /** A condition with its text and subconditions, as the page lists it. */

@@ -69,7 +69,8 @@ function getKeyWhenUnmet(claim: ConditionClaim): Sentence {
 const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
   running: ({ state }) => (state === 'up' ? 'running' : state),
   linked: ({ losesAll }) => (losesAll ? 'linkLosesAll' : 'linkCut'),
-  leads: ({ server, deposed }) => {
+  leads: ({ server, deposed, needsEntry }) => {
+    if (server === null && needsEntry === true) return deposed === null ? 'holderMustLead' : 'holderMustSucceed';
     if (deposed === null) return server === null ? 'noneCanLead' : 'noneLeads';
     return server === null || server === deposed ? 'deposed' : 'leaderMustGo';
   },

@@ -87,6 +87,9 @@ const conditions = {
   noneCanLead: 'There is no leader, and as things stand, no server can win an election.',
   noneLeads: 'There is no leader. {server} is closest to becoming leader.',
   deposed: '{deposed} cannot remain the leader.',
+  holderMustLead: 'There is no leader, and only one that has the entry can replicate and commit it.',
+  holderMustSucceed:
+    '{deposed} cannot remain the leader, and only a successor that has the entry can replicate and commit it.',
   leaderMustGo: '{deposed} cannot remain the leader. {server} is closest to becoming leader.',
   undisputed: 'No majority has moved past {server}’s term.',
   disputed: '{newer} {count:is|are} in a newer term than {server}, so {server} has to step down.',

@@ -86,6 +86,8 @@ const conditions = {
   noneCanLead: '没有领导者，照现在的样子也没有服务器能赢得选举。',
   noneLeads: '没有领导者。离当选最近的是 {server}。',
   deposed: '{deposed} 无法继续领导。',
+  holderMustLead: '现在没有领导者，而只有存有该条目的领导者才能复制并提交它。',
+  holderMustSucceed: '{deposed} 无法继续担任领导者，而只有存有该条目的继任者才能复制并提交它。',
   leaderMustGo: '{deposed} 无法继续领导。离当选最近的是 {server}。',
   undisputed: '没有多数派处于比 {server} 更新的任期。',
   disputed: '{newer} 的任期比 {server} 的新，所以 {server} 必须退位。',

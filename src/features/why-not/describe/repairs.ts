@@ -4,7 +4,7 @@ import { formatHostList, formatListWithAnd } from '#texts/describe/events/event-
 import { getTimerLabel } from '#texts/describe/phrases.ts';
 import { formatDurationMs, toTemplateValues } from '#texts/describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
-import type { Experiment, HelpingSet } from '../model/experiment.ts';
+import { type Experiment, type HelpingSet, listSetActions } from '../model/experiment.ts';
 import type { Intervention } from '../model/factors.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import type { WhyNotTextContext } from '../texts/index.ts';
@@ -16,10 +16,17 @@ interface DescribedRepair {
   readonly actions: readonly ClusterAction[] | null;
 }
 
+interface Remedy extends DescribedRepair {
+  /** Whether the entry in question was seen to be committed after it. */
+  readonly commitsEntry: boolean;
+  /** A clause that says what became of that entry instead. */
+  readonly warning: string | null;
+}
+
 export interface ExperimentReport {
   /** Introduces `helping`. */
   readonly heading: string;
-  readonly helping: readonly DescribedRepair[];
+  readonly helping: readonly Remedy[];
   /** What has been tried alone. */
   readonly tried: readonly string[];
   /** Stands for `tried` in one line. */
@@ -27,15 +34,13 @@ export interface ExperimentReport {
 }
 
 /** Describes what an experiment has found so far. Null while there is nothing to report. */
-export function describeExperiment(
-  { question, happened, outlook }: WhyNotFinding,
-  context: WhyNotTextContext,
-): ExperimentReport | null {
+export function describeExperiment(finding: WhyNotFinding, context: WhyNotTextContext): ExperimentReport | null {
+  const { question, happened, outlook } = finding;
   const experiment = outlook?.experiment ?? null;
   if (outlook === null || experiment === null || (happened && question.kind !== 'anyLeader')) return null;
-  const { sets, largeSet, singles } = experiment;
-  const isLarge = sets.length === 0 && largeSet.length > 0;
-  const helping = describeHelpingSets(isLarge ? [{ members: largeSet, from: experiment.from }] : sets, context);
+
+  const { singles } = experiment;
+  const helping = describeRemedies(finding, context);
   if (helping.length === 0 && (!outlook.isComplete || singles.length === 0)) return null;
 
   const tried = [...new Set(describeHelpingSets(singles, context).map(({ text }) => text))];
@@ -62,17 +67,37 @@ function describeResult(
   return isAboutEvent ? goal : service;
 }
 
+/** Leaves out a set while it is not yet known what it does to the entry in question. */
+function describeRemedies({ question, outlook }: WhyNotFinding, context: WhyNotTextContext): Remedy[] {
+  const remedies: Remedy[] = [];
+
+  for (const set of outlook?.experiment?.helping ?? []) {
+    const outcome = outlook?.entryOutcomes.get(set.members) ?? null;
+    if (outcome === null && 'index' in question && set.from === 'now') continue;
+
+    // A server can store an entry that is never committed.
+    const isHarmless =
+      outcome === null || outcome === 'committed' || (outcome === 'uncommitted' && question.kind === 'store');
+    const warning = isHarmless ? null : context.texts.whyAnswers.outcomes[outcome];
+    remedies.push({ ...describeSet(set, context), commitsEntry: outcome === 'committed', warning });
+  }
+  return remedies;
+}
+
+/** Returns a remedy's label, with its warning if it has one. */
+export function formatRemedy({ text, warning }: Remedy, { whyAnswers }: WhyNotTextContext['texts']): string {
+  return warning === null ? text : fillTemplate(whyAnswers.withOutcome, { repair: text, outcome: warning });
+}
+
 export function describeHelpingSets(sets: readonly HelpingSet[], context: WhyNotTextContext): DescribedRepair[] {
-  const { outages } = context.texts;
-  return sets.map(({ members, from }) => {
-    const [first = '', ...others] = members.map((member) => getInterventionLabel(member, context));
-    const repair = formatListWithAnd([first, ...others.map(toClause)], context.texts);
-    const areActions = from === 'now' && members.every(({ actions }) => actions !== null);
-    return {
-      text: from === 'start' ? fillTemplate(outages.repairs.fromStart, { repair }) : repair,
-      actions: areActions ? members.flatMap(({ actions }) => actions ?? []) : null,
-    };
-  });
+  return sets.map((set) => describeSet(set, context));
+}
+
+function describeSet(set: HelpingSet, context: WhyNotTextContext): DescribedRepair {
+  const [first = '', ...others] = set.members.map((member) => getInterventionLabel(member, context));
+  const repair = formatListWithAnd([first, ...others.map(toClause)], context.texts);
+  const text = set.from === 'start' ? fillTemplate(context.texts.outages.repairs.fromStart, { repair }) : repair;
+  return { text, actions: listSetActions(set) };
 }
 
 /** Turns the label of a repair, which begins with a verb, into part of a sentence. */

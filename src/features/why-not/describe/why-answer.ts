@@ -7,6 +7,7 @@ import { describeWhyNotSubject } from '#texts/describe/why-not.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { OutageCause } from '../model/causes.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
+import { isEntryOrClientQuestion } from '../model/future.ts';
 import { hasAbsence } from '../model/obstacle.ts';
 import type { PastOutage } from '../model/past-outage.ts';
 import type { WhyNotTextContext } from '../texts/index.ts';
@@ -144,19 +145,27 @@ function describeTriedHelp(finding: WhyNotFinding, context: WhyNotTextContext): 
 }
 
 function describeRepairs(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
-  const { outlook } = finding;
+  const { question, outlook } = finding;
+  const { help } = context.texts.whyAnswers;
   const helping = describeExperiment(finding, context)?.helping ?? [];
-  if (outlook?.isKnown !== true || helping.length === 0) return null;
+  const best = helping.find(({ commitsEntry }) => commitsEntry) ?? helping[0];
+  if (outlook?.isKnown !== true || best === undefined) return null;
 
-  // Alternatives that each take several steps do not fit into one sentence.
+  // One sentence can name only remedies with the same outcome, and only one that takes several steps.
+  const alike = helping.filter(
+    ({ commitsEntry, warning }) => commitsEntry === best.commitsEntry && warning === best.warning,
+  );
   const areSingle = outlook.experiment?.sets.every(({ members }) => members.length === 1) === true;
-  const labels = helping.slice(0, areSingle ? MAX_NAMED_REPAIRS : 1).map(({ text }) => text);
-  // Trials of an outage measure new commands, and say nothing about the one that is waiting.
-  const { repairs, repairsForLater } = context.texts.whyAnswers.help;
-  const isAboutOthers = finding.question.kind === 'answer' && outlook.outage !== null;
-  return fillTemplate(isAboutOthers ? repairsForLater : repairs, {
-    repairs: formatListWithOr(labels.map(toClause), context),
-  });
+  const labels = alike.slice(0, areSingle ? MAX_NAMED_REPAIRS : 1).map(({ text }) => toClause(text));
+  const repairs = formatListWithOr(labels, context);
+
+  if (best.warning !== null) return fillTemplate(help.repairsInVain, { repairs, outcome: best.warning });
+  if (best.commitsEntry && question.kind === 'commit') return fillTemplate(help.repairs, { repairs });
+
+  // Trials of an outage measure new commands, and say nothing about the command or entry that is waiting.
+  const measuresService = outlook.outage !== null || ('index' in question && outlook.experiment?.from === 'onset');
+  const isAboutOthers = isEntryOrClientQuestion(question) && measuresService;
+  return fillTemplate(isAboutOthers ? help.repairsForLater : help.repairs, { repairs });
 }
 
 /** Trial runs look for any leader, so advice for one candidate comes from its conditions. */

@@ -1,6 +1,6 @@
 import type { Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
-import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
 import type { Intervention } from './factors.ts';
 import { MAX_TRIAL_STEPS, TRIAL_STEPS_PER_SLICE } from './future.ts';
 import type { TrialStartState } from './trial-start.ts';
@@ -65,6 +65,12 @@ export interface HelpingSet {
   readonly from: 'now' | 'onset' | 'start';
 }
 
+/** Returns the actions by which a user can apply a set. Null if that takes another scenario or an earlier moment. */
+export function listSetActions({ members, from }: HelpingSet): ClusterAction[] | null {
+  const areActions = from === 'now' && members.every(({ actions }) => actions !== null);
+  return areActions ? members.flatMap(({ actions }) => actions ?? []) : null;
+}
+
 /** Finds the smallest sets of interventions that end an outage, by playing the run on with each. */
 export class Experiment {
   /** The sets that help, as far as they have been found. None has a smaller subset that was seen to help. */
@@ -94,6 +100,12 @@ export class Experiment {
 
   get from(): HelpingSet['from'] {
     return this.onsetUs === null ? 'now' : 'onset';
+  }
+
+  /** The sets to report: the small ones, or else the large one. */
+  get helping(): readonly HelpingSet[] {
+    const isLarge = this.sets.length === 0 && this.largeSet.length > 0;
+    return isLarge ? [{ members: this.largeSet, from: this.from }] : this.sets;
   }
 
   get hasFound(): boolean {

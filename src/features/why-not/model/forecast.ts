@@ -10,7 +10,8 @@ import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { ClusterView, findFinishedOperation } from '#timeline/cluster-view.ts';
 import { listCauses, type OutageCause } from './causes.ts';
-import { Experiment, type ExperimentSetup, replayUntil } from './experiment.ts';
+import { type EntryOutcome, followEntry } from './entry-outcome.ts';
+import { Experiment, type ExperimentSetup, type HelpingSet, listSetActions, replayUntil } from './experiment.ts';
 import { listNudges, listPastActions, listSwitchesToTurnOn, listUndoings, undoLackOfWrites } from './factors.ts';
 import {
   type EntryOrClientQuestion,
@@ -34,7 +35,7 @@ import {
   TRIAL_UNITS,
   WATCHED_UNITS,
 } from './service.ts';
-import { isClientCommand, toSteadyState, withActions } from './steady-state.ts';
+import { isClientCommand, toSteadyState, withActions, withImmediateActions } from './steady-state.ts';
 import { leaveScript, type TrialStartState } from './trial-start.ts';
 import { getCommandKind, listUnservedCommands } from './unserved.ts';
 import { answerWhyNotQuestion } from './why-not.ts';
@@ -88,6 +89,8 @@ export class WhyNotForecast {
   outage: ServiceReport | null = null;
   /** The search for the cause, while it runs and afterwards. Null if nothing needs a cause. */
   experiment: Experiment | null = null;
+  /** What becomes of the entry in question after each set that helps from now on, by the set's members. */
+  readonly entryOutcomes = new Map<HelpingSet['members'], EntryOutcome>();
   /** Empty until the search has ended. */
   causes: readonly OutageCause[] = [];
   isComplete = false;
@@ -245,9 +248,36 @@ export class WhyNotForecast {
   private *runExperiment(setup: ExperimentSetup, minTrouble: number): Work<Experiment> {
     const experiment = new Experiment(setup);
     this.experiment = experiment;
-    yield* experiment.search(minTrouble);
+    for (const _ of experiment.search(minTrouble)) {
+      yield* this.findEntryOutcomes(experiment, setup.steady);
+      yield;
+    }
+    yield* this.findEntryOutcomes(experiment, setup.steady);
     return experiment;
   }
+
+  /** A remedy can end the outage by electing a server that overwrites the very entry that was asked about. */
+  private *findEntryOutcomes({ helping }: Experiment, steady: TrialStartState): Work {
+    const { now, question, entryOutcomes } = this;
+    if (!('index' in question)) return;
+
+    for (const set of helping) {
+      const { members, from } = set;
+      if (from !== 'now' || entryOutcomes.has(members)) continue;
+
+      // Actions are tried in the run that the user would get: with its planned faults, and without probes.
+      const actions = listSetActions(set);
+      const start =
+        actions === null
+          ? members.reduce((state, { apply }) => apply(state), steady)
+          : withImmediateActions(now, actions);
+      entryOutcomes.set(members, yield* followEntry(start, question, getHorizonUs(now.spec)));
+    }
+  }
+}
+
+function getHorizonUs({ electionTimeout }: ClusterSpec): number {
+  return Math.max(FORECAST_HORIZON.leastUs, FORECAST_HORIZON.electionTimeouts * electionTimeout.highUs);
 }
 
 function onlyReads({ spec }: TrialStartState): boolean {
@@ -317,7 +347,7 @@ function* predictOutcome(
 ): Work<{ waiting: PredictedOutcome | null; endUs: number }> {
   const { spec, world } = start;
   const timeoutUs = spec.electionTimeout.highUs;
-  const forUs = Math.max(FORECAST_HORIZON.leastUs, FORECAST_HORIZON.electionTimeouts * timeoutUs);
+  const forUs = getHorizonUs(spec);
   if (isEntryOrClientQuestion(question)) {
     const { reached, endUs } = yield* simulateUntilGoal(start, question, forUs);
     return { waiting: reached, endUs };

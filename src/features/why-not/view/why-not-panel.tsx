@@ -6,7 +6,7 @@ import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeWhyNotDetails } from '../describe/outlook.ts';
-import { describeExperiment, type ExperimentReport } from '../describe/repairs.ts';
+import { describeExperiment, type ExperimentReport, formatRemedy } from '../describe/repairs.ts';
 import { describeWhyNotAnswer } from '../describe/why-answer.ts';
 import { diagnoseWhyNotAt, type WhyNotFinding } from '../model/finding.ts';
 import type { WhyNotForecast } from '../model/forecast.ts';
@@ -39,7 +39,7 @@ function Explanation({ question }: { readonly question: WhyNotQuestion }) {
   const report = describeExperiment(finding, context);
   const details = describeWhyNotDetails(finding, sentences, context);
   if (report !== null && report.helping.length > 0)
-    details.push(report.heading, ...report.helping.map((repair) => repair.text));
+    details.push(report.heading, ...report.helping.map((remedy) => formatRemedy(remedy, texts)));
   const fate = present.isCommitted ? null : (outlook?.fate ?? null);
   const isBusy = outlook?.isComplete === false;
 
@@ -86,7 +86,8 @@ interface RemediesProps {
 
 /** Offers to wait until the event happens by itself, and the changes that have helped in trial runs. */
 function Remedies({ finding, report, nowUs }: RemediesProps) {
-  const { whyNot } = useFeatureTexts(getWhyNotTexts);
+  const texts = useFeatureTexts(getWhyNotTexts);
+  const { whyNot } = texts;
   // In a script, nothing happens by waiting.
   const waiting = useHostNamer().script === undefined ? (finding.outlook?.waiting ?? null) : null;
   const isAwaited = !finding.happened || finding.question.kind === 'anyLeader';
@@ -95,14 +96,15 @@ function Remedies({ finding, report, nowUs }: RemediesProps) {
     <>
       {report?.helping.some(({ actions }) => actions !== null) === true && (
         <ul className="whynot-next whynot-repairs" aria-label={report.heading}>
-          {report.helping.map(
-            ({ text, actions }) =>
-              actions !== null && (
-                <li key={text}>
-                  <Button onClick={() => performActions(...actions)}>{text}</Button>
-                </li>
-              ),
-          )}
+          {report.helping.map((remedy) => {
+            const { text, actions } = remedy;
+            if (actions === null) return null;
+            return (
+              <li key={text}>
+                <Button onClick={() => performActions(...actions)}>{formatRemedy(remedy, texts)}</Button>
+              </li>
+            );
+          })}
         </ul>
       )}
       {isAwaited && waiting !== null && waiting.leads !== 'now' && waiting.atUs > nowUs && (

@@ -70,7 +70,7 @@ function countsFailures(at: Moment, sinceUs: number, list: string): boolean {
 export const PRESENT_FACTS: readonly MessageFact<Moment>[] = [
   // Who leads which term
   fact(
-    [leadership.none, notHappened.anyLeader, conditions.noneCanLead, conditions.noneLeads],
+    [leadership.none, notHappened.anyLeader, conditions.noneCanLead, conditions.noneLeads, conditions.holderMustLead],
     (at) => listRunningLeaders(at.world).length === 0,
   ),
   fact(

@@ -104,11 +104,19 @@ const whyAnswers = {
   help: {
     repairs: 'In trial runs, it helps to {repairs}.',
     repairsForLater: 'In trial runs, new commands fare better if you {repairs}.',
+    repairsInVain: 'You can {repairs}, but then {outcome} in a trial run.',
     firstStep: 'The first step is to {repair}.',
     newEntry: '{server} needs a new entry: a client write, or the no-op that a leader can append when it is elected.',
     newerLeader: 'The client has to contact the newer leader, {server}.',
     catchUp: 'To win those votes, its log first has to catch up with a leader’s.',
   },
+  /** What became of the entry in question after a remedy. */
+  outcomes: {
+    replaced: 'another entry replaces this one',
+    leaderLacks: 'a server without this entry ends up as leader',
+    uncommitted: 'this entry stays uncommitted',
+  },
+  withOutcome: '{repair} ({outcome})',
   past: {
     noMajority:
       'From [[{fromUs} to {untilUs}||line {fromLine} to line {untilLine}]] there was no majority: fewer than {needed} of {all} {voters} were available.',

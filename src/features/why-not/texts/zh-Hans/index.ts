@@ -97,11 +97,18 @@ const whyAnswers = {
   help: {
     repairs: '在试运行中，有用的做法是{repairs}。',
     repairsForLater: '在试运行中，这样做对新的命令有帮助：{repairs}。',
+    repairsInVain: '可以{repairs}，但在试运行中，这样做之后{outcome}。',
     firstStep: '第一步是{repair}。',
     newEntry: '{server} 需要一个新条目：客户端的一次写入，或者领导者当选时可以追加的 no-op。',
     newerLeader: '客户端必须转向更新的领导者 {server}。',
     catchUp: '要得到这些选票，它的日志必须先追上某个领导者的日志。',
   },
+  outcomes: {
+    replaced: '该条目被另一个条目取代',
+    leaderLacks: '最终的领导者没有该条目',
+    uncommitted: '该条目仍未提交',
+  },
+  withOutcome: '{repair}（{outcome}）',
   past: {
     noMajority:
       '从[[ {fromUs} 到 {untilUs} ||第 {fromLine} 行到第 {untilLine} 行]]没有多数派：{all} 个{voters}中可用的不足 {needed} 个。',

@@ -126,7 +126,7 @@ export const ELECTION_FACTS: readonly MessageFact<Answer>[] = [
     (at, { server: id, sinceContactUs }) => !hasRecentMajority(at, id) && !hasRecentMajority(at, id, sinceContactUs),
   ),
   fact(
-    [conditions.deposed, conditions.leaderMustGo],
+    [conditions.deposed, conditions.leaderMustGo, conditions.holderMustSucceed],
     (at, { deposed: id }) =>
       getRole(at, id) === 'leader' && (listNewer(at, id).length > 0 || !hasRecentMajority(at, id)),
   ),
