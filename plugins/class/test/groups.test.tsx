@@ -79,6 +79,7 @@ it('says what came of the second votes, until the next stop', async () => {
   expect(headline()).toMatchObject({ main: VOTED_TWICE });
   seekTo('electionSafety');
   expect(headline()).toEqual({
+    kind: 'broken',
     above: '',
     main: `${VOTED_TWICE} ${en.theClass.outcome(fillTemplate(en.findings.electionSafety, { first: 'S5', second: 'S1', term: 1 }))}`,
     below: en.theClass.breaks(en.invariants.electionSafety.title),

@@ -208,7 +208,7 @@ function getViolationHeadline(state: AppState): ReturnType<NonNullable<Feature['
       ? []
       : [theClass.outcome(describeViolationDetails(broken, getHostNamer(state.scenario), texts))];
   const below = theClass.breaks(invariants[broken.invariant].title);
-  return { above: '', main: [cause, ...outcome].join(betweenSentences), below };
+  return { kind: 'broken', above: '', main: [cause, ...outcome].join(betweenSentences), below };
 }
 
 export function getGroupDecisionHeadline(
