@@ -35,8 +35,8 @@ import {
   TRIAL_UNITS,
   WATCHED_UNITS,
 } from './service.ts';
-import { isClientCommand, toSteadyState, withActions, withImmediateActions } from './steady-state.ts';
-import { leaveScript, type TrialStartState } from './trial-start.ts';
+import { isClientCommand, toSteadyState, withActions } from './steady-state.ts';
+import { branchWith, leaveScript, type TrialStartState } from './trial-start.ts';
 import { getCommandKind, listUnservedCommands } from './unserved.ts';
 import { answerWhyNotQuestion } from './why-not.ts';
 
@@ -265,12 +265,10 @@ export class WhyNotForecast {
       const { members, from } = set;
       if (from !== 'now' || entryOutcomes.has(members)) continue;
 
-      // Actions are tried in the run that the user would get: with its planned faults, and without probes.
+      // Actions are tried in the run that the user would get. Unlike `steady`, it has no probes or later commands.
       const actions = listSetActions(set);
       const start =
-        actions === null
-          ? members.reduce((state, { apply }) => apply(state), steady)
-          : withImmediateActions(now, actions);
+        actions === null ? members.reduce((state, { apply }) => apply(state), steady) : branchWith(now, actions);
       entryOutcomes.set(members, yield* followEntry(start, question, getHorizonUs(now.spec)));
     }
   }

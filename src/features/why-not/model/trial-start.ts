@@ -1,6 +1,12 @@
 import { openClusterRun } from '#engine/cluster/cluster.ts';
-import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import type { ClusterAction, ClusterSpec, World } from '#engine/cluster/types.ts';
 import { runActionNow } from '#engine/simulation/actions.ts';
+import {
+  computePlanProgress,
+  getActionPlan,
+  listTakenActions,
+  listTakenActionsUnexpanded,
+} from '#engine/simulation/plan.ts';
 import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
 import { isWithinScript, listScriptReleases } from '#timeline/source-map.ts';
 
@@ -21,4 +27,14 @@ export function leaveScript(start: TrialStartState): TrialStartState {
   const run = openClusterRun(spec, { ...start.world, actionsDone: INITIAL_PLAN_PROGRESS });
   for (const action of listScriptReleases(start.spec, start.world)) runActionNow(run, action);
   return { spec, world: run.world() };
+}
+
+/** Takes actions now, as `Timeline.branch` does: those planned for later are dropped, but repetitions continue. */
+export function branchWith({ spec, world }: TrialStartState, added: readonly ClusterAction[]): TrialStartState {
+  const plan = getActionPlan(spec.actions);
+  const placed = added.map((action) => ({ place: { afterStep: world.step }, action }));
+  const actions = [...listTakenActionsUnexpanded(plan, world.actionsDone), ...placed];
+
+  const actionsDone = computePlanProgress(getActionPlan(actions), listTakenActions(plan, world.actionsDone));
+  return { spec: { ...spec, actions }, world: { ...world, actionsDone } };
 }

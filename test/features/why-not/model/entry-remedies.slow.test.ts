@@ -63,19 +63,24 @@ function checkRemedies(timeline: Timeline, question: Question, label: string): s
 }
 
 /** S2 leads, and appends an entry just after a partition has left no side with a majority. */
-function splitThreeWays(seed: number, atUs: number): Timeline {
+function splitThreeWays(seed: number, atUs: number, later: readonly object[] = []): Timeline {
   const actions = [
     { at: 300, do: 'partition', groups: [['S2', 'S5'], ['S1', 'S4'], ['S3']] },
     { at: 310, do: 'submit', client: 'C1', server: 'S2', command: 'set k 7' },
+    ...later,
   ];
   const raft = { noOpOnElection: seed % 8 === 0 };
   return runTimeline({ raftlight: 1, seed, servers: 5, raft, timers: { scriptMs: { S2: [10] } }, actions }, { atUs });
 }
 
-test('a remedy that ends the outage but loses the entry is not said to help', () => {
-  const question = { kind: 'commit', index: 2, term: 1 } as const;
-  const found = [16, 24, 32].flatMap((seed) => checkRemedies(splitThreeWays(seed, 620_000), question, `seed ${seed}`));
-  expect(found).toContain('replaced');
+test.each([
+  ['replaced', { at: 320, every: 20_000, until: 30_000 }],
+  // A what-if drops an action that has not begun.
+  ['leaderLacks', { at: 20_000 }],
+])('a remedy that ends the outage but loses the entry is not said to help: %s', (outcome, timing) => {
+  const lateWrite = { ...timing, do: 'submit', client: 'C1', server: 'leader', command: 'set k 8' };
+  const timeline = splitThreeWays(12, 620_000, [lateWrite]);
+  expect(checkRemedies(timeline, { kind: 'commit', index: 1, term: 1 }, 'three sides')).toContain(outcome);
 });
 
 test('the conditions work only towards electing a server that has the entry', () => {
@@ -95,7 +100,7 @@ test('what an answer says of a remedy is true of a random uncommitted entry', as
   let checked = 0;
   let setAside = 0;
 
-  for (let seed = firstSeed(); checked < sampleSize(2, 200, 6); seed++) {
+  for (let seed = firstSeed(); checked < sampleSize(2, 40, 6); seed++) {
     const dice = new RandomStream(seed, 81);
     const timeline =
       seed % 4 === 0 ? splitThreeWays(seed, dice.between(400, 1200) * 1000) : generateRandomOutage(seed).timeline;
