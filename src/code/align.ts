@@ -1,6 +1,7 @@
 import { diffArrays } from 'diff';
 import { at } from '#base/assert.ts';
 import { hash64 } from '#base/hash.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import type { Change, Line } from './language/lines.ts';
 import type { SourceLine } from './language/source-text.ts';
 import { tokenize } from './language/tokens.ts';
@@ -17,7 +18,7 @@ export function alignLines(raft: readonly Line[], own: readonly SourceLine[]): L
   let change: Change = { kind: 'edit' };
   let replaceable: Line[] = [];
 
-  for (const { added, removed, value: keys } of diffArrays(listKeys(raft), ownKeys)) {
+  for (const { added, removed, value: keys } of diffArrays(getRaftKeys(raft), ownKeys)) {
     for (const key of keys) {
       if (removed) {
         const line = at(raft, raftIndex++);
@@ -54,6 +55,8 @@ function listKeys(lines: readonly PlainLine[]): string[] {
     return `${owner} ${depth} ${words.join(' ')}`;
   });
 }
+
+const getRaftKeys = weakMemoize(listKeys);
 
 /** Prefers the same code at another depth, and then a line that begins with the same name or keyword. */
 function findReplaced(line: PlainLine, candidates: readonly Line[]): Line | undefined {

@@ -17,6 +17,9 @@ import { listWrittenNames, PROVIDED_FUNCTIONS, PROVIDED_VALUES } from './runtime
 import { HANDLER_PARAMETERS } from './runtime/messages.ts';
 import { RAFT_VARIABLES } from './runtime/variables.ts';
 
+/** The first problems usually explain the rest. */
+const MAX_PROBLEMS = 20;
+
 interface CheckResult {
   readonly errors: readonly CodeProblem[];
   readonly warnings: readonly CodeProblem[];
@@ -39,6 +42,11 @@ function listStatements({ body }: Block): Statement[] {
 
 function formatSignature(name: string, parameters: readonly string[]): string {
   return `${name}(${parameters.join(', ')})`;
+}
+
+/** Every very short name is close to another, and comparing very long ones takes quadratic time. */
+function suggestName(name: string, known: readonly string[]): string | null {
+  return name.length > 2 && name.length < 40 ? findClosestName(name, known) : null;
 }
 
 class Checker {
@@ -159,9 +167,9 @@ class Checker {
       const { name, at, key, isInPlace } = assignment;
       if (key !== null) this.checkName(assignment, [...locals, ...this.declared]);
       if (isInPlace && aliases.has(name)) this.report('shared', { name }, at);
-      if (readNames.has(name) || !locals.includes(name)) continue;
+      if (readNames.has(name) || !locals.includes(name) || this.warnings.length >= MAX_PROBLEMS) continue;
 
-      const closest = findClosestName(name, this.declared);
+      const closest = suggestName(name, this.declared);
       const kind = closest === null ? 'unused' : 'unusedMisspelt';
       this.warnings.push(createProblem(kind, { name, closest: closest ?? '' }, at));
     }
@@ -204,9 +212,9 @@ class Checker {
   }
 
   private reportUnknown({ name, at }: Identifier, known: readonly string[], kind: ProblemKind): void {
-    if (this.errors.length >= MAX_ERRORS) return;
+    if (this.errors.length >= MAX_PROBLEMS) return;
 
-    const closest = name.length > 2 ? findClosestName(name, known) : null;
+    const closest = suggestName(name, known);
     if (closest !== null) return this.report('misspelt', { name, closest }, at);
 
     const object = name.slice(0, name.indexOf('.') + 1);
@@ -219,12 +227,9 @@ class Checker {
 
   private report(kind: ProblemKind, values: CodeProblem['values'], at: Position): void {
     const isRepeated = this.errors.some(({ line, column }) => line === at.line && column === at.column);
-    if (!isRepeated && this.errors.length < MAX_ERRORS) this.errors.push(createProblem(kind, values, at));
+    if (!isRepeated && this.errors.length < MAX_PROBLEMS) this.errors.push(createProblem(kind, values, at));
   }
 }
-
-/** The first errors usually explain the rest. */
-const MAX_ERRORS = 20;
 
 function listReadNames(statements: readonly Statement[]): string[] {
   const names = statements.flatMap(listExpressions).filter((expression) => expression.kind === 'name');

@@ -25,7 +25,7 @@ test('every test file is run by some level', () => {
 
 test('the checks run the commands whose files are listed above', () => {
   expect(manifest.scripts['test:all']).toMatch(/ test .* test:heavy .* test:browser /);
-  expect(manifest.scripts.test).toMatch(/ vitest run --mode quick$/);
+  expect(manifest.scripts.test).toMatch(/ vitest run --mode quick --reporter=minimal$/);
   expect(manifest.scripts['test:heavy']).toBe('vitest run --mode heavy');
   expect(manifest.scripts['test:browser']).toMatch(/ playwright test$/);
 });

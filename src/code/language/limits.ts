@@ -2,6 +2,8 @@
 export const LIMITS = {
   lines: 1000,
   lineLength: 300,
+  /** In one statement. This bounds the cost of a step, and the depth of the interpreter's own stack. */
+  tokens: 100,
   /** Of blocks within a function, and of brackets and signs within a line. */
   nesting: 12,
   variables: 60,

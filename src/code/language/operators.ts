@@ -140,7 +140,7 @@ export function readElement(target: Value, key: Value): Value {
 export function checkItem(item: Value, container: 'list' | 'table'): Value {
   const isAllowed = isList(item)
     ? container === 'table' && item.length <= LIMITS.nestedItems
-    : getLength(item) === null;
+    : getLength(item) === null && !hasType(item, 'message');
   if (!isAllowed) throw new CodeError('nestedCollection', { limit: LIMITS.nestedItems });
   return item;
 }

@@ -4,6 +4,7 @@ const MESSAGES = {
   empty: 'The code has no handlers. Start from Raft’s code, and change its lines.',
   tooManyLines: 'The code has more than {limit} lines. Remove some.',
   lineTooLong: 'This line has more than {limit} characters. Split it into several statements.',
+  tooManyTokens: 'This line has more than {limit} names, numbers and signs. Split it into several statements.',
   tooDeep: 'This is nested more than {limit} levels deep. Move a part into a function or a variable.',
   tooManyVariables: 'The code declares more than {limit} variables. Remove some.',
   indentation:
@@ -53,7 +54,8 @@ const MESSAGES = {
   noField: '{value} has no field “{name}”.',
   noElement: '{value} has no element {key}.',
   noEntry: 'The log has no entry {index}.',
-  nestedCollection: 'A list cannot hold lists or tables. A table can hold lists of up to {limit} items.',
+  nestedCollection:
+    'Lists and tables cannot hold tables, logs or messages. Only a table can hold lists, of up to {limit} items.',
   noRequest: 'This event is not a request from a server, so there is nothing to reply to.',
   sendsToItself: 'A server cannot send a message to itself.',
   tooManySteps: 'The event took more than {limit} steps. A loop may never end.',

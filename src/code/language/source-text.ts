@@ -50,6 +50,7 @@ export function parseSourceText(text: string): SourceLine[] {
     const previous = lines.at(-1);
     const depth = enterIndent(indents, first, previous);
     const tokens = parts.flatMap((part) => part.tokens);
+    if (tokens.length > LIMITS.tokens) throw new CodeError('tooManyTokens', { limit: LIMITS.tokens }, tokens[0]);
     const statement = parseStatement(tokens, getSection(depth, previous));
 
     const isDefinition = ['on', 'def', 'declare'].includes(at(tokens, 0).text);

@@ -67,15 +67,15 @@ export function isAlternative(statement: Statement): boolean {
 
 /** Lists the expressions of a statement with all their parts, outermost first. */
 export function listExpressions(statement: Statement): Expression[] {
-  if (statement.kind === 'declaration') return statement.variable ? withParts(statement.variable.value) : [];
-  if (!('value' in statement) || statement.value === null) return [];
+  const source = statement.kind === 'declaration' ? statement.variable : statement;
+  if (source === undefined || !('value' in source) || source.value === null) return [];
 
-  const hasKey = statement.kind === 'assignment' && statement.key !== null;
-  return hasKey ? [statement.key, statement.value].flatMap(withParts) : withParts(statement.value);
-}
+  const found = [source.value];
+  if (statement.kind === 'assignment' && statement.key !== null) found.unshift(statement.key);
 
-function withParts(expression: Expression): Expression[] {
-  return [expression, ...listOperands(expression).flatMap(withParts)];
+  // The loop also visits the operands that it appends.
+  for (const expression of found) found.push(...listOperands(expression));
+  return found;
 }
 
 function listOperands(expression: Expression): readonly Expression[] {

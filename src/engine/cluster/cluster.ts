@@ -20,7 +20,7 @@ import { stepForcedServer, withLastingOrders } from './forced-step.ts';
 import { createBlankDisk, createInitialWorld } from './initial-world.ts';
 import { findCurrentLeader } from './leader.ts';
 import { createServerMember, stepServer } from './member.ts';
-import { createServerContext, type ServerContext } from './server-context.ts';
+import { createServerContext } from './server-context.ts';
 import {
   type ClientMember,
   type ClusterAction,
@@ -35,6 +35,7 @@ import {
   isClientOrder,
   isDecideOrder,
   isEditOrder,
+  type ServerContext,
   type ServerMember,
   type ServerProgram,
   type ServerTask,

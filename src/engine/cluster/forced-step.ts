@@ -1,8 +1,14 @@
 import type { BrokenRule } from '../broken-rules/broken-rule.ts';
 import { type DecideOrder, forceAnswer, forceDecision } from '../broken-rules/forced-answer.ts';
 import { stepServer } from './member.ts';
-import type { ServerContext } from './server-context.ts';
-import { type ClusterHost, type ClusterInput, isDecideOrder, type ServerMember, type ServerOutcome } from './types.ts';
+import {
+  type ClusterHost,
+  type ClusterInput,
+  isDecideOrder,
+  type ServerContext,
+  type ServerMember,
+  type ServerOutcome,
+} from './types.ts';
 
 /** The step of a trial is thrown away, so nobody may explain or observe it. */
 type ContextFactory = (forcing: readonly Omit<BrokenRule, 'breaks'>[], isTrial: boolean) => ServerContext;

@@ -23,9 +23,9 @@ import {
   type StateMachine,
   StateMachineDraft,
 } from './machine.ts';
-import { type ServerContext, STOP_ELECTION_TIMER, STOP_HEARTBEAT_TIMER, toTimerEffect } from './server-context.ts';
+import { STOP_ELECTION_TIMER, STOP_HEARTBEAT_TIMER, toTimerEffect } from './server-context.ts';
 import type { CommandResult } from './sessions.ts';
-import type { ClientResponse, TrackedRequest } from './types.ts';
+import type { ClientResponse, ServerContext, TrackedRequest } from './types.ts';
 import {
   type ClusterEffect,
   type ClusterInput,

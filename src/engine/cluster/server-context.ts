@@ -1,27 +1,18 @@
 import type { Effect } from '#raft/inputs-and-effects.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import type { ServerBehaviour } from '../broken-rules/behaviour.ts';
-import { createSessionRules, type SessionRules } from './sessions.ts';
+import { createSessionRules } from './sessions.ts';
 import {
   type ClusterEffect,
   type ClusterInput,
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
+  type ServerContext,
   type ServerMember,
   type ServerOutcome,
   type TimeRange,
   type WireMessage,
 } from './types.ts';
-
-/** Everything that a server's step needs besides its state: settings, behaviour and timer delays. */
-export interface ServerContext {
-  readonly config: RaftConfig;
-  readonly behaviour: ServerBehaviour;
-  readonly machineRules: SessionRules;
-  readonly resetElection: ClusterEffect;
-  readonly resetHeartbeat: ClusterEffect;
-  readonly idleSteps: IdleStepCache;
-}
 
 export function createServerContext(
   config: RaftConfig,

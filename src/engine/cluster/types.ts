@@ -16,8 +16,8 @@ import type { Entry } from '#raft/log.ts';
 import type { Message } from '#raft/messages.ts';
 import type { Note } from '#raft/notes.ts';
 import type { Durable, Role, Server } from '#raft/server.ts';
-import type { Flags, Switches } from '#raft/switches.ts';
-import type { BehaviourSpec } from '../broken-rules/behaviour.ts';
+import type { Flags, RaftConfig, Switches } from '#raft/switches.ts';
+import type { BehaviourSpec, ServerBehaviour } from '../broken-rules/behaviour.ts';
 import type { DecideOrder } from '../broken-rules/forced-answer.ts';
 import type {
   ProcessMember,
@@ -47,8 +47,7 @@ import type {
 import type { SimWorld } from '../simulation/world.ts';
 import type { EditOrder, EditProblem, ServerEdit } from './edit.ts';
 import type { StateMachine } from './machine.ts';
-import type { ServerContext } from './server-context.ts';
-import type { CommandResult, SessionNote } from './sessions.ts';
+import type { CommandResult, SessionNote, SessionRules } from './sessions.ts';
 
 /** Any request that a client sends to a server. */
 export type RequestFromClient = TaggedUnion<'type', ClientRequestFields> & { readonly request: number };
@@ -128,6 +127,20 @@ export interface ProgramState {
 export interface ServerProgram {
   readonly text: string;
   step(task: ServerTask): ServerOutcome;
+}
+
+/** Everything that a server's step needs besides its state: settings, behaviour and timer delays. */
+export interface ServerContext {
+  readonly config: RaftConfig;
+  readonly behaviour: ServerBehaviour;
+  readonly machineRules: SessionRules;
+  readonly resetElection: ClusterEffect;
+  readonly resetHeartbeat: ClusterEffect;
+  /** A cache of the steps that change no state. */
+  readonly idleSteps: {
+    find(member: ServerMember, input: ClusterInput): ServerOutcome | null;
+    store(member: ServerMember, input: ClusterInput, outcome: ServerOutcome): void;
+  };
 }
 
 /** One input for a server, with everything that a program may read while it handles it. */

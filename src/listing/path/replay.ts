@@ -1,7 +1,7 @@
 import { createServerBehaviour } from '#engine/broken-rules/behaviour.ts';
 import { type ClusterEngine, createEngine, createServerTask, getServerRaftConfig } from '#engine/cluster/cluster.ts';
-import { createServerContext, type ServerContext } from '#engine/cluster/server-context.ts';
-import type { ClusterRun, ServerOutcome, ServerTask, World } from '#engine/cluster/types.ts';
+import { createServerContext } from '#engine/cluster/server-context.ts';
+import type { ClusterRun, ServerContext, ServerOutcome, ServerTask, World } from '#engine/cluster/types.ts';
 import { Simulation } from '#engine/simulation/simulation.ts';
 import type { HostSwitches } from '#engine/simulation/types.ts';
 import { recordDecisionsInto, type StepDecision } from '#timeline/decisions.ts';

@@ -55,7 +55,6 @@ it('adds at most 200 characters for a changed line', async () => {
     [longest, ...listSmallEdits().map(({ text }) => text)].map((code) => encode({ ...PLAIN, code })),
   );
   const added = Math.max(...links.map(({ length }) => length)) - (await encode(PLAIN)).length;
-  console.log(added, links.length);
   expect(added).toBeLessThanOrEqual(200);
 });
 
