@@ -59,11 +59,12 @@ const EXCEPTIONS: Record<string, (handled: HandledInput) => boolean> = {
   'a leader’s write adds no entry': ({ before: { raft }, input, outcome }) =>
     raft.role === 'leader' && input.type === 'Written' && outcome.state.raft.durableIndex === raft.durableIndex,
   'the entry of a waiting client is gone': ({ before: { raft, requests }, outcome }) =>
-    requests.some(({ index, term }) =>
-      [raft, outcome.state.raft].some(({ log }) => log.termAt(index) !== term),
-    ),
+    requests.some(({ index, term }) => [raft, outcome.state.raft].some(({ log }) => log.termAt(index) !== term)),
+  'two clients wait for one index': ({ before: { requests } }) =>
+    new Set(requests.map(({ index }) => index)).size < requests.length,
+  'a client waits for an entry that counts as applied': ({ before: { raft, requests } }) =>
     requests.some(({ index }) => index <= raft.lastApplied),
-  'a leader’s index lies beyond its log': ({ raft }) =>
+  'a leader’s index lies beyond its log': ({ before: { raft } }) =>
     raft.role === 'leader' &&
     raft.nextIndex.some((index, id) => id > 0 && id !== raft.id && index > raft.log.lastIndex + 1),
 };
