@@ -17,7 +17,7 @@ const allowedImporters = {
   'react-dom': ['page', 'features', 'plugins'],
   'framer-motion': ['page', 'features', 'plugins'],
   d3: ['picture', 'page/input', 'page/hooks', 'features', 'plugins'],
-  '@codemirror': ['features/editor'],
+  '@codemirror': ['features/debugger', 'features/editor'],
   zustand: ['page', 'features', 'plugins'],
   valibot: ['scenario', 'timeline', 'plugins/class'],
   'jsonc-parser': ['scenario'],

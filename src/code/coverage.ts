@@ -1,5 +1,5 @@
 import { type ClusterAction, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
-import { DEFAULT_SWITCHES, SWITCH_NAMES, type SwitchName } from '#raft/switches.ts';
+import { DEFAULT_SWITCHES, pickSwitches, SWITCH_NAMES, type Switches, type SwitchName } from '#raft/switches.ts';
 import { GAP_NAMES, NAMED_GAPS } from './gap-names.ts';
 import { getListing } from './listing.ts';
 import { unpackMessage } from './runtime/messages.ts';
@@ -39,6 +39,14 @@ export function listGaps(spec: ClusterSpec): Gap[] {
   const kinds = new Set([...listStartGaps(spec), ...spec.actions.map(({ action }) => findActionGap(action))]);
   for (const kind of kinds) if (kind !== null) gaps.push({ kind });
   return gaps;
+}
+
+/** Lists the changed switches that edited code would not follow: their lines are in its text, or they have none. */
+export function listFixedSwitchChanges(before: Partial<Switches>, after: Partial<Switches>): SwitchName[] {
+  const old = pickSwitches(before);
+  const changed = pickSwitches(after);
+  const isFixed = (name: SwitchName): boolean => !ADJUSTABLE_SWITCHES.includes(name) || changed[name] === 'scanLog';
+  return SWITCH_NAMES.filter((name) => old[name] !== changed[name] && isFixed(name));
 }
 
 export function formatGap(gap: Gap): string {

@@ -1,5 +1,5 @@
 /** What `#scenario/code.ts` loads on demand. Code that every visit downloads must reach this layer only through it. */
 
-export { findActionGap, formatGap, listGaps } from './coverage.ts';
+export { findActionGap, formatGap, listFixedSwitchChanges, listGaps } from './coverage.ts';
 export { packCode, unpackCode } from './packing/packed-code.ts';
 export { compileProgram } from './program.ts';

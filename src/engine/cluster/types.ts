@@ -157,7 +157,7 @@ export interface ServerTask {
 }
 
 /** Why a line of edited code failed. `message` is in English; other languages are built from `kind` and `values`. */
-interface CodeFailure {
+export interface CodeFailure {
   readonly kind: string;
   readonly values: Readonly<Record<string, string | number>>;
   readonly message: string;

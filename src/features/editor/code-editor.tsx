@@ -1,16 +1,20 @@
 import {
-  acceptCompletion,
   autocompletion,
   type Completion,
   type CompletionContext,
   type CompletionResult,
-  moveCompletionSelection,
 } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap, insertNewline, isolateHistory } from '@codemirror/commands';
-import { type Annotation, EditorState, type Extension, Transaction } from '@codemirror/state';
+import { history, historyKeymap, insertNewline, isolateHistory } from '@codemirror/commands';
+import { type Annotation, type EditorState, type Extension, Transaction } from '@codemirror/state';
 import { BlockType, EditorView, keymap, lineNumbers, placeholder, type ViewUpdate } from '@codemirror/view';
 import { useLayoutEffect, useRef } from 'react';
 import { clamp } from '#base/clamp.ts';
+import {
+  acceptFirstCompletion,
+  EDITING_KEYS,
+  leaveEditor,
+  translatePhrases,
+} from '#features/debugger/code/editing/editor-setup.ts';
 import { useElementSize } from '#page/hooks/use-size.ts';
 import { endTypedEdit } from '#page/script/editing.ts';
 import { getMoment } from '#page/script/inserting.ts';
@@ -52,10 +56,6 @@ function completeRule(typed: string, texts: EditorTexts): Completion[] {
   return rules.map(({ line, description }) => ({ label: line, detail: description }));
 }
 
-function acceptFirstCompletion(view: EditorView): boolean {
-  return acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view));
-}
-
 /**
  * Next to a note, the browser misplaces line breaks when it replaces a selection or inserts several lines, as the
  * clipboard of an on-screen keyboard does. So the editor makes these changes itself.
@@ -66,12 +66,6 @@ function insertAcrossLines({ inputType, data }: InputEvent, view: EditorView): b
   if (view.state.selection.main.empty && !text.includes('\n')) return false;
 
   view.dispatch(view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
-  return true;
-}
-
-/** Gives the keys back to the page. */
-function leave({ dom }: EditorView): boolean {
-  dom.closest('section')?.focus();
   return true;
 }
 
@@ -115,9 +109,6 @@ function finishTyping({ state }: EditorView): void {
   if (!hasPendingEdit()) endTypedEdit();
 }
 
-/** On macOS, CodeMirror binds Control-K to deleting the rest of the line. The page opens the palette with it. */
-export const EDITING_KEYS = defaultKeymap.filter(({ mac }) => mac !== 'Ctrl-k');
-
 /** Scrolling to the caret also reveals the notes below its line, as far as they fit into the editor. */
 function getNoteMargin(view: EditorView): { readonly bottom: number } {
   const { type } = view.lineBlockAt(view.state.selection.main.head);
@@ -145,18 +136,14 @@ function createExtensions(texts: EditorTexts, onTyping: TypingListener): Extensi
     keymap.of([
       { key: 'Enter', run: insertNewline },
       { key: 'Tab', run: acceptFirstCompletion },
-      { key: 'Escape', run: leave },
+      { key: 'Escape', run: leaveEditor },
       ...EDITING_KEYS,
       ...historyKeymap,
     ]),
     EditorView.lineWrapping,
     EditorView.scrollMargins.of(getNoteMargin),
     EditorView.contentAttributes.of({ 'aria-label': actionBar.script, tabindex: '0' }),
-    EditorState.phrases.of({
-      Completions: scriptEditor.completions,
-      'Selection deleted': scriptEditor.selectionDeleted,
-      'Control character': scriptEditor.controlCharacter,
-    }),
+    translatePhrases(texts),
     EditorView.updateListener.of((update) => reportUpdate(update, onTyping)),
     EditorView.domEventHandlers({
       beforeinput: insertAcrossLines,

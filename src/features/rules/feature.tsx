@@ -51,7 +51,7 @@ export const rulesFeature: Feature = {
     exercises: lazyComponent(() => import('./view/exercise-card.tsx')),
     decision: ChangeRuleButton,
   },
-  commands: ({ kind }, { store }) => {
+  commands: ({ kind }, { store, why }) => {
     const labels = getRuleLabels(store.language);
     if (kind !== 'cluster') return [];
     return [
@@ -59,6 +59,7 @@ export const rulesFeature: Feature = {
       ...(store.scenario.lesson === undefined ? CUSTOM_RULE_NAMES : []).map((name) =>
         createCommand(`rule.${name}`, labels.changeThis(labels.rules[name]), () => changeRule(name), {
           palette: 'broken',
+          reasonIfNot: store.scenario.code === undefined ? null : why.notInCode,
         }),
       ),
     ];
@@ -92,5 +93,6 @@ function RulePaneSlot() {
 function ChangeRuleButton({ rule }: FeatureSlotProps['decision']) {
   const labels = useFeatureTexts(getRuleLabels);
   const name = CUSTOM_RULE_NAMES.find((ruleName) => CUSTOM_RULES[ruleName].decides === rule);
-  return name !== undefined && <Button onClick={() => changeRule(name)}>{labels.change}</Button>;
+  const hasCode = useAppState(({ scenario }) => scenario.code !== undefined);
+  return name !== undefined && !hasCode && <Button onClick={() => changeRule(name)}>{labels.change}</Button>;
 }

@@ -3,6 +3,7 @@ import { isClient } from '#engine/simulation/types.ts';
 import { getTexts } from '#texts/index.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { withScriptRuntime } from '../script/open.ts';
+import { findCodeRefusal } from '../store/code-refusals.ts';
 import type { CommandOptions } from '../store/command.ts';
 import { type CommandContext, createCommand, createCommandContext, type UiCommand } from '../store/command.ts';
 import { findOriginalSceneBranch, getRunRules } from '../store/current-run.ts';
@@ -10,9 +11,9 @@ import { getFeatures } from '../store/feature.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 
-/** Returns why the current task does not allow one of the actions, or null if all are allowed. */
+/** Returns why the current task or edited code does not allow one of the actions, or null if all are allowed. */
 export function findActionRefusal(context: CommandContext, actions: readonly ClusterAction[]): string | null {
-  if (getRunRules(context.store).action !== 'move') return null;
+  if (getRunRules(context.store).action !== 'move') return findCodeRefusal(context.store, actions);
   const reasons = getFeatures().flatMap(({ refuseAction }) => actions.map((action) => refuseAction?.(action, context)));
   return reasons.find((reason) => typeof reason === 'string') ?? null;
 }
@@ -41,17 +42,16 @@ export function performActions(...actions: readonly ClusterAction[]): void {
   if (actions.length === 0) return;
   const store = appStore.getState();
 
+  const context = createCommandContext(getWorldAtCursor(store), store);
+  const refusal = findActionRefusal(context, actions);
+  if (refusal !== null) return store.setNotice({ kind: 'info', text: context.texts.menus.notNow(refusal) });
+
   switch (getRunRules(store).action) {
     case 'line':
       return withScriptRuntime(({ writeActionsAsLines }) => {
         if (!writeActionsAsLines(actions)) store.applyActions(...actions);
       });
-    case 'move': {
-      const context = createCommandContext(getWorldAtCursor(store), store);
-      const refusal = findActionRefusal(context, actions);
-      if (refusal === null) return joinRun(actions);
-      return store.setNotice({ kind: 'info', text: context.texts.menus.notNow(refusal) });
-    }
+    case 'move':
     case 'join':
       return joinRun(actions);
     case 'whatIf':

@@ -4,6 +4,7 @@ import type { Scenario } from '#scenario/types.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { openVariant } from '../store/branches/variants.ts';
+import { findSettingsRefusal } from '../store/code-refusals.ts';
 import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
@@ -24,6 +25,10 @@ export function applySettings(
   onDone?: (problems: readonly ScenarioProblem[]) => void,
 ): void {
   const state = appStore.getState();
+  const refusal = findSettingsRefusal(state, change(state.scenario));
+  if (refusal !== null && onDone !== undefined) return onDone([{ path: '', message: refusal }]);
+  if (refusal !== null) return state.setNotice({ kind: 'info', text: refusal });
+
   const finish = (needsWhatIf: boolean): void => {
     const problems = needsWhatIf ? openVariant(change, name) : [];
     onDone?.(problems);

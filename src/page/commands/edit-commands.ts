@@ -24,6 +24,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { editActions } from '../store/branches/action-edit.ts';
 import { listStopsKept } from '../store/branches/branching.ts';
+import { findCodeRefusal } from '../store/code-refusals.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
 import { findMovableLine } from '../store/script/script.ts';
 import { appStore, currentTimeline, pointAtStep } from '../store/store.ts';
@@ -105,7 +106,11 @@ function listArrivalCommands(step: number, context: CommandContext, delayId: 'de
 
 /** Lets a decision of a step go the other way: by an `anyway` in a script that is being edited, or else in a what-if. */
 export function flipDecision(step: number, check: StepDecision, isLasting: boolean, context: TextContext): void {
-  if (isLasting || findMovableLine(appStore.getState(), step) === null) {
+  const state = appStore.getState();
+  const refusal = findCodeRefusal(state, [toFlippingAction(check, isLasting)]);
+  if (refusal !== null) return state.setNotice({ kind: 'info', text: context.texts.menus.notNow(refusal) });
+
+  if (isLasting || findMovableLine(state, step) === null) {
     openFlippedBranch(step, check, isLasting, context);
     return;
   }

@@ -32,6 +32,10 @@ export function describeSettingChanges(before: Scenario, after: Scenario, texts:
   const isSecret = before.secret === true || after.secret === true;
   const disclosedRules = isSecret && rules.length > 0 ? [variant.secretRule] : rules;
 
+  // The code holds the diffs of the broken rules, so they are not fixed.
+  if (after.code !== undefined && after.code !== before.code) return [texts.edits.code, ...changed];
+  if (after.code !== before.code && rules.length === 0) changed.unshift(variant.raftCode);
+
   return [
     ...disclosedRules,
     ...custom.map(variant.raftRule),

@@ -259,7 +259,8 @@ function describeRun(state: AppStore, context: PageTextContext, paced: TimelineS
   const { playing, scenario } = state;
   const timeline = currentTimeline(state);
   const here = { timeline, step: state.cursor.step };
-  if (timeline.isFull && here.step === timeline.steps) return { kind: 'stop', main: texts.narration.full };
+  if (timeline.isFull && here.step === timeline.steps)
+    return { kind: 'stop', main: timeline.isFlooded ? texts.narration.flooded : texts.narration.full };
 
   const whatIf = describeUserChanges(state, context);
   // The automatic pace leaves time to read. At a fixed speed, the text follows the picture at intervals.

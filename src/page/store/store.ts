@@ -23,6 +23,7 @@ import {
   withoutBranch,
   withVariantBranch,
 } from './branches/branching.ts';
+import { findCodeRefusal } from './code-refusals.ts';
 import { getCurrentRun, getRunRules, getSnapshotBranch } from './current-run.ts';
 import { createPageStore, watchStore } from './page-store.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
@@ -442,8 +443,16 @@ function getKeptSpeed(): number | null {
   return isKept ? state.speed : null;
 }
 
+/** If edited code has no lines for one of the actions, says so and returns true. A link with it would not open. */
+function reportCodeRefusal(actions: readonly ClusterAction[]): boolean {
+  const state = appStore.getState();
+  const refusal = findCodeRefusal(state, actions);
+  if (refusal !== null) state.setNotice({ kind: 'info', text: getTexts(state.language).menus.notNow(refusal) });
+  return refusal !== null;
+}
+
 function applyAtCursor(actions: readonly ClusterAction[], repeat?: Parameters<AppActions['repeat']>[1]): void {
-  if (actions.length === 0) return;
+  if (actions.length === 0 || reportCodeRefusal(actions)) return;
   const now = takeSnapshot();
   const state = appStore.getState();
   const { action } = getRunRules(state);
@@ -487,8 +496,10 @@ function editActions() {
     },
     applyActions: (...actions) => applyAtCursor(actions),
     repeat: (action, times) => applyAtCursor([action], times),
-    openBranch: (timeline, forkStep, name, stops) =>
-      showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, stops)),
+    openBranch: (timeline, forkStep, name, stops) => {
+      if (reportCodeRefusal(timeline.spec.actions.map(({ action }) => action))) return;
+      showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, stops));
+    },
     openVariantBranch: (variant, name) =>
       showEditedRun(
         variant.timeline,

@@ -13,8 +13,10 @@ export function formatCode({ code, addedBy }: Line, rules: Scenario['rules']): s
   return code.replace(RULE_PLACEHOLDER, () => rules?.[addedBy.name] ?? '…');
 }
 
-/** A wrong line has no comment, since Raft's would not be true of it. */
-export function getLineComment({ id, addedBy }: Line, { listing }: ListingTexts): string | undefined {
+/** The user's own comment comes first. A wrong line has no other, since Raft's would not be true of it. */
+export function getLineComment({ id, addedBy, origin }: Line, { listing }: ListingTexts): string | undefined {
+  if (origin !== undefined && origin.comment !== '') return origin.comment;
+
   const comments: TextsById = listing.comments;
   return addedBy === undefined || addedBy.kind === 'switch' ? comments[id] : undefined;
 }
@@ -30,11 +32,16 @@ export function describeGaps(gaps: readonly Gap[], { listing }: ListingTexts): s
 export function describeLine(line: Line, shown: Listing, { listing, brokenRules }: ListingTexts): string {
   if (line.addedBy?.kind === 'bug') return listing.brokenRule(brokenRules[line.addedBy.name]);
   if (line.addedBy?.kind === 'custom') return listing.customRule;
+  if (line.addedBy?.kind === 'edit') return listing.editing.ownLine;
 
   // A line of basic Raft must not inherit the sentence of a switch's line above it.
   const { lines } = line.addedBy === undefined ? getListing({}) : shown;
   const sentences: TextsById = listing.sentences;
   const position = lines.findIndex(({ id }) => id === line.id);
   const owner = lines.findLast(({ id }, index) => index <= position && id in sentences);
-  return sentences[owner?.id ?? ''] ?? '';
+  const sentence = sentences[owner?.id ?? ''] ?? '';
+
+  // In edited code, a change elsewhere can make the sentence of any line untrue.
+  if (line.removedBy?.kind === 'edit') return listing.editing.removedLine(sentence);
+  return line.origin === undefined ? sentence : listing.editing.keptLine(sentence);
 }

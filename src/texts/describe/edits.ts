@@ -1,5 +1,6 @@
 import { formatCommand } from '#engine/cluster/command-text.ts';
 import type { EditProblem, ServerEdit } from '#engine/cluster/edit.ts';
+import type { CodeFailure } from '#engine/cluster/types.ts';
 import { fillTemplate } from '../template.ts';
 import type { TextContext } from '../types.ts';
 import { chooseEventText, type EventDescriberMap, type EventTextContext } from './events/event-context.ts';
@@ -54,9 +55,16 @@ export function describeEditProblem(
   return fillTemplate(problems[nothingLeft ? 'allCommitted' : isIndex ? 'outsideLog' : problem.reason], values);
 }
 
+/** Says what is wrong with a program, before it runs or when it crashes. */
+export function describeCodeProblem({ kind, values, message }: CodeFailure, { edits }: TextContext['texts']): string {
+  const template = edits.codeProblem(kind);
+  return template === null ? message : fillTemplate(template, values);
+}
+
 export const editEventDescribers = {
   EditedByHand: ({ edit }, context) => chooseEventText('EditedByHand', { edit: describeManualEdit(edit, context) }),
   EditRefused: ({ edit, problem }, context) =>
     chooseEventText('EditRefused', { problem: describeEditProblem(edit, problem, context) }),
-  CodeFailed: ({ line, source, failure }) => chooseEventText('CodeFailed', { line, source, problem: failure.message }),
+  CodeFailed: ({ line, source, failure }, { texts }) =>
+    chooseEventText('CodeFailed', { line, source, problem: describeCodeProblem(failure, texts) }),
 } satisfies EventDescriberMap;

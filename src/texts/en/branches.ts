@@ -30,6 +30,7 @@ export const branches = {
     secretRule: 'a hidden change to the rules',
     raftRule: (rule: string) => `Raft’s own ${rule} rule`,
     customRule: (rule: string) => `a custom ${rule} rule`,
+    raftCode: 'Raft’s own code',
     customRules: 'Custom rules (clear one to use Raft’s own)',
     lacks: {
       event: (action: string) => `“${action}” has not happened: it is still waiting for its event.`,

@@ -23,6 +23,11 @@ export const editTexts = {
 /** Labels of the form for editing a value, in the Details panel and in the dialog. */
 export const edits = {
   customRule: (name: string) => `custom rule “${name}”`,
+  code: 'edited code',
+  fixedByCode: (names: string) =>
+    `The edited code alone decides, so you cannot change ${names}. Edit the code, or go back to Raft first.`,
+  /** Null if the problem's own message, which is in English, is to be used. */
+  codeProblem: (_kind: string): string | null => null,
   byHand: 'edited by hand',
   forced: 'a server was forced to break a rule',
 };

@@ -127,6 +127,7 @@ export const menus = {
   pointer: 'Point',
 
   why: {
+    notInCode: 'the edited code has no lines for this',
     recorded: 'a recorded run has no scenario to replay',
     task: 'this task does not allow it',
     taskLoading: 'the task is still loading',

@@ -11,6 +11,7 @@ export const narration = {
   start: 'The cluster starts: every server is a follower, waiting to hear from a leader.',
   startExplicit: 'The run starts here.',
   /** Shown at the end of a run that has too many in-flight messages or too many events. */
+  flooded: 'The run stops here: the edited code has flooded the network with messages.',
   full: 'The run stops here: it has become too large for this page. Use a longer heartbeat interval or a faster network.',
   holds: (count: number) => `All ${count} safety rules hold`,
   holdsShort: 'Safety',

@@ -2,6 +2,9 @@
 export const scriptEditor = {
   writtenRun: 'This script retells your run, without its timing.',
   replacedRun: 'This script starts a new run.',
+  completions: 'Completions',
+  selectionDeleted: 'Selection deleted',
+  controlCharacter: 'Control character',
   backToRun: 'Back to your run',
   titles: {
     takeover: 'Can a server without the entry take over?',

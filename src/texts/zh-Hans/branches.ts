@@ -32,6 +32,7 @@ export const branches: Texts['branches'] = {
     secretRule: '未公开的规则改动',
     raftRule: (rule) => `Raft 自己的 ${rule} 规则`,
     customRule: (rule) => `自定义的 ${rule} 规则`,
+    raftCode: 'Raft 自己的代码',
     customRules: '自定义规则（取消勾选即使用 Raft 自己的规则）',
     lacks: {
       event: (action) => `“${action}”没有发生：它仍在等待其事件。`,

@@ -1,4 +1,5 @@
 import type { Texts } from '../texts.ts';
+import { codeProblems } from './code-problems.ts';
 
 /** 手动设置了什么，以及为什么不能这样设置。 */
 export const editTexts = {
@@ -23,6 +24,9 @@ export const editTexts = {
 /** The fields by which a value is set, in the inspector and in a window. */
 export const edits: Texts['edits'] = {
   customRule: (name) => `自定义规则“${name}”`,
+  code: '修改过的代码',
+  fixedByCode: (names) => `现在只由修改过的代码做决定，所以不能更改 ${names}。请修改代码，或先恢复为 Raft。`,
+  codeProblem: (kind) => codeProblems[kind as keyof typeof codeProblems],
   byHand: '手动改动',
   forced: '有服务器违反规则做了决定',
 };

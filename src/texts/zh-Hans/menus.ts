@@ -128,6 +128,7 @@ export const menus: Texts['menus'] = {
   pointer: '指示',
 
   why: {
+    notInCode: '修改过的代码中没有对应的行',
     recorded: '所记录的运行没有可重放的场景文件',
     task: '这个任务不允许这样做',
     taskLoading: '任务还在加载',

@@ -5,6 +5,7 @@ export const narration: Texts['narration'] = {
   region: '正在发生',
   start: '集群启动：每台服务器都是跟随者 (follower)，等待领导者 (leader) 的消息。',
   startExplicit: '运行从这里开始。',
+  flooded: '运行停在这里：修改过的代码发出的消息太多，淹没了网络。',
   full: '运行停在这里：它对本页来说已经太大。请加长心跳间隔，或让网络更快。',
   holds: (count) => `全部 ${count} 条安全规则成立`,
   holdsShort: '安全规则',

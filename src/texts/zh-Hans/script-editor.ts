@@ -2,6 +2,9 @@
 export const scriptEditor = {
   writtenRun: '这个脚本重述您的运行，但不含其时序。',
   replacedRun: '此脚本开始了一次新的运行。',
+  completions: '补全建议',
+  selectionDeleted: '已删除所选内容',
+  controlCharacter: '控制字符',
   backToRun: '返回您的运行',
   titles: {
     takeover: '没有该条目的服务器能接任吗？',

@@ -1,7 +1,8 @@
 import { EditorView } from '@codemirror/view';
 import { act, render } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { CodeEditor, EDITING_KEYS } from '#features/editor/code-editor.tsx';
+import { EDITING_KEYS } from '#features/debugger/code/editing/editor-setup.ts';
+import { CodeEditor } from '#features/editor/code-editor.tsx';
 import { appStore } from '#page/store/store.ts';
 import { loadTexts } from '#texts/index.ts';
 import { en } from '../../english.ts';

@@ -1,13 +1,14 @@
 import { type CSSProperties, memo, useMemo, useState } from 'react';
 import type { Pass, Visit } from '#code/language/interpreter.ts';
 import type { Block, Line } from '#code/language/lines.ts';
-import type { Listing } from '#code/listing.ts';
+import { getFunctionName, type Listing } from '#code/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { isDecisive, pickRound } from '../model/code-path.ts';
 import { useCodeView } from './code-context.ts';
 import { CodeLine } from './code-line.tsx';
+import { restoreCodeChange } from './editing/edit-actions.ts';
 import { formatVisit, type ValueContext } from './format-values.ts';
 import { LineCard } from './line-card.tsx';
 
@@ -28,7 +29,7 @@ interface Props {
 export const CodeBlock = memo(function BlockRows({ block, visit, values, visitedIds, caller, within }: Props) {
   const { listing: labels, brokenRules } = useFeatureTexts(getListingTexts);
   const { listing, breakpointIds, openRow } = useCodeView();
-  const [position, showNextRound] = useRound(visit);
+  const [position, showNextRound] = useRound(visit, values?.crashStack);
   const round = visit?.passes[position];
   const roundCount = visit?.passes.length ?? 0;
 
@@ -37,15 +38,19 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
   const decision = block.holdsFor === null ? within : visit;
   const isRemoved = block.removedBy !== undefined;
   const hasRun = visit !== undefined || (!isRemoved && visitedIds?.has(block.id) === true);
-  const mark = visit !== undefined && isDecisive(visit) ? 'decisive' : 'ran';
+  const mark = getMark(visit, values);
   const bugs = listing.unwrittenBugs.filter(({ places }) => !isRemoved && places.includes(block.id));
 
   // Below its call, the first line of a function without parameters would only repeat the call.
   const isRedundant =
-    block.statement.kind === 'function' && visit?.details.length === 0 && !breakpointIds?.has(block.id);
+    block.statement.kind === 'function' &&
+    visit?.details.length === 0 &&
+    mark !== 'failed' &&
+    !breakpointIds?.has(block.id);
   const note = (
     <>
       <SwitchName line={block} listing={listing} />
+      {mark === 'failed' && <b className="code-switch code-fault">{labels.crashesHere}</b>}
       {visit !== undefined && values !== undefined && <Values visit={visit} round={round} values={values} />}
     </>
   );
@@ -59,6 +64,7 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
               {labels.round(position + 1, roundCount)}
             </Button>
           )}
+          <RestoreButton line={block} />
         </CodeLine>
       )}
       {bugs.map(({ name }) => (
@@ -67,16 +73,15 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
         </p>
       ))}
       {openRow === row && <LineCard line={block} decision={decision} />}
-      {visit?.calls.map((call) => (
-        <div key={call.block.id} className="code-call" style={{ '--depth': depth } as CSSProperties}>
-          <CodeBlock
-            block={call.block}
-            visit={call}
-            values={values}
-            caller={{ row, depth: call.details.length > 0 ? depth + 1 : depth }}
-            within={block.statement.kind === 'if' ? decision : undefined}
-          />
-        </div>
+      {[...(visit?.calls ?? []).entries()].map(([position, call]) => (
+        <Call
+          key={position}
+          call={call}
+          values={values}
+          row={position === 0 ? row : `${row}/${position}`}
+          depth={depth}
+          within={block.statement.kind === 'if' ? decision : undefined}
+        />
       ))}
       {block.body.map((inner) => (
         <CodeBlock
@@ -93,13 +98,71 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
   );
 });
 
+function getMark(visit: Visit | undefined, values: ValueContext | undefined): 'ran' | 'decisive' | 'failed' {
+  if (visit === undefined) return 'ran';
+  if (visit === values?.crashStack.at(-1)) return 'failed';
+  return isDecisive(visit) ? 'decisive' : 'ran';
+}
+
+/** Deeper calls are not indented further, since that would leave no room for their code. */
+const MAX_CALL_INDENT = 10;
+
+interface CallProps extends Pick<Props, 'values' | 'within'> {
+  readonly call: Visit;
+  /** The row and depth of the calling line. */
+  readonly row: string;
+  readonly depth: number;
+}
+
+/** A function below the line that called it. A recursion can have thousands of calls, so it opens level by level. */
+function Call({ call, row, depth, values, within }: CallProps) {
+  const { listing: labels } = useFeatureTexts(getListingTexts);
+  const { listing } = useCodeView();
+  const [opened, setOpened] = useState<Visit | null>(null);
+
+  const name = getFunctionName(listing, call.block.id);
+  const isRecursive = row.split('/').some((id) => getFunctionName(listing, id) === name);
+  const isOpen = !isRecursive || opened === call || values?.crashStack.includes(call) === true;
+  const caller = { row, depth: Math.min(call.details.length > 0 ? depth + 1 : depth, MAX_CALL_INDENT) };
+
+  return (
+    <div className="code-call" style={{ '--depth': Math.min(depth, MAX_CALL_INDENT) } as CSSProperties}>
+      {isOpen ? (
+        <CodeBlock block={call.block} visit={call} values={values} caller={caller} within={within} />
+      ) : (
+        <div className="code-line code-folded">
+          <Button className="code-round" onClick={() => setOpened(call)}>
+            {labels.showCall(name)}
+          </Button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** Stands at the first line of each of the user's changes. */
+function RestoreButton({ line }: { readonly line: Line }) {
+  const { editing } = useFeatureTexts(getListingTexts).listing;
+  const { listing, canEdit } = useCodeView();
+  const change = line.removedBy ?? line.addedBy;
+  if (!canEdit || change?.kind !== 'edit') return null;
+
+  const first = listing.lines.find(({ removedBy, addedBy }) => (removedBy ?? addedBy) === change) ?? line;
+  if (getRowKey(first) !== getRowKey(line)) return null;
+  return (
+    <Button className="code-round" onClick={() => restoreCodeChange(change, line.id)}>
+      {editing.restore}
+    </Button>
+  );
+}
+
 /** A removed line shares its ID with the line that replaces it. */
 export function getRowKey({ id, removedBy }: Line): string {
   return removedBy === undefined ? id : `-${id}`;
 }
 
 /** Returns the position of the round of a loop that is shown, and a function that goes to the next. */
-function useRound(visit: Visit | undefined): readonly [number, () => void] {
+function useRound(visit: Visit | undefined, crashStack: readonly Visit[] = []): readonly [number, () => void] {
   const { breakpointIds } = useCodeView();
   const [chosen, setChosen] = useState<{ visit: Visit | undefined; position: number } | null>(null);
   const picked = useMemo(
@@ -107,7 +170,9 @@ function useRound(visit: Visit | undefined): readonly [number, () => void] {
     [visit, breakpointIds],
   );
 
-  const position = chosen !== null && chosen.visit === visit ? chosen.position : picked;
+  const crashed = visit?.passes.findIndex(({ visits }) => visits.some((inner) => crashStack.includes(inner))) ?? -1;
+  const initial = crashed < 0 ? picked : crashed;
+  const position = chosen !== null && chosen.visit === visit ? chosen.position : initial;
   return [position, () => setChosen({ visit, position: (position + 1) % (visit?.passes.length ?? 1) })];
 }
 
@@ -127,7 +192,9 @@ function Values(props: { readonly visit: Visit; readonly round: Pass | undefined
   const { listing: labels, common } = values.texts;
   const { statement } = visit.block;
   const text = formatVisit(visit, round, values);
-  const isCondition = statement.kind === 'if' || statement.kind === 'while';
+  // A condition that crashed has no outcome.
+  const isUnfinished = round === undefined && values.crashStack.includes(visit);
+  const isCondition = (statement.kind === 'if' || statement.kind === 'while') && !isUnfinished;
   const [outcome, opposite] = round === undefined ? [common.no, common.yes] : [common.yes, common.no];
   if (text === '' && !isCondition) return null;
 

@@ -7,6 +7,7 @@ interface CodeView {
   readonly listing: Listing;
   /** The IDs of the lines that have an enabled breakpoint. Null while line breakpoints are off. */
   readonly breakpointIds: ReadonlySet<string> | null;
+  readonly canEdit: boolean;
   /** The row whose card is open. A function has rows at its definition, and below each call that ran. */
   readonly openRow: string | null;
   readonly toggleRow: (row: string) => void;

@@ -11,7 +11,7 @@ interface Props {
   readonly line: Line;
   readonly row: string;
   readonly depth: number;
-  readonly mark?: 'ran' | 'decisive' | undefined;
+  readonly mark?: 'ran' | 'decisive' | 'failed' | undefined;
   /** Stands at the end of the line, or below it. */
   readonly note?: ReactNode;
   readonly children?: ReactNode;

@@ -1,25 +1,35 @@
 import './code.css';
 import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { listGaps } from '#code/coverage.ts';
 import { getListing } from '#code/listing.ts';
 import { findPathAt } from '#listing/path/path.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { findConcealment } from '#page/listing/line-trigger.ts';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
+import { currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { useCurrentEvent } from '../event/current-event.ts';
 import { EventDetails, EventHeader, EventPanel, EventSentence } from '../event/event-panel.tsx';
 import { listFaults } from '../event/handler-steps.ts';
+import { getProgramText } from '../model/text-edits.ts';
 import FollowBar from '../story/follow-bar.tsx';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { CodeContext } from './code-context.ts';
+import { openCodeEditor, returnToRaft } from './editing/edit-actions.ts';
+import { EditStatus } from './editing/edit-status.tsx';
+import { allowsEditing, editStore } from './editing/edit-store.ts';
 import { listBreakpointLineIds } from './line-breakpoints.ts';
 import { ListingView } from './listing-view.tsx';
-import { moveFocusByArrowKey } from './navigation.ts';
+import { findLineInSight, moveFocusByArrowKey } from './navigation.ts';
 import { SearchResults } from './search-results.tsx';
 import { useReadingPosition } from './use-reading-position.ts';
+
+const ProgramEditor = lazyComponent(() => import('./editing/program-editor.tsx'));
 
 /** A region that scrolls must be reachable by keyboard. */
 const SCROLLABLE = { tabIndex: 0 };
@@ -27,11 +37,34 @@ const SCROLLABLE = { tabIndex: 0 };
 /** Raft's code with the path of the current event. The small protocols have no code, and show only the event. */
 export default function CodePane() {
   const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined);
+  const isEditing = useIsEditing();
+  if (isEditing) return <EditedCode />;
+
   return isRaft ? (
     <RaftCode />
   ) : (
     <div className="inspector code-pane">
       <EventPanel />
+    </div>
+  );
+}
+
+function useIsEditing(): boolean {
+  const running = useStore(editStore, ({ draft }) => draft?.running);
+  const spec = useAppState((state) => currentTimeline(state).spec);
+  const isDraftOfRun = useMemo(
+    () => running !== undefined && running === getProgramText(spec) && listGaps(spec).length === 0,
+    [running, spec],
+  );
+  return useAppState(allowsEditing) && isDraftOfRun;
+}
+
+function EditedCode() {
+  const isPlaying = useAppState((state) => state.playing);
+  return (
+    <div className="inspector code-pane code-listing">
+      <div className="code-event code-edited-event">{!isPlaying && <EventSentence />}</div>
+      <ProgramEditor />
     </div>
   );
 }
@@ -74,10 +107,17 @@ function RaftCode() {
   );
   const { view, query, search, openRow, toggleRow } = useReadingPosition(listing, moment);
   const isSearching = query.trim() !== '';
+  const canEdit = useAppState(allowsEditing);
+  const hasCode = timeline.spec.code !== undefined;
+  const isJustEdited = useStore(editStore, ({ lastEdit }) => lastEdit?.spec === timeline.spec);
+
+  const edit = (): void => {
+    if (view.current !== null) openCodeEditor(findLineInSight(view.current));
+  };
 
   const context = useMemo(
-    () => ({ listing, breakpointIds: concealment === null ? new Set(lineIds) : null, openRow, toggleRow }),
-    [listing, concealment, lineIds, openRow, toggleRow],
+    () => ({ listing, breakpointIds: concealment === null ? new Set(lineIds) : null, canEdit, openRow, toggleRow }),
+    [listing, concealment, lineIds, canEdit, openRow, toggleRow],
   );
 
   return (
@@ -106,6 +146,12 @@ function RaftCode() {
           )}
         </CodeContext>
       </section>
+      {canEdit && (hasCode || isJustEdited) && (
+        <div className="text-buttons code-changes">
+          <EditStatus />
+          {hasCode && <Button onClick={returnToRaft}>{labels.editing.backToRaft}</Button>}
+        </div>
+      )}
       <div className="text-buttons code-tools">
         <input
           type="search"
@@ -115,6 +161,7 @@ function RaftCode() {
           value={query}
           onChange={({ target }) => search(target.value)}
         />
+        {canEdit && <Button onClick={edit}>{labels.editing.edit}</Button>}
         {concealment === null && lineIds.length === 0 && <span className="insp-note">{labels.hint}</span>}
         {concealment === null && lineIds.length > 0 && (
           <>

@@ -12,6 +12,8 @@ export interface ValueContext {
   readonly handled: HandledInput;
   /** Whether the event's messages wait for a write that has not finished. */
   readonly areMessagesHeld: boolean;
+  /** The visits from the handler down to the line that crashed the server. Empty if none did. */
+  readonly crashStack: readonly Visit[];
 }
 
 /** Enough for all servers of a cluster. */

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import type { Visit } from '#code/language/interpreter.ts';
 import type { Line } from '#code/language/lines.ts';
+import { CUSTOM_RULES } from '#engine/custom-rules/definitions.ts';
 import { flipDecision } from '#page/commands/edit-commands.ts';
 import { Button } from '#page/controls/button.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
@@ -14,6 +15,7 @@ import { useCurrentEvent } from '../event/current-event.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { useCodeView } from './code-context.ts';
 import { canRun } from './code-line.tsx';
+import { openCodeEditor, removeCodeLine, restoreCodeChange } from './editing/edit-actions.ts';
 import { removeLineBreakpoint, setLineBreakpoint } from './line-breakpoints.ts';
 
 interface Props {
@@ -25,18 +27,19 @@ interface Props {
 /** Says what a line is for and where the paper has it, and offers what can be done with it. */
 export function LineCard({ line, decision }: Props) {
   const texts = useFeatureTexts(getListingTexts);
-  const { listing, breakpointIds } = useCodeView();
+  const { listing, breakpointIds, canEdit } = useCodeView();
   const change = line.removedBy ?? line.addedBy;
 
   return (
     <div className="code-card">
       <p>{describeLine(line, listing, texts)}</p>
-      <p className="insp-note">{texts.ruleAndSource(line.rule)}</p>
+      {line.addedBy?.kind !== 'edit' && <p className="insp-note">{texts.ruleAndSource(line.rule)}</p>}
       {breakpointIds !== null && (
         <div className="text-buttons">
+          {canEdit && change?.kind !== 'custom' && <EditButtons line={line} />}
           {canRun(line) && <BreakpointButtons id={line.id} isSet={breakpointIds.has(line.id)} />}
           {decision !== undefined && <OverrideButton decision={decision} />}
-          <FeatureSlot at="decision" rule={decision?.block.rule ?? line.rule} />
+          {change?.kind === 'custom' && <FeatureSlot at="decision" rule={CUSTOM_RULES[change.name].decides} />}
           {change?.kind === 'bug' && (
             <FeatureSlot
               at="rule"
@@ -48,6 +51,24 @@ export function LineCard({ line, decision }: Props) {
         </div>
       )}
     </div>
+  );
+}
+
+function EditButtons({ line: { id, statement, addedBy, removedBy } }: { readonly line: Line }) {
+  const { editing } = useFeatureTexts(getListingTexts).listing;
+  const change = removedBy ?? addedBy;
+  const onlyDocuments = statement.kind === 'declaration' && statement.section === 'provided';
+
+  return (
+    <>
+      {removedBy === undefined && !onlyDocuments && (
+        <Button onClick={() => removeCodeLine(id)}>{editing.remove}</Button>
+      )}
+      {change !== undefined && change.kind !== 'switch' && (
+        <Button onClick={() => restoreCodeChange(change, id)}>{editing.restore}</Button>
+      )}
+      <Button onClick={() => openCodeEditor(id)}>{editing.edit}</Button>
+    </>
   );
 }
 

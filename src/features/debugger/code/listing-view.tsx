@@ -4,7 +4,8 @@ import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { EventActions } from '../event/event-panel.tsx';
 import { UnlistedChecks } from '../event/handler-view.tsx';
-import { CodeBlock } from './code-block.tsx';
+import { findCrashStack } from '../model/code-path.ts';
+import { CodeBlock, getRowKey } from './code-block.tsx';
 import { useCodeView } from './code-context.ts';
 import { ExtensionRules } from './extension-rules.tsx';
 
@@ -24,9 +25,9 @@ export function ListingView({ timeline, step, paths, faults }: Props) {
   const visitedIds = new Set(paths.flatMap((path) => [...path.visitedIds]));
   const areMessagesHeld =
     first !== undefined && timeline.eventsOf(step).some(({ fact }) => fact.type === 'MessagesHeldBack');
-  const getPathProps = ({ visit, handled }: HandlerPath) => ({
-    visit,
-    values: { texts, name, handled, areMessagesHeld },
+  const getPathProps = (path: HandlerPath) => ({
+    visit: path.visit,
+    values: { texts, name, handled: path.handled, areMessagesHeld, crashStack: findCrashStack(path) },
   });
   const bugsOutside = listing.unwrittenBugs.filter(({ places }) => places.length === 0);
 
@@ -62,7 +63,7 @@ export function ListingView({ timeline, step, paths, faults }: Props) {
               </div>
             </div>
           ) : (
-            <div key={block.id} className="code-function">
+            <div key={getRowKey(block)} className={block.depth === 0 ? 'code-function' : undefined}>
               <CodeBlock block={block} visitedIds={visitedIds.has(block.id) ? visitedIds : undefined} />
             </div>
           ),

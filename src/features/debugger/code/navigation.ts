@@ -2,6 +2,7 @@ import type { KeyboardEvent } from 'react';
 
 /** The row of a path that must be in sight, from the most to the least important. */
 const KEY_ROW_SELECTORS = [
+  '[data-mark="failed"]',
   '[data-mark][data-breakpoint]',
   '.code-overridden',
   '[data-mark][data-change="wrong"]',
@@ -40,6 +41,14 @@ export function scrollToRow(view: HTMLElement, name: string): void {
   const bottom = top + row.clientHeight + (view.querySelector('.code-card')?.clientHeight ?? 0);
   const isInSight = top >= view.scrollTop && bottom <= view.scrollTop + view.clientHeight;
   if (!isInSight) view.scrollTop = Math.min(top, (top + bottom - view.clientHeight) / 2);
+}
+
+/** Returns the ID of the line in the middle of the view, or of the first one below. */
+export function findLineInSight(view: HTMLElement): string {
+  const middle = view.scrollTop + view.clientHeight / 2;
+  const rows = [...view.querySelectorAll<HTMLElement>('.code-line[data-row]')];
+  const row = rows.find((each) => getOffset(view, each) >= middle) ?? rows.at(-1);
+  return /[\w.]*$/.exec(row?.dataset['row'] ?? '')?.[0] ?? '';
 }
 
 /** The listing is one tab stop. ↑ and ↓ move the focus between its rows, starting at the first one in sight. */

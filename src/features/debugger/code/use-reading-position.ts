@@ -1,10 +1,13 @@
 import { type RefObject, useCallback, useLayoutEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import type { Listing } from '#code/listing.ts';
 import { findClauseForRule } from '#listing/clauses.ts';
 import { useAppState } from '#page/store/hooks.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
 import { requestRule } from '#page/store/view/view-actions.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import { getRowKey } from './code-block.tsx';
+import { editStore } from './editing/edit-store.ts';
 import { getClauseRowKey } from './extension-rules.tsx';
 import { findLineOfRule } from './find-lines.ts';
 import { scrollToEvent, scrollToRow } from './navigation.ts';
@@ -48,6 +51,16 @@ export function useReadingPosition(listing: Listing, moment: object | null): Rea
     if (view.current !== null && openRow !== null) scrollToRow(view.current, openRow);
     if (requestedRule !== null) requestRule(null);
   }, [openRow, requestedRule]);
+
+  // An edit that changes no event leaves the user at its line.
+  const lastEdit = useStore(editStore, (state) => state.lastEdit);
+  useLayoutEffect(() => {
+    if (view.current === null || lastEdit?.lineId === undefined || lastEdit.differs) return;
+    if (lastEdit.spec !== currentTimeline(appStore.getState()).spec) return;
+
+    const line = listing.lines.find(({ id }) => id === lastEdit.lineId);
+    if (line !== undefined) scrollToRow(view.current, getRowKey(line));
+  }, [lastEdit, listing]);
 
   const search = (text: string): void => setPosition({ query: text, openRow: null });
   const toggleRow = useCallback(

@@ -1,5 +1,6 @@
 import type { Pass, Visit } from '#code/language/interpreter.ts';
 import { isDeviation } from '#code/language/lines.ts';
+import type { HandlerPath } from '#listing/path/path.ts';
 
 /** How much a line that ran adds to the interest of its round. Each weight outranks any number of the next. */
 const WEIGHTS = { breakpoint: 1e9, deviation: 1e6, outcome: 1e3, plain: 1 };
@@ -25,4 +26,20 @@ export function pickRound(rounds: readonly Pass[], breakpointIds: ReadonlySet<st
 export function isDecisive({ block, passes }: Visit): boolean {
   if (block.statement.kind !== 'if') return block.isOutcome;
   return passes[0]?.visits.some((inner) => inner.block.isOutcome) === true;
+}
+
+/** Returns the visits from the handler down to the line that crashed the server. Empty if none did. */
+export function findCrashStack({ handled, visit }: HandlerPath): Visit[] {
+  for (const effect of handled.outcome.effects) {
+    if (effect.type === 'Note' && effect.note.type === 'CodeFailed') return findLastVisit(visit, effect.note.line);
+  }
+  return [];
+}
+
+function findLastVisit(visit: Visit, row: number): Visit[] {
+  for (const inner of [...visit.calls, ...visit.passes.flatMap((pass) => pass.visits)].toReversed()) {
+    const stack = findLastVisit(inner, row);
+    if (stack.length > 0) return [visit, ...stack];
+  }
+  return visit.block.origin?.firstRow === row ? [visit] : [];
 }

@@ -6,6 +6,7 @@ import { getLayout } from '#page/layout/use-layout.ts';
 import { takeWindowSyncLead } from '#page/scene/audience.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
 import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branches/variants.ts';
+import { findSettingsRefusal } from '#page/store/code-refusals.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
 import { openScriptInEditor } from '#page/store/script/open-script.ts';
@@ -245,8 +246,13 @@ export function applyRuleToRun(): void {
   if (editor === undefined) return;
   const { name, source } = editor;
   const { yours } = getRuleTexts(appStore.getState().language).rules;
+  const withRule = (scenario: Scenario): Scenario => ({ ...scenario, rules: { ...scenario.rules, [name]: source } });
   update({ layout: 'side' });
-  openVariant((scenario) => ({ ...scenario, rules: { ...scenario.rules, [name]: source } }), yours);
+
+  const state = appStore.getState();
+  const refusal = findSettingsRefusal(state, withRule(state.scenario));
+  if (refusal === null) openVariant(withRule, yours);
+  else state.setNotice({ kind: 'info', text: refusal });
 }
 
 function getCounterexampleOrigin(): ScenarioOrigin {

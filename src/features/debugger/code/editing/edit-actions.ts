@@ -1,0 +1,82 @@
+import { listGaps } from '#code/coverage.ts';
+import type { Change } from '#code/language/lines.ts';
+import { compileProgram } from '#code/program.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { openPane } from '#page/layout/panes.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { describeGaps } from '#texts/describe/code-lines.ts';
+import { getListingTexts } from '#texts/listing.ts';
+import { findRow, getProgramText, getRaftText, isSameText, removeLine, restoreChange } from '../../model/text-edits.ts';
+import { editStore, setDraft } from './edit-store.ts';
+import { findUneditedBranch } from './edited-branch.ts';
+import { cancelPendingRun, runCode } from './run-code.ts';
+
+function getSpec(): ClusterSpec {
+  return currentTimeline(appStore.getState()).spec;
+}
+
+/** If the run uses something that the code has no lines for, says so and returns true. */
+function reportGaps(): boolean {
+  const gaps = listGaps(getSpec());
+  if (gaps.length === 0) return false;
+
+  const { language, setNotice } = appStore.getState();
+  const texts = getListingTexts(language);
+  const { hasGaps, openBasicRaft: label } = texts.listing.editing;
+  const text = hasGaps + texts.betweenSentences + describeGaps(gaps, texts);
+  setNotice({ kind: 'info', text, action: { label, run: openBasicRaft } });
+  return true;
+}
+
+function openBasicRaft(): void {
+  appStore.getState().openScenario(defaultScenario, { kind: 'custom' });
+  openPane('code');
+}
+
+/** Runs a text or, if it is invalid, opens the editor at its first error. */
+function applyText(text: string, lineId?: string): void {
+  const spec = getSpec();
+  const compiled = compileProgram(text, spec.raft);
+  if (compiled.ok) void runCode(text, { lineId });
+  else setDraft({ text, row: compiled.error[0]?.line ?? 1, running: getProgramText(spec) });
+}
+
+export function removeCodeLine(lineId: string): void {
+  if (!reportGaps()) applyText(removeLine(getSpec(), lineId), lineId);
+}
+
+export function restoreCodeChange(change: Change, lineId: string): void {
+  if (!reportGaps()) applyText(restoreChange(getSpec(), change), lineId);
+}
+
+export function returnToRaft(): void {
+  applyText(getRaftText(getSpec()));
+}
+
+export function openCodeEditor(lineId: string): void {
+  if (reportGaps()) return;
+
+  appStore.getState().pause();
+  const text = getProgramText(getSpec());
+  setDraft({ text, row: findRow(getSpec(), lineId), running: text });
+}
+
+/** Closes the editor, and keeps the last valid program. */
+export function discardDraft(): void {
+  cancelPendingRun();
+  setDraft(null);
+}
+
+/** Closes the editor, and runs what was typed last. It stays open if that is invalid. */
+export function finishEditing(): void {
+  const { draft } = editStore.getState();
+  if (draft === null) return;
+
+  const { text, running } = draft;
+  const unedited = findUneditedBranch(appStore.getState());
+  const isUndone = unedited !== null && isSameText(text, getProgramText(unedited.timeline.spec));
+  const isRaftAgain = getSpec().code !== undefined && isSameText(text, getRaftText(getSpec()));
+  discardDraft();
+  if (isUndone || isRaftAgain || !isSameText(text, running)) applyText(text);
+}

@@ -1,0 +1,23 @@
+import { useStore } from 'zustand';
+import { Button } from '#page/controls/button.tsx';
+import { useAppState } from '#page/store/hooks.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { getListingTexts } from '#texts/listing.ts';
+import { editStore } from './edit-store.ts';
+
+/** Says what the last edit has changed in the current run. */
+export function EditStatus() {
+  const { editing } = useFeatureTexts(getListingTexts).listing;
+  const spec = useAppState((state) => currentTimeline(state).spec);
+  const edit = useStore(editStore, ({ lastEdit }) => (lastEdit?.spec === spec ? lastEdit : null));
+
+  return (
+    <output className="code-status">
+      {edit?.differs === false && editing.noDifference(edit.step)}
+      {edit?.differs === true && (
+        <Button onClick={() => appStore.getState().seekStep(edit.step)}>{editing.firstDifference(edit.step)}</Button>
+      )}
+    </output>
+  );
+}

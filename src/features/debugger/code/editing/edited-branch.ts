@@ -1,0 +1,51 @@
+import { withCurrentBranch, withoutBranch, withVariantBranch } from '#page/store/branches/branching.ts';
+import { getSnapshotBranch } from '#page/store/current-run.ts';
+import type { Branch, RunCursor, UndoSnapshot } from '#page/store/types.ts';
+import type { Variant } from '#timeline/editing/variant.ts';
+
+/**
+ * If an edit has opened the current branch, returns the one that it was made in. Further edits then replace the current
+ * branch, unless that has what-ifs of its own.
+ */
+export function findUneditedBranch(snapshot: UndoSnapshot): Branch | null {
+  const { branches } = snapshot;
+  const { id, parent, timeline } = getSnapshotBranch(snapshot);
+  if (branches.some((other) => other.parent === id)) return null;
+
+  // The versions of a script have no parents.
+  const before = branches.findLast((other) =>
+    parent === null ? other.parent === null && other.id < id : other.id === parent,
+  );
+  return before !== undefined && before.timeline.spec.code?.text !== timeline.spec.code?.text ? before : null;
+}
+
+/** Returns to the branch that the edits were made in, and drops their what-if. */
+export function withoutEdits(snapshot: UndoSnapshot, unedited: Branch): UndoSnapshot {
+  const returned = withCurrentBranch(snapshot, unedited.id) ?? snapshot;
+  return { ...returned, branches: withoutBranch(returned.branches, snapshot.branchId), besideId: null };
+}
+
+interface EditedRun {
+  readonly variant: Variant;
+  readonly name: string;
+  readonly cursor: RunCursor;
+  /** Whether it is another version of a script that is being written, so that the script's lines stay editable. */
+  readonly isVersion: boolean;
+}
+
+export function withEditedRun(snapshot: UndoSnapshot, { variant, name, cursor, isVersion }: EditedRun): UndoSnapshot {
+  const { scenario, timeline } = variant;
+  const isFirstEdit = findUneditedBranch(snapshot) === null;
+  const next = isFirstEdit ? withVariantBranch(snapshot, variant, name, cursor) : { ...snapshot, scenario, cursor };
+
+  const edited = { ...getSnapshotBranch(next), timeline, setup: { scenario, source: next.source } };
+  if (isFirstEdit) edited.parent = isVersion ? null : snapshot.branchId;
+  if ((scenario.code === undefined) !== (snapshot.scenario.code === undefined)) edited.name = name;
+
+  const keepsDraft = snapshot.scriptDraft === null || scenario.script?.text === snapshot.scenario.script?.text;
+  return {
+    ...next,
+    branches: next.branches.map((branch) => (branch.id === edited.id ? edited : branch)),
+    scriptDraft: keepsDraft ? snapshot.scriptDraft : (scenario.script?.text ?? null),
+  };
+}

@@ -1,0 +1,28 @@
+import { acceptCompletion, moveCompletionSelection } from '@codemirror/autocomplete';
+import { defaultKeymap } from '@codemirror/commands';
+import { EditorState, type Extension } from '@codemirror/state';
+import type { EditorView } from '@codemirror/view';
+import type { Texts } from '#texts/texts.ts';
+
+/** What the editors of programs and of scripts share. */
+
+/** On macOS, CodeMirror binds Control-K to deleting the rest of the line. The page opens the palette with it. */
+export const EDITING_KEYS = defaultKeymap.filter(({ mac }) => mac !== 'Ctrl-k');
+
+export function acceptFirstCompletion(view: EditorView): boolean {
+  return acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view));
+}
+
+/** Gives the keys back to the page. */
+export function leaveEditor({ dom }: EditorView): boolean {
+  dom.closest('section')?.focus();
+  return true;
+}
+
+export function translatePhrases({ scriptEditor }: Texts): Extension {
+  return EditorState.phrases.of({
+    Completions: scriptEditor.completions,
+    'Selection deleted': scriptEditor.selectionDeleted,
+    'Control character': scriptEditor.controlCharacter,
+  });
+}

@@ -1,0 +1,107 @@
+import { omit } from '#base/omit.ts';
+import { ok } from '#base/result.ts';
+import { openPane } from '#page/layout/panes.ts';
+import { describeLapses } from '#page/store/branches/action-edit.ts';
+import { getRunRules } from '#page/store/current-run.ts';
+import { clampCursorToRun } from '#page/store/playback/playhead.ts';
+import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
+import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '#page/store/store.ts';
+import type { AppState, UndoSnapshot } from '#page/store/types.ts';
+import { endFirstVisit } from '#page/store/view/page-actions.ts';
+import { loadInterpreter } from '#scenario/code.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
+import { runWork } from '#scheduler/run-work.ts';
+import { getListingTexts } from '#texts/listing.ts';
+import { createVariant } from '#timeline/editing/variant.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
+import { findEditEffect } from '../../model/edit-effect.ts';
+import { getProgramText, getRaftText, isSameText } from '../../model/text-edits.ts';
+import { setLastEdit, updateDraft } from './edit-store.ts';
+import { findUneditedBranch, withEditedRun, withoutEdits } from './edited-branch.ts';
+
+interface EditOptions {
+  /** Typing is one undo step, and stays in its what-if even while the text is the original's. */
+  readonly isTyped?: boolean;
+  readonly lineId?: string | undefined;
+}
+
+const latest = pageState(() => ({ controller: new AbortController(), typedEditId: -1 }));
+
+/** Runs a valid program in a what-if, and goes to the first event that differs. A later call supersedes this one. */
+export async function runCode(text: string, { isTyped = false, lineId }: EditOptions = {}): Promise<void> {
+  const signal = cancelPendingRun();
+  appStore.getState().pause();
+
+  const state = appStore.getState();
+  const current = currentTimeline(state);
+  const unedited = findUneditedBranch(state);
+  const original = unedited?.timeline ?? current;
+  const hasOwnActions = !followsScript(state) && current.spec.actions.length !== original.spec.actions.length;
+  if (unedited !== null && !isTyped && !hasOwnActions && isSameText(text, getProgramText(original.spec)))
+    return showRun((now) => withoutEdits(now, unedited), false);
+
+  const isRaft = !isTyped && isSameText(text, getRaftText(current.spec));
+  const variant = await createCodeVariant(state, isRaft ? undefined : text);
+  if (!variant.ok) return notify(variant.error.map(formatScenarioProblem));
+
+  const { timeline } = variant.value;
+  const effect = await withProgressBar(runWork(findEditEffect(timeline.spec, original.spec, current), { signal }));
+  if (effect === undefined || appStore.getState().editId !== state.editId) return;
+
+  const { step, atUs } = effect.differs ? effect : state.cursor;
+  timeline.extendTo({ atUs: Math.max(atUs, current.endUs), maxSteps: MAX_SYNC_SEEK_STEPS });
+  const cursor = step > MAX_SYNC_SEEK_STEPS ? { step, atUs } : clampCursorToRun(timeline, { step, atUs });
+
+  const { listing, edits } = getListingTexts(state.language);
+  const name = isRaft ? listing.name : edits.code;
+  const isVersion = getRunRules(state).action === 'line';
+  showRun((now) => withEditedRun(now, { variant: variant.value, name, cursor, isVersion }), isTyped);
+  setLastEdit({ ...effect, spec: timeline.spec, lineId });
+  if (isTyped) updateDraft({ running: text });
+
+  const lapses = await describeLapses(original, timeline, 0);
+  if (lapses.length > 0 && currentTimeline(appStore.getState()) === timeline) notify(lapses);
+}
+
+/** Returns the signal for the next run. */
+export function cancelPendingRun(): AbortSignal {
+  latest().controller.abort();
+  latest().controller = new AbortController();
+  return latest().controller.signal;
+}
+
+/** Whether the run is its script and nothing else. A what-if may have settings that the script does not state. */
+function followsScript(state: AppState): boolean {
+  const { parent } = findUneditedBranch(state) ?? currentBranch(state);
+  return parent === null && findScriptEnd(currentTimeline(state).spec) !== null;
+}
+
+async function createCodeVariant(state: AppState, code: string | undefined): Promise<ReturnType<typeof createVariant>> {
+  await withLoadError('rest', loadInterpreter());
+
+  if (followsScript(state)) {
+    const { replayScript } = await withLoadError('rest', import('./script-variant.ts'));
+    return ok(await runWork(replayScript(state.scenario, code)));
+  }
+
+  return createVariant(state.scenario, currentTimeline(state), (scenario) => {
+    const raft = omit(scenario, 'broken', 'code');
+    return code === undefined ? raft : { ...raft, code };
+  });
+}
+
+function showRun(revise: (now: UndoSnapshot) => UndoSnapshot, isTyped: boolean): void {
+  const { editId, source, reviseRun } = appStore.getState();
+  endFirstVisit();
+  reviseRun((_, now) => revise(now), isTyped && editId === latest().typedEditId);
+  if (isTyped) latest().typedEditId = appStore.getState().editId;
+
+  // Leaving a scene resets the panes.
+  if (appStore.getState().source !== source) openPane('code');
+}
+
+function notify(sentences: readonly string[]): void {
+  const { language, setNotice } = appStore.getState();
+  setNotice({ kind: 'info', text: sentences.join(getListingTexts(language).betweenSentences) });
+}

@@ -1,0 +1,15 @@
+import { omit } from '#base/omit.ts';
+import type { Work } from '#base/work.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { readDraft } from '#script/draft.ts';
+import { rewriteRuleLines } from '#script/writing/rule-lines.ts';
+import type { Variant } from '#timeline/editing/variant.ts';
+import { Timeline } from '#timeline/timeline.ts';
+
+/** Plays a scenario's script again under other code. Its `break:` lines go, because their diffs are in the code. */
+export function* replayScript(before: Scenario, code: string | undefined): Work<Variant> {
+  const text = rewriteRuleLines(before.script?.text ?? '', before, omit(before, 'broken'));
+  const { scenario } = yield* readDraft(text, code);
+  return { scenario, timeline: Timeline.of(scenarioToSpec(scenario)), leftOut: [] };
+}

@@ -1,0 +1,80 @@
+import { at } from '#base/assert.ts';
+import { type Change, formatLines, type Line } from '#code/language/lines.ts';
+import { type LineOrigin, parseSourceText } from '#code/language/source-text.ts';
+import { isAlternative } from '#code/language/syntax.ts';
+import { getListing } from '#code/listing.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+
+/** Turns a click on a line of the listing into a new text. All other rows stay as the user wrote them. */
+
+type Rules = Pick<ClusterSpec, 'raft' | 'broken' | 'code'>;
+
+/** Returns the text that an edit starts from. It includes the diffs of broken rules. */
+export function getProgramText(rules: Rules): string {
+  return rules.code?.text.replace(/\r\n?/g, '\n') ?? formatLines(getListing(rules.raft, rules).lines);
+}
+
+export function getRaftText({ raft }: Rules): string {
+  return getProgramText({ raft, broken: [] });
+}
+
+/** Ignores empty rows and trailing spaces. */
+export function isSameText(one: string, other: string): boolean {
+  const normalize = (text: string): string => text.replace(/\s*\n/g, '\n').trim();
+  return normalize(one) === normalize(other);
+}
+
+type PlacedLine = Line & Pick<LineOrigin, 'firstRow' | 'lastRow'>;
+
+/** A removed line has an empty range of rows, right after the line before it. */
+function placeLines(rules: Rules): PlacedLine[] {
+  const written = parseSourceText(getProgramText(rules));
+  let keptCount = 0;
+
+  return getListing(rules.raft, rules).lines.map((line) => {
+    if (line.removedBy === undefined) return { ...line, ...at(written, keptCount++).origin };
+
+    const lastRow = written[keptCount - 1]?.origin.lastRow ?? 0;
+    return { ...line, firstRow: lastRow + 1, lastRow };
+  });
+}
+
+/** Returns the row of the text at which a line stands, or stood. */
+export function findRow(rules: Rules, id: string): number {
+  return placeLines(rules).findLast((line) => line.id === id)?.firstRow ?? 1;
+}
+
+/** Removes a line with its block. An `if` takes its `elif` and `else` along. */
+export function removeLine(rules: Rules, id: string): string {
+  const lines = placeLines(rules).filter(({ removedBy }) => removedBy === undefined);
+  const position = lines.findIndex((line) => line.id === id);
+  const first = at(lines, position);
+
+  let { lastRow } = first;
+  for (const line of lines.slice(position + 1)) {
+    const isOwnBranch = line.depth === first.depth && isAlternative(line.statement) && !isAlternative(first.statement);
+    if (line.depth <= first.depth && !isOwnBranch) break;
+    lastRow = line.lastRow;
+  }
+
+  const rows = getProgramText(rules).split('\n');
+  const hasEmptyRowAbove = first.depth === 0 && rows[first.firstRow - 2] === '';
+  const keptAbove = first.firstRow - (hasEmptyRowAbove ? 2 : 1);
+  return [...rows.slice(0, keptAbove), ...rows.slice(lastRow)].join('\n');
+}
+
+/** Puts Raft's lines in place of one change, indented like the rest of the text. */
+export function restoreChange(rules: Rules, change: Change): string {
+  const text = getProgramText(rules);
+  const rows = text.split('\n');
+  const indent = /^([ \t]+)\w/m.exec(text)?.[1] ?? '  ';
+
+  for (const { addedBy, removedBy, depth, code, firstRow, lastRow } of placeLines(rules).toReversed()) {
+    if (addedBy === change) rows.splice(firstRow - 1, lastRow - firstRow + 1);
+    if (removedBy !== change) continue;
+
+    rows.splice(lastRow, 0, indent.repeat(depth) + code);
+    if (depth === 0 && lastRow > 0) rows.splice(lastRow, 0, '');
+  }
+  return rows.join('\n');
+}

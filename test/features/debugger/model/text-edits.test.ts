@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { getListing } from '#code/listing.ts';
+import { compileProgram } from '#code/program.ts';
+import { removeLine, restoreChange } from '#features/debugger/model/text-edits.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { editCode, RAFT_CODE, withCode } from '../../../code/programs.ts';
+
+const raft = scenarioToSpec({ ...defaultScenario, raft: {} });
+
+function restoreFirstChange(text: string): string {
+  const spec = withCode(raft, text);
+  const [change] = getListing({}, spec).lines.flatMap(({ removedBy, addedBy }) => removedBy ?? addedBy ?? []);
+  return change === undefined ? text : restoreChange(spec, change);
+}
+
+it.each(['append.delete', 'vote.stale', 'vote', 'election.persist'])('restores exactly what removing %s took', (id) => {
+  const text = removeLine(raft, id);
+  expect(text).not.toBe(RAFT_CODE);
+  expect(compileProgram(text, {}).ok).toBe(true);
+  expect(restoreFirstChange(text)).toBe(RAFT_CODE);
+});
+
+it('removes a condition with its elif and else, and an elif alone', () => {
+  const withBranches = (branches: string) => editCode({ 'vote.timer': `${branches}resetElectionTimer()` });
+  const spec = withCode(raft, withBranches('if true:\n  pass\nelif false:\n  pass\nelse:\n  pass\n'));
+  const remove = (code: string) =>
+    removeLine(spec, getListing({}, spec).lines.find((line) => line.code === code)?.id ?? '');
+
+  expect(remove('if true:')).toBe(withBranches(''));
+  expect(remove('elif false:')).toBe(withBranches('if true:\n  pass\nelse:\n  pass\n'));
+});
+
+it('keeps the comments and the indentation of a file', () => {
+  const asFile = (text: string) => `# mine\n${text.replaceAll('  ', '\t')}`;
+  const saved = asFile(editCode({ 'append.delete': 'pass' })).replaceAll('\n', '\r\n');
+  expect(restoreFirstChange(saved)).toBe(asFile(RAFT_CODE));
+});
