@@ -15,8 +15,8 @@ export interface ScriptDraft extends CompiledDraft {
   readonly missingSetup: ReadonlyMap<number, string>;
 }
 
-export function* readDraft(written: string): Work<ScriptDraft> {
-  const { script, problems } = yield* compileDraft(written);
+export function* readDraft(written: string, code?: string): Work<ScriptDraft> {
+  const { script, problems } = yield* compileDraft(written, code);
 
   const played = script?.scenario ?? emptyClusterScenario(3);
   const text = normalizeScriptText(written).slice(0, LIMITS.scriptLength);

@@ -4,6 +4,7 @@ export const codeProblems: Readonly<Record<ProblemKind, string>> = {
   empty: '代码中没有处理函数。请从 Raft 的代码开始修改。',
   tooManyLines: '代码超过了 {limit} 行。请删掉一些。',
   lineTooLong: '这一行超过了 {limit} 个字符。请拆成几条语句。',
+  tooManyTokens: '这一行的名称、数字和符号超过了 {limit} 个。请拆成几条语句。',
   tooDeep: '这里的嵌套超过了 {limit} 层。请把一部分移到函数或变量中。',
   tooManyVariables: '代码声明的变量超过了 {limit} 个。请删掉一些。',
   indentation: '缩进与上面的行不一致。只在冒号之后增加缩进，不要混用制表符和空格。',

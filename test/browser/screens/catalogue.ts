@@ -184,6 +184,12 @@ async function stepThroughMistake(page: Page): Promise<void> {
   await click(page, listing.debug);
 }
 
+async function removeCodeLine(page: Page): Promise<void> {
+  await stepThroughMistake(page);
+  await page.locator('[data-row="vote.timer"] > .code-text').click();
+  await click(page, listing.editing.remove);
+}
+
 async function selectServer(page: Page): Promise<void> {
   await page.keyboard.press('p');
   await page.locator('.story-row').first().waitFor();
@@ -551,6 +557,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: ['smallPhone', 'laptop'],
   },
   'wrong-line': { open: stepThroughMistake, shows: '.code-view', sizes: ['smallPhone', 'laptop'] },
+  'edited-code': { open: removeCodeLine, shows: '.code-changes', sizes: ['smallPhone', 'laptop'] },
   'demonstration-timed': {
     open: visit('#/experiment/bug-countUnwritten'),
     shows: '.code-diff',

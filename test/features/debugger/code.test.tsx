@@ -65,7 +65,7 @@ it('shows the start of a run although one of its trace events is selected', () =
 it('says how many events a search could not check, and why', async () => {
   showScript('with: pipelining', 'A wins', 'A commits p=1', 'A commits p=2');
   await runTo('append.delete');
-  expect(app().notice?.text).toMatch(/but \d+ events could not be checked\. .*pipelining/);
+  expect(app().notice?.text).toMatch(/but \d+ events? could not be checked\. .*pipelining/);
 });
 
 it('has no comment that a diff makes untrue', () => {
