@@ -11,6 +11,7 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { Switches } from '#raft/switches.ts';
+import { getInterpreter } from '#scenario/code.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
@@ -101,6 +102,12 @@ export function* compileDraft(written: string, code?: string): Work<CompiledDraf
       continue;
     }
 
+    const uncovered = code === undefined ? undefined : findUncoveredLine(read.value);
+    if (uncovered !== undefined) {
+      problems.unshift({ key: 'notInCode', line: uncovered.line, column: uncovered.column });
+      continue;
+    }
+
     const narration = split.narration.filter(isBeforeProblems);
     const { script, problem } = yield* playScript(text, { ...split, narration }, read.value, code);
     if (problem !== null) problems.unshift(addCast(problem, sources, read.value.writtenNames));
@@ -119,6 +126,21 @@ export function compileScript(written: string, code?: string): Result<CompiledSc
 export function isAnsweredByLogs({ lines, reachability }: CompiledScript, line: number): boolean {
   if (lines.length === 0) return reachability !== null;
   return lines.findLast((played) => played.line <= line)?.asksAboutLogs === true;
+}
+
+/** Returns a line that needs a setting which edited code has no lines for. The driver refuses such actions. */
+function findUncoveredLine({
+  setup,
+  switches,
+  instructions,
+}: ReadScript): Pick<SourceLine, 'line' | 'column'> | undefined {
+  const hasGaps = (lines: readonly ParsedLine[]): boolean => {
+    const spec = scenarioToSpec({ raftlight: 1, servers: 1, raft: adaptSwitches(switches, lines) });
+    return getInterpreter().listGaps(spec).length > 0;
+  };
+
+  if (hasGaps([])) return setup.findLast(({ kind }) => kind === 'with');
+  return setup.find(({ kind }) => kind === 'rule') ?? instructions.find((line) => hasGaps([line]));
 }
 
 function listLimitProblems(text: string): ScriptProblem[] {
@@ -177,6 +199,8 @@ function* playScript(
   const hasLogs = setup.some(({ kind }) => kind === 'log');
   const reachability = hasLogs ? yield* checkStartingLogs(startingState) : null;
   const notes = listNotes(setup, instructions, switches);
+  const breaking = code === undefined ? undefined : setup.find(({ kind }) => kind === 'break');
+  if (breaking !== undefined) notes.push({ key: 'codeReplacesRule', line: breaking.line, column: breaking.column });
   if (firstSkippedLine !== null) notes.push({ key: 'outsideBlock', line: firstSkippedLine, column: 1 });
 
   const script: CompiledScript = {

@@ -18,7 +18,8 @@ export interface ScriptDraft extends CompiledDraft {
 export function* readDraft(written: string, code?: string): Work<ScriptDraft> {
   const { script, problems } = yield* compileDraft(written, code);
 
-  const played = script?.scenario ?? emptyClusterScenario(3);
+  const empty = emptyClusterScenario(3);
+  const played = script?.scenario ?? (code === undefined ? empty : { ...empty, code });
   const text = normalizeScriptText(written).slice(0, LIMITS.scriptLength);
   const scenario = { ...played, script: { lines: [], losses: [], ...played.script, text } };
 

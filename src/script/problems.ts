@@ -79,6 +79,7 @@ export type ProblemKey =
   | 'logsDiffer'
   | 'twoLeaders'
   | 'unreachable'
+  | 'codeReplacesRule'
   | 'noSessions';
 
 type ProblemCause =

@@ -20,6 +20,7 @@ import type { Configuration, ServerId } from '#raft/configuration.ts';
 import type { Log } from '#raft/log.ts';
 import { findVoteObjection } from '#raft/rules/votes.ts';
 import { type Leader, peersOf, type Server } from '#raft/server.ts';
+import { getInterpreter } from '#scenario/code.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { CommitHistory, type CommitPoint } from '#timeline/commitments.ts';
@@ -32,6 +33,7 @@ import type { CampaignStage } from './instructions.ts';
 import type { NetworkFault } from './message-fates.ts';
 import { type Answer, Refusal, type Remark } from './remarks.ts';
 import { RunDriver } from './run-driver.ts';
+import { findBallot } from './step-outcomes.ts';
 import { TrialBudget } from './trial-budget.ts';
 
 /** How a voter has answered a candidate's latest request. */
@@ -44,13 +46,6 @@ export interface VoteReply {
   readonly event: TraceEvent;
 }
 
-export const BALLOT_EVENTS = [
-  'VoteDecided',
-  'PreVoteDecided',
-  'VoteWithheld',
-  'CandidateIgnored',
-  'StaleRequestRefused',
-];
 const TOTAL_LOSS_PPM = 1_000_000;
 
 export function isRefusalForLeader({ fact }: TraceEvent): boolean {
@@ -96,7 +91,7 @@ export class ScriptDriver extends RunDriver {
   readonly skippedCandidates = new Set<ServerId>();
   /**
    * Whether a line has overruled Raft, a disk has been lost, a term has had two leaders, or a new leader has lacked a
-   * committed entry. Raft's guarantees then prove nothing.
+   * committed entry, or whether the code is edited. Raft's guarantees then prove nothing.
    */
   hasLeftRaft = false;
   /** Called directly before a request is delivered. */
@@ -124,6 +119,7 @@ export class ScriptDriver extends RunDriver {
     this.trials = parentTrials ?? new TrialBudget();
     this.isTrial = parentTrials !== null;
     this.since = world.step;
+    this.hasLeftRaft = engine.spec.code !== undefined;
     for (const { role, currentTerm, log } of listRaftStates(world)) {
       this.ledTerms.add(log.lastTerm);
       if (role === 'leader') this.ledTerms.add(currentTerm);
@@ -176,6 +172,9 @@ export class ScriptDriver extends RunDriver {
 
   /** An election timer runs from a pause until it is reset. It is then frozen at once, with a whole timeout left. */
   override perform(action: ClusterAction): void {
+    const isUncovered = this.engine.spec.code !== undefined && getInterpreter().findActionGap(action) !== null;
+    if (isUncovered) throw new InstructionError({ key: 'notInCode' });
+
     const overrulesRaft = action.do === 'tell' && (isDecideOrder(action.order) || isEditOrder(action.order));
     if (overrulesRaft || action.do === 'wipe') this.rememberUnknownCommit();
     super.perform(action);
@@ -195,10 +194,9 @@ export class ScriptDriver extends RunDriver {
     this.entries.observe(record);
     this.commitments.observe(record);
     this.recordCommit();
+    this.recordBallot();
     for (const event of events) {
       if (event.fact.type === 'ActionIgnored') throw new Refusal({ key: 'event', event });
-      if (record.envelope !== null && BALLOT_EVENTS.includes(event.fact.type))
-        this.recordBallot(record.envelope, event);
       if (event.fact.type === 'RoleChanged' && event.fact.to === 'leader') this.recordLeader(event);
       if (event.fact.type === 'DiskWiped' || event.fact.type === 'EditedByHand') this.hasLeftRaft = true;
       this.events.push(event);
@@ -249,16 +247,12 @@ export class ScriptDriver extends RunDriver {
     );
   }
 
-  private recordBallot({ from, to, message }: ClusterEnvelope, event: TraceEvent): void {
-    if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return;
-    const isGranted = 'granted' in event.fact && event.fact.granted;
-    this.voteReplies.set(`${to} ${from}`, {
-      term: message.term,
-      isPreVote: message.type === 'PreVoteRequest',
-      isGranted,
-      isLoyal: !isGranted && isRefusalForLeader(event),
-      event,
-    });
+  private recordBallot(): void {
+    const ballot = findBallot(this.run);
+    if (ballot === null) return;
+
+    const isLoyal = !ballot.isGranted && isRefusalForLeader(ballot.event);
+    this.voteReplies.set(`${ballot.voter} ${ballot.candidate}`, { ...ballot, isLoyal });
   }
 
   findVoteReply(voter: ServerId, candidate: ServerId): VoteReply | null {
@@ -414,8 +408,19 @@ export class ScriptDriver extends RunDriver {
     return this.listDeliverable().find(isReply) ?? null;
   }
 
+  /** Whether a timer has been started, even if it is frozen. */
+  isTimerSet(server: ServerId, timer: number): boolean {
+    const { timers } = this.run;
+    const index = this.run.timerIndex(server, timer);
+    return timers.dueUs[index] !== Infinity || (timers.parkedUs[index] ?? -1) >= 0;
+  }
+
   /** Fires a timer without letting time pass. */
   fireTimer(server: ServerId, timer: number): void {
+    // Firing a timer that edited code has not started would hide that mistake.
+    if (this.engine.spec.code !== undefined && this.isRunning(server) && !this.isTimerSet(server, timer))
+      throw new Refusal({ key: timer === ELECTION_TIMER ? 'noElectionTimer' : 'noHeartbeatTimer', server });
+
     this.perform({ do: 'fireTimer', server, timer });
     this.completeWrites(server);
   }
@@ -458,7 +463,9 @@ export class ScriptDriver extends RunDriver {
   }
 
   unfreeze(server: ServerId): void {
-    if (this.frozen.delete(server)) this.perform({ do: 'unfreezeTimer', server, timer: ELECTION_TIMER });
+    // Edited code can crash a server whose timer is still frozen.
+    const hasFailed = this.engine.spec.code !== undefined && !this.run.host(server).up;
+    if (!hasFailed && this.frozen.delete(server)) this.perform({ do: 'unfreezeTimer', server, timer: ELECTION_TIMER });
   }
 
   /** Leaves the cluster to itself. */

@@ -13,6 +13,7 @@ export interface InstructionProblem {
     | 'unknownKey'
     | 'noCount'
     | 'noPreVote'
+    | 'notInCode'
     | 'unknownNoOp'
     | 'whichLeader'
     | 'itself'

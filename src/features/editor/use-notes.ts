@@ -146,7 +146,8 @@ function useOverrides(text: string): readonly Override[] {
 
   useEffect(() => {
     const { script } = getDraft(text);
-    if (script?.lines.at(-1)?.status !== 'refused') return;
+    // Edited code allows neither broken rules nor overrides.
+    if (script?.lines.at(-1)?.status !== 'refused' || script.scenario.code !== undefined) return;
 
     const controller = new AbortController();
     const search = async (): Promise<void> => {

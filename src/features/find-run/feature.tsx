@@ -64,7 +64,8 @@ function createSearchPageCommand({ store }: CommandContext): UiCommand {
 
 /** Returns the commands that search for a violation after the current position, or minimise the run up to it. */
 function searchCommands(target: MenuTarget, { store, why }: CommandContext): readonly UiCommand[] {
-  if (store.scenario.lesson !== undefined || (target.kind !== 'cluster' && target.kind !== 'event')) return [];
+  const isSearchable = store.scenario.lesson === undefined && store.scenario.code === undefined;
+  if (!isSearchable || (target.kind !== 'cluster' && target.kind !== 'event')) return [];
   const item = (kind: 'anyRule' | 'event' | 'state', reason: string | null = null): UiCommand =>
     createCommand(
       `search.${kind}`,

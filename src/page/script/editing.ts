@@ -58,10 +58,10 @@ export function openText(text: string): void {
   goToLine(text.split('\n').length);
 }
 
-/** The checksums cover the start and the actions, but not what a custom rule says. */
-function getRunKey({ servers, raft, broken, rules, script }: Scenario): string {
+/** The checksums cover the start and the actions, but not what a custom rule or edited code says. */
+function getRunKey({ servers, raft, broken, rules, code, script }: Scenario): string {
   const lines = script?.lines.map(({ line, lastStep, checksum }) => [line, lastStep, checksum]);
-  return JSON.stringify([rules, lines?.length === 0 ? [servers, raft, broken] : lines]);
+  return JSON.stringify([rules, code, lines?.length === 0 ? [servers, raft, broken] : lines]);
 }
 
 /** Switches to the version of the script that the current branch is a what-if of. */

@@ -14,7 +14,9 @@ import { refreshViews } from '../store/view/page-actions.ts';
 
 /** The script of the run, which lags behind the editor while a line is half typed. */
 export function getRunScript({ scenario, language }: AppState): CompiledScript | null {
-  return scenario.script === undefined ? null : (getDraft(scenario.script.text, language).script?.compiled ?? null);
+  return scenario.script === undefined
+    ? null
+    : (getDraft(scenario.script.text, language, scenario).script?.compiled ?? null);
 }
 
 /** Whether the editor has a log at or below its first error. The run lacks that log, so its table would be wrong. */

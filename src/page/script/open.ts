@@ -25,10 +25,11 @@ export const scriptRuntime = lazyModule(async () => {
 type ScriptRuntime = Awaited<ReturnType<typeof scriptRuntime.load>>;
 
 /** Resolves once the stops of this scenario are known, without blocking the page for a long script. */
-export async function loadScriptStops({ script }: Scenario): Promise<void> {
+export async function loadScriptStops(scenario: Scenario): Promise<void> {
+  const { script } = scenario;
   if (script === undefined) return;
   const runtime = await loadWithRetry('rest', scriptRuntime.load);
-  await runtime.prepareDraft(script.text);
+  await runtime.prepareDraft(script.text, undefined, scenario);
 }
 
 /** The user's inputs that wait for the chunk, in order. */

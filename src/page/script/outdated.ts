@@ -7,9 +7,10 @@ import type { AppState } from '../store/types.ts';
 
 /** A file or a link holds the run that its script had when it was saved. That run is shown, even if today's differs. */
 
-export function findOutdatedLine({ scenario: { script }, language }: AppState): number | null {
+export function findOutdatedLine({ scenario, language }: AppState): number | null {
+  const { script } = scenario;
   if (script === undefined) return null;
-  return findFirstOutdatedLine(script, getDraft(script.text, language).scenario.script);
+  return findFirstOutdatedLine(script, getDraft(script.text, language, scenario).scenario.script);
 }
 
 export async function reportOutdatedScript(): Promise<void> {

@@ -18,15 +18,15 @@ export function getScriptStops(scenario: Scenario, spec: ClusterSpec, language: 
 
   // The places of stored stops depend on the run, and one render can ask about several runs of the same script.
   const key = beats === undefined ? attached : spec;
-  return getCachedStops(key, [attached, language, beats], () => {
-    const derived = deriveStops(attached, language);
+  return getCachedStops(key, [attached, language, beats, scenario.code], () => {
+    const derived = deriveStops(attached, language, scenario);
     return beats === undefined ? derived : mergeWithStoredStops(spec, beats, derived);
   });
 }
 
-function deriveStops(attached: AttachedScript, language: Language): RunStop[] {
+function deriveStops(attached: AttachedScript, language: Language, under: Scenario): RunStop[] {
   const texts = getTexts(language);
-  const { script, scenario } = getDraft(attached.text, language);
+  const { script, scenario } = getDraft(attached.text, language, under);
   const stops = script === null ? [] : listScriptStops(script, texts);
   const outdatedLine = findFirstOutdatedLine(attached, scenario.script);
   if (outdatedLine === null) return stops;

@@ -20,8 +20,9 @@ export async function openScript(
   const { language } = appStore.getState();
   await loadTexts(language);
   const text = normalizeScriptText(written);
-  await prepareDraft(text);
-  const { script, scenario, problems } = getDraft(text);
+  // A file or a link with only a script means plain Raft, whatever code the current run has.
+  await prepareDraft(text, undefined, {});
+  const { script, scenario, problems } = getDraft(text, language, {});
 
   // A frame has no editor to show mistakes in, and a file with another ending may be a server's log.
   const mayBeOtherFile = source.kind === 'file' && !/\.raft$/i.test(source.name);

@@ -174,7 +174,7 @@ function describeAssumptions(
   const { premises } = texts;
   const isHealthy = view.serverIds.every((id) => view.isRunning(id)) && findPartition(view.world)?.length === 1;
   // Under an unsafe rule, only what a server has committed counts.
-  const hasRaftRules = view.spec.broken.length === 0 && view.spec.rules === undefined;
+  const hasRaftRules = view.spec.broken.length === 0 && view.spec.rules === undefined && view.spec.code === undefined;
   const asksAboutCommitment = parts.asked.some(({ kind }) => kind === 'isCommitted' || kind === 'listCommitted');
   const asksWhoCanWin = parts.asked.some(
     (asked) => asked.kind === 'whoCanWin' || (asked.kind === 'canWin' && asked.meansOpenElection !== true),

@@ -202,7 +202,8 @@ function CopyField(props: {
 /** Offers the run's script as Markdown, with its verdicts and the link. */
 function ScriptSection({ url, onProblem }: { readonly url: string | undefined; readonly onProblem: ProblemHandler }) {
   const texts = useTexts();
-  const script = useAppState(({ scenario }) => scenario.script);
+  // The block can be pasted as a script, which would run without the edited code.
+  const script = useAppState(({ scenario }) => (scenario.code === undefined ? scenario.script : undefined));
   const block = useMemo(() => script && formatScriptAsMarkdown(getDraft(script.text), texts), [script, texts]);
   if (block === undefined) return null;
 

@@ -21,7 +21,15 @@ import { type Opening, openFromStart, playOutline, type RunExcerpt, readExcerpt,
 /** What a run depends on that scripts cannot say. */
 export type Unwritable =
   /** It is a small protocol, a recording, or a lab whose broken rule is secret. */
-  'otherKind' | 'tooLong' | 'sessions' | 'command' | 'byHand' | 'startingState' | 'timing' | 'lateMessage';
+  | 'otherKind'
+  | 'editedCode'
+  | 'tooLong'
+  | 'sessions'
+  | 'command'
+  | 'byHand'
+  | 'startingState'
+  | 'timing'
+  | 'lateMessage';
 
 export interface WrittenRun {
   readonly text: string;
@@ -44,6 +52,8 @@ export function* writeRun(
   lastStep: number,
 ): Work<Result<WrittenRun, Unwritable>> {
   const { spec } = timeline;
+  // The text alone would run under plain Raft.
+  if (spec.code !== undefined) return fail('editedCode');
   if (spec.script !== undefined && findScriptEnd(spec) === lastStep)
     return ok({ text: spec.script.text, names: [], differences: [] });
   if (!isWritableKind(timeline)) return fail('otherKind');
@@ -143,7 +153,9 @@ function withTitle(text: string, { title = '' }: Scenario): string {
 }
 
 export function isWritableKind({ spec }: Timeline): boolean {
-  return spec.smallProtocol === undefined && spec.recorded === undefined && spec.secret !== true;
+  return (
+    spec.smallProtocol === undefined && spec.recorded === undefined && spec.secret !== true && spec.code === undefined
+  );
 }
 
 function hasSameOutcome(run: Timeline, lastStep: number, script: Timeline): boolean {

@@ -68,7 +68,7 @@ function listRecipients(spec: ClusterSpec, sender: ServerId, afterStep: number, 
 /** Returns the edit if Raft plays the new lines. Later lines may be refused because of them. */
 export function replaceIfPlayed(script: CompiledScript, line: number, lines: readonly string[]): LineEdit | null {
   const edit = replaceLine(script.scenario.script?.text ?? '', line, lines);
-  const played = runToCompletion(compileDraft(edit.text)).script?.lines ?? [];
+  const played = runToCompletion(compileDraft(edit.text, script.scenario.code)).script?.lines ?? [];
   return played.some((other) => other.line === edit.lastLine && other.status === 'done') ? edit : null;
 }
 

@@ -3,6 +3,7 @@ export const scriptTexts = {
   /** Why a run cannot be written as a script. */
   unwritable: {
     otherKind: 'This run cannot be written as a script: it is another protocol, a recording, or a lab with a secret.',
+    editedCode: 'This run cannot be written as a script: a script does not hold edited code. Save it as a scenario.',
     tooLong: 'This run is too long to be written as a script. An earlier moment may work.',
     sessions: 'This run cannot be written as a script: its clients use sessions, and scripts have none.',
     command: 'This run cannot be written as a script: it has a command other than a write or a read.',
@@ -139,6 +140,11 @@ export const scriptTexts = {
     discardsLog: '{server} discards its whole log, because its entry {value} conflicts with the snapshot.',
     ignoresMajority: '{server} gets enough votes for Raft, but counts them differently.',
     brokenRule: 'The broken rule {value} decides this: under Raft’s rule, the step would work from here.',
+    editedCode: 'The edited code decides this: under Raft, the step would work from here.',
+    refusesByCode: '{server} refuses.',
+    noElectionTimer: '{server}’s election timer is not running.',
+    noHeartbeatTimer: '{server}’s heartbeat timer is not running, so it does not send this.',
+    withoutReason: '{others} {count:stays|stay} without a leader.',
     howToDisrupt: 'To give it that term, write “{server} becomes candidate in term {value}” before this line.',
     howToTimeOut: 'To play one, write “{server} times out”.',
     tookRequests: 'This plays {value} requests from {server} to {others}.',
@@ -432,6 +438,8 @@ export const scriptTexts = {
     twoLeaders:
       '{found} and {expected} have the same term, so one leader wrote both, in this order. A log that has the second entry must have the first one too.',
     unreachable: 'Raft can never reach this starting state with these servers.',
+    notInCode: 'The edited code has no lines for this. Remove this line, or go back to Raft’s code.',
+    codeReplacesRule: 'This line has no effect: the edited code decides alone.',
     noSessions:
       'Sessions and client retries are off in scripts. They belong in a scenario: see “Scenario format” in the manual.',
   },

@@ -1,6 +1,7 @@
 /** 脚本各行的结论，以及脚本中的错误。关键字在所有语言中都是英文。 */
 export const scriptTexts = {
   unwritable: {
+    editedCode: '这次运行不能写成脚本：脚本不包含修改后的代码。请把它保存为场景文件。',
     otherKind: '这次运行不能写成脚本：它是另一种协议、一段记录，或带有秘密的实验。',
     tooLong: '这次运行太长，不能写成脚本。更早的时刻也许可以。',
     sessions: '这次运行不能写成脚本：它的客户端使用会话，而脚本没有会话。',
@@ -130,6 +131,11 @@ export const scriptTexts = {
     discardsLog: '{server} 丢弃整个日志，因为它的条目 {value} 与快照冲突。',
     ignoresMajority: '{server} 得到的选票按 Raft 已经足够，但它的计票方式不同。',
     brokenRule: '起决定作用的是被破坏的规则 {value}：按 Raft 的规则，这一步从这里开始能够成功。',
+    editedCode: '起决定作用的是修改后的代码：按 Raft，这一步从这里开始能够成功。',
+    refusesByCode: '{server} 拒绝了。',
+    noElectionTimer: '{server} 的选举定时器没有运行。',
+    noHeartbeatTimer: '{server} 的心跳定时器没有运行，所以它不会发送。',
+    withoutReason: '{others} 仍然没有领导者。',
     howToDisrupt: '要让它进入该任期，请在这一行之前写“{server} becomes candidate in term {value}”。',
     howToTimeOut: '要演示一次，请写“{server} times out”。',
     tookRequests: '这一步中 {server} 向 {others} 发送了 {value} 个请求。',
@@ -385,6 +391,8 @@ export const scriptTexts = {
     logsDiffer: '{found} 和 {expected} 的任期相同，所以之前的日志必须一致。',
     twoLeaders: '{found} 和 {expected} 的任期相同，所以是同一个领导者先后写入的。有后一个条目的日志必定也有前一个。',
     unreachable: '这些服务器的任何 Raft 运行都不会到达这个初始状态。',
+    notInCode: '修改后的代码中没有对应的行。请删除这一行，或回到 Raft 的代码。',
+    codeReplacesRule: '这一行不起作用：一切由修改后的代码决定。',
     noSessions: '脚本中不使用会话和客户端重试。它们要写在场景文件中，见手册的“Scenario format”。',
   },
   nearest: '您是想写“{nearest}”吗？',

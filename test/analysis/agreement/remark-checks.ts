@@ -191,6 +191,9 @@ function areEndingsReached(run: Evidence, fate: EntryFate): boolean {
   return isReached(fate.endings.kept, true) && isReached(fate.endings.lost, false);
 }
 
+/** These remarks must not appear without edited code. test/script/edited-code.slow.test.ts has their cases. */
+const hasCode: Check = (run) => run.line.spec.code !== undefined;
+
 export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   condition: (run, { remark, sentence }) =>
     remark.key === 'condition' && isClaimShown(run, remark.condition.claim, sentence),
@@ -448,6 +451,11 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
 
   // Departures from Raft
   brokenRule: (run, { value }) => run.line.spec.broken.some((rule) => rule === value),
+  editedCode: hasCode,
+  refusesByCode: hasCode,
+  noElectionTimer: hasCode,
+  noHeartbeatTimer: hasCode,
+  withoutReason: hasCode,
   setByHand: (run) => run.does(getActor(run), 'EditedByHand'),
   forced: isOverruled,
   forcedRefusal: isOverruled,

@@ -45,6 +45,17 @@ it.each(['run a.json', 'check a.json --seeds 1', 'check a.json --seeds 1 --no-fa
   },
 );
 
+it('plays a script again under the code', async () => {
+  const files = { 'a.raft': 'S1 wins\nS1 commits x=1', 'my.py': editCode({ 'commit.set': null }) };
+  expect((await runCliInMemory('run a.raft --code my.py', files)).exit).toBe(7);
+});
+
+it.each(['search a.json', 'story a.json --script'])('%s does not fall back to plain Raft', async (line) => {
+  const { exit, errors } = await runCliInMemory(line, { 'a.json': { code: NO_DELETE } });
+  expect(exit).toBe(2);
+  expect(errors).toContain('edited code');
+});
+
 it('saves the runs that check finds with their code', async () => {
   const { io } = await run('check a.json --seeds 1 --out found', CRASHING);
   const replayed = await runCliInMemory('run b.json', { 'b.json': io.files.get('found/seed-1.json') });

@@ -40,8 +40,8 @@ import { buildPhoneLogTable, listServerStates } from './questions.ts';
 /** The mode in which groups of students play the servers: the run pauses at each decision and follows their answers. */
 
 export function canClassPlayServers(state: AppState): boolean {
-  const { smallProtocol, recorded, broken } = currentTimeline(state).spec;
-  return smallProtocol === undefined && recorded === undefined && broken.length === 0;
+  const { smallProtocol, recorded, broken, code } = currentTimeline(state).spec;
+  return smallProtocol === undefined && recorded === undefined && broken.length === 0 && code === undefined;
 }
 
 /** Whether the scene is written for a class, with texts that stay true whatever the groups decide. */

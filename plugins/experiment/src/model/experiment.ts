@@ -53,6 +53,7 @@ export function listSettingCombinations({
   runs,
 }: Experiment): Result<readonly SettingCombination[], ExperimentError> {
   if (scenario.lesson !== undefined) return fail({ kind: 'noRaft' });
+  if (scenario.code !== undefined) return fail({ kind: 'editedCode' });
   const empty = vary.find(({ values }) => values.length === 0);
   if (empty !== undefined) return fail({ kind: 'noValues', name: empty.setting });
   const count = vary.reduce((product, { values }) => product * values.length, 1);

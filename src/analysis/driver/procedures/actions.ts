@@ -101,5 +101,12 @@ export function playAction<Kind extends ActionKind>(
   driver.answerClients();
   driver.clientFault = null;
   driver.dropLeftovers();
+
+  // If edited code has crashed a server, that is the reason for whatever else went wrong.
+  const failures = driver.events
+    .filter(({ fact }) => fact.type === 'CodeFailed')
+    .map((event): Remark => ({ key: 'event', event }));
+  if (failures.length > 0 && refusal !== null) return failures;
+  driver.remarks.push(...failures);
   return refusal;
 }

@@ -1,4 +1,6 @@
+import { omit } from '#base/omit.ts';
 import { createEngine } from '#engine/cluster/cluster.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry } from '../entries.ts';
@@ -28,10 +30,15 @@ export function playsAll(trial: ScriptDriver, instructions: readonly Action[]): 
   }
 }
 
+/** Whether a broken rule or edited code can make an instruction fail. */
+export function hasMistakes({ broken, code }: ClusterSpec): boolean {
+  return broken.length > 0 || code !== undefined;
+}
+
 /** Call this before the instruction is played. The function that it returns gives the advice for its refusal. */
 export function prepareAdvice(driver: ScriptDriver, instruction: Action): () => Remark[] {
   const preparations = listPreparations(driver, instruction);
-  if (preparations.length === 0 && driver.engine.spec.broken.length === 0) return () => [];
+  if (preparations.length === 0 && !hasMistakes(driver.engine.spec)) return () => [];
 
   const before = driver.copy(new TrialBudget());
   return () => {
@@ -44,9 +51,17 @@ export function prepareAdvice(driver: ScriptDriver, instruction: Action): () => 
   };
 }
 
-/** Repeats a failed trial with one broken rule repaired at a time, and names each rule whose repair lets it succeed. */
+/**
+ * Repeats a failed trial with one broken rule repaired at a time, and names each rule whose repair lets it succeed. Edited
+ * code is replaced by Raft as a whole.
+ */
 export function blameBrokenRules(driver: ScriptDriver, succeeds: (trial: ScriptDriver) => boolean): Remark[] {
   const { spec } = driver.engine;
+  if (spec.code !== undefined) {
+    const underRaft = driver.copy(new TrialBudget(), createEngine(omit(spec, 'code')));
+    return succeeds(underRaft) ? [{ key: 'editedCode' }] : [];
+  }
+
   const decisive = spec.broken.filter((rule) => {
     const engine = createEngine({ ...spec, broken: spec.broken.filter((other) => other !== rule) });
     return succeeds(driver.copy(new TrialBudget(), engine));

@@ -128,6 +128,10 @@ export function findRequiredOwnIndex(driver: ScriptDriver, leader: Leader, entry
 
 /** An entry's term comes before the number of its copies, because more copies would not help. */
 export function explainUncommitted(driver: ScriptDriver, leader: Leader, entry: KnownEntry): Remark[] {
+  // The conditions are those of Raft's commit rule.
+  if (driver.engine.spec.code !== undefined)
+    return [{ key: 'commitIndexIs', server: leader.id, value: leader.commitIndex }];
+
   const condition = listCommitConditions(driver, leader, entry).find(({ holds }) => !holds);
   if (condition === undefined) return [];
 

@@ -215,6 +215,7 @@ function isAboutLog({ event: { fact } }: VoteReply): boolean {
 export function explainRefusal(driver: ScriptDriver, event: TraceEvent): Remark {
   const { server, fact } = event;
   if (server === null) return { key: 'event', event };
+  if (fact.type === 'MessageSent') return { key: 'refusesByCode', server };
   if (fact.type === 'VoteWithheld' && driver.state(server).mayVote === 'onceCaughtUp')
     return { key: 'mustCatchUp', server };
 

@@ -95,7 +95,7 @@ function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArgum
 
 /** Whether the copies on the disks would commit the entry if no rule were broken or replaced. */
 function isCommittedUnderRaft(driver: ScriptDriver, entry: KnownEntry): boolean {
-  const { rules: _, ...spec } = driver.engine.spec;
+  const { rules: _, code: __, ...spec } = driver.engine.spec;
   const committed = driver.commitments.getActualCommitPoint({ ...spec, broken: [] }, driver.run);
   return committed?.isUnknown === true && entry.index <= committed.index && driver.entries.isIn(committed.log, entry);
 }

@@ -97,7 +97,8 @@ function replicateTo(driver: ScriptDriver, leader: Leader, followers: readonly S
   const change = driver.events.findLast((event) => event.server === server && event.fact.type === 'RoleChanged')?.fact;
   const hasLostQuorum = change?.type === 'RoleChanged' && change.decision?.rule === 'checkQuorumRule';
   if (currentTerm > leader.currentTerm) driver.remarks.push({ key: 'deposed', server });
-  else driver.remarks.push({ key: hasLostQuorum ? 'losesQuorum' : 'leavesCluster', server });
+  else if (change !== undefined) driver.remarks.push({ key: hasLostQuorum ? 'losesQuorum' : 'leavesCluster', server });
+  else if (driver.isRunning(server)) driver.remarks.push({ key: 'steppedDown', server });
 }
 
 /** Lets an election timeout pass, in which leaders send heartbeats. Basic Raft would not notice. */

@@ -133,7 +133,13 @@ function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
   return remarks;
 }
 
-type LeaderlessReason = 'disrupts' | 'withoutMajority' | 'withoutRetry' | 'withoutVotes' | 'withoutVote';
+type LeaderlessReason =
+  | 'disrupts'
+  | 'withoutMajority'
+  | 'withoutRetry'
+  | 'withoutVotes'
+  | 'withoutReason'
+  | 'withoutVote';
 
 function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<ElectionObserver>[]): Remark[] {
   const timedOut = new Set(later.flatMap((run) => [...run.timedOut]));
@@ -144,6 +150,7 @@ function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<Electi
     const state = driver.state(server);
     const reachable = driver.listCountedPeers(state).filter((other) => driver.reaches(server, other));
     if (disruptors.has(server)) return 'disrupts';
+    if (driver.engine.spec.code !== undefined) return 'withoutReason';
     if (!timedOut.has(server)) return 'withoutVote';
     if (!isQuorum(driver.configurationOf(state), [server, ...reachable])) return 'withoutMajority';
 

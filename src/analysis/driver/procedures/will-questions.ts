@@ -6,13 +6,14 @@ import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import { membersOf, type ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { findFinishedOperation } from '#timeline/cluster-view.ts';
-import { BALLOT_EVENTS, type ScriptDriver } from '../driver.ts';
+import type { ScriptDriver } from '../driver.ts';
 import type { KnownEntries, KnownEntry } from '../entries.ts';
 import { type FreeRun, type FreeRunObserver, hasFiredElectionTimer, runFreely } from '../free-run.ts';
 import type { Clause, Instruction } from '../instructions.ts';
 import { getFate } from '../message-fates.ts';
 import { resolvePlaceholders } from '../placeholders.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
+import { findBallot, listRoleChanges, type RoleChange } from '../step-outcomes.ts';
 import { playAction } from './actions.ts';
 import { appendOperation, getClient, isNew, toOperation } from './commands.ts';
 import { hasVoted, startElectionIfFollower } from './elections.ts';
@@ -244,12 +245,16 @@ function onEvent(server: ServerId, matches: (fact: TraceEvent['fact'], run: Clus
   };
 }
 
+function onRoleChange(server: ServerId, matches: (change: RoleChange, run: ClusterRun) => boolean): Goal {
+  return {
+    isReached: false,
+    isReachedBy: (run) => listRoleChanges(run).some((change) => change.server === server && matches(change, run)),
+  };
+}
+
 /** "Will A be leader?" asks whether a leader stays the newest one, and "will A win?" whether it is elected. */
 function createElectionGoal(start: ScriptDriver, { server, term, readsAsState }: Instruction<'elect'>): Goal {
-  const goal = onEvent(
-    server,
-    (fact) => fact.type === 'RoleChanged' && fact.to === 'leader' && fact.term === (term ?? fact.term),
-  );
+  const goal = onRoleChange(server, (change) => change.to === 'leader' && change.term === (term ?? change.term));
   const state = start.serverAt(server);
   if (state?.role !== 'leader') return { ...goal, term };
 
@@ -282,36 +287,38 @@ function listReadGoals(start: ScriptDriver, { server, key, mustExist }: Instruct
 
 function createCampaignGoal({ server, term, stage }: Instruction<'campaign'>): Goal {
   const needsTimeout = stage === 'timeout' || stage === 'preVote';
-  const goal = onEvent(server, (fact, run) => {
-    if (fact.type !== 'RoleChanged') return false;
+  const goal = onRoleChange(server, (change, run) => {
     if (needsTimeout) return hasFiredElectionTimer(run);
-    return fact.to === 'candidate' && fact.term === (term ?? fact.term);
+    return change.to === 'candidate' && change.term === (term ?? change.term);
   });
   return { ...goal, term };
 }
 
 function createStepDownGoal(start: ScriptDriver, server: ServerId): Goal {
   if (start.serverAt(server)?.role === 'follower') start.remarks.push({ key: 'alreadyFollows', server });
-  return onEvent(server, (fact) => fact.type === 'RoleChanged' && fact.to === 'follower');
+  return onRoleChange(server, ({ to }) => to === 'follower');
 }
 
 function createVoteGoal(start: ScriptDriver, voter: ServerId, candidate: ServerId, term: number | null): Goal {
   const isInTerm = (state: Server | null): boolean => term === null || state?.currentTerm === term;
-  const goal = onEvent(voter, (fact, { record }) => {
+  const isReachedBy = (run: ClusterRun): boolean => {
     // A candidate votes for itself without being asked.
-    const isOwnVote = voter === candidate && fact.type === 'RoleChanged' && fact.to === 'candidate';
-    const isGranted = fact.type === 'VoteDecided' && fact.candidate === candidate && fact.granted;
-    return (isOwnVote || isGranted) && isInTerm(getRaftState(record.after));
-  });
-  return { ...goal, term, isReached: hasVoted(start, voter, candidate) && isInTerm(start.state(candidate)) };
+    const isOwnVote =
+      voter === candidate && listRoleChanges(run).some(({ server, to }) => server === voter && to === 'candidate');
+    const ballot = findBallot(run);
+    const isGranted =
+      ballot?.voter === voter && ballot.candidate === candidate && ballot.isGranted && !ballot.isPreVote;
+    return (isOwnVote || isGranted) && isInTerm(getRaftState(run.record.after));
+  };
+  return { isReachedBy, term, isReached: hasVoted(start, voter, candidate) && isInTerm(start.state(candidate)) };
 }
 
 function createRefusalGoal(voter: ServerId, candidate: ServerId): Goal {
-  return onEvent(voter, (fact, { record: { envelope } }) => {
-    const type = envelope?.from === candidate ? envelope.message.type : null;
-    const isAsked = type === 'RequestVoteRequest' || type === 'PreVoteRequest';
-    return isAsked && BALLOT_EVENTS.includes(fact.type) && !('granted' in fact && fact.granted);
-  });
+  const isReachedBy = (run: ClusterRun): boolean => {
+    const ballot = findBallot(run);
+    return ballot?.voter === voter && ballot.candidate === candidate && !ballot.isGranted;
+  };
+  return { isReached: false, isReachedBy };
 }
 
 function isFrom({ record }: ClusterRun, sender: ServerId | null): boolean {
@@ -428,8 +435,8 @@ function listCommitGoals(start: ScriptDriver, instruction: Instruction<'commit'>
 class FirstWinnerObserver implements FreeRunObserver {
   winner: ServerId | null = null;
 
-  observe({ events }: ClusterRun): boolean {
-    this.winner = events.find(({ fact }) => fact.type === 'RoleChanged' && fact.to === 'leader')?.server ?? null;
+  observe(run: ClusterRun): boolean {
+    this.winner = listRoleChanges(run).find(({ to }) => to === 'leader')?.server ?? null;
     return this.winner !== null;
   }
 }

@@ -8,7 +8,7 @@ import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { TrialBudget } from '../trial-budget.ts';
 import { playAction } from './actions.ts';
-import { blameBrokenRules } from './advice.ts';
+import { blameBrokenRules, hasMistakes } from './advice.ts';
 import { elect, finishElection, hasVoted } from './elections.ts';
 import { heal, needsRepairs, restart } from './faults.ts';
 
@@ -39,9 +39,7 @@ function playTrialElection(trial: ScriptDriver, server: ServerId): readonly Rema
 /** A line can fire any timer, but a broken rule can leave a server with one that never runs again. */
 function canTimeOut(driver: ScriptDriver, server: ServerId): boolean {
   if (!driver.isRunning(server) || driver.state(server).role !== 'candidate') return true;
-  const { timers } = driver.run;
-  const index = driver.run.timerIndex(server, ELECTION_TIMER);
-  return timers.dueUs[index] !== Infinity || (timers.parkedUs[index] ?? -1) >= 0;
+  return driver.isTimerSet(server, ELECTION_TIMER);
 }
 
 /** Under a broken rule, an election can fail only because of the previous one, or because a refusal arrives first. */
@@ -67,7 +65,7 @@ function listStaleRequests(driver: ScriptDriver, server: ServerId): ClusterEnvel
 
 /** Plays an election in a copy of the run. */
 function tryElection(driver: ScriptDriver, server: ServerId): TrialElection {
-  const canRetry = driver.engine.spec.broken.length > 0 && driver.isRunning(server) && canTimeOut(driver, server);
+  const canRetry = hasMistakes(driver.engine.spec) && driver.isRunning(server) && canTimeOut(driver, server);
   const retries = canRetry ? RETRIES_WITH_BROKEN_RULE : 0;
   let trial = driver.fork();
   let defeat = playWithRetries(trial, server, retries);
@@ -96,7 +94,7 @@ function tryElection(driver: ScriptDriver, server: ServerId): TrialElection {
  */
 export function findOutlook(driver: ScriptDriver, view: ClusterView, server: ServerId): ElectionOutlook {
   const outlook = getElectionOutlook(view, driver.state(server));
-  if (view.spec.broken.length === 0 || view.spec.recorded !== undefined) return outlook;
+  if (!hasMistakes(view.spec) || view.spec.recorded !== undefined) return outlook;
 
   const repaired = driver.fork();
   heal(repaired);
@@ -151,7 +149,7 @@ export function findBlockingLeader(driver: ScriptDriver, server: ServerId, trial
   const trial = driver.fork(trials);
   const others = driver.servers.filter((other) => other !== server && driver.reaches(server, other));
   // The first election may only teach the server the newest term.
-  const rounds = 2 + (driver.engine.spec.broken.length > 0 ? RETRIES_WITH_BROKEN_RULE : 0);
+  const rounds = 2 + (hasMistakes(driver.engine.spec) ? RETRIES_WITH_BROKEN_RULE : 0);
   for (let round = 0; round < rounds && trial.state(server).role !== 'leader'; round++) {
     if (playAction(trial, { kind: 'campaign', server, term: null, stage: 'requests' }) === null)
       playAction(trial, { kind: 'requestVotes', server, others });

@@ -30,7 +30,7 @@ export function buildLogAnswerFigure({
   const { script } = timeline.spec;
   if (script === undefined || recording !== undefined || findScriptEnd(timeline.spec) === null) return null;
 
-  const compiled = compileScript(script.text);
+  const compiled = compileScript(script.text, timeline.spec.code?.text);
   const line = script.lines.findLast(({ lastStep }) => lastStep === step)?.line ?? 0;
   if (!compiled.ok || !isAnsweredByVerdicts(compiled.value, line)) return null;
 

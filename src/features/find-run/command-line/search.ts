@@ -141,6 +141,11 @@ export const searchCliCommand: Subcommand = {
       strict,
       linkParts,
       execute: (io, scenario, link) => {
+        if (scenario.code !== undefined) {
+          printDiagnostics(['search cannot run edited code; test it with "check FILE --seeds 1..100"'], io);
+          return ExitCode.badInput;
+        }
+
         const goal = values.property === undefined ? rule : parseProperty(values.property, scenario, io);
         if (goal === null) return ExitCode.badInput;
 

@@ -16,12 +16,15 @@ export function ScriptSearchSlot(props: FeatureSlotProps['scriptEnd']) {
   const labels = useFeatureTexts(getSearchLabels);
   const request = useAppState((state) => state.scriptSearch);
   const isPresenting = useAppState(isPresentationMode);
+  const hasCode = useAppState(({ scenario }) => scenario.code !== undefined);
   useEffect(() => closeScriptSearch, []);
   const { text, asksForOutcome } = props;
   useEffect(() => {
     if (asksForOutcome) requestScriptSearch({ text, addsLines: true });
   }, [text, asksForOutcome]);
 
+  // This search would play the script under plain Raft.
+  if (hasCode) return null;
   if (request !== undefined)
     return <ScriptSearch key={request.text} {...props} request={request} onClose={closeScriptSearch} />;
   return (

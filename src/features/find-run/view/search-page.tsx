@@ -104,13 +104,13 @@ function Examples() {
 }
 
 /**
- * Lists what can be searched for. Runs of the small protocols cannot be searched, but a new cluster with a broken rule
- * can.
+ * Lists what can be searched for. Runs of the small protocols or of edited code cannot be searched, but a new cluster
+ * with a broken rule can.
  */
 function ObjectiveList() {
   const { findRun: messages, brokenRules } = useFeatureTexts(getSearchTexts);
   const request = useAppState((state) => state.searchRequest);
-  const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined);
+  const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined && scenario.code === undefined);
   const hasBegun = useAppState(({ cursor }) => cursor.step > 0);
 
   const aims: readonly (readonly [string, SearchObjective])[] = [

@@ -15,7 +15,8 @@ import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 export function FindRunButton({ goal, breaking, what, isShort = false }: FeatureSlotProps['rule']) {
   const { findRun: messages } = useFeatureTexts(getSearchTexts);
   const { label, named } = getButtonLabels(goal, messages);
-  if (useCurrentTimeline().spec.recorded !== undefined && breaking === undefined) return null;
+  const { recorded, code } = useCurrentTimeline().spec;
+  if ((recorded !== undefined || code !== undefined) && breaking === undefined) return null;
 
   const open = (): void => (breaking === undefined ? openSearchPage({ aim: goal }) : openDemonstration(breaking));
   return (

@@ -1,5 +1,6 @@
 import { assert } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { delay, runSlice, runWork } from '#scheduler/run-work.ts';
 import { readDraft } from '#script/draft.ts';
 import { type DescribedDraft, describeDraft } from '#texts/describe/script/script-draft.ts';
@@ -17,20 +18,23 @@ const drafts = new Map<string, DescribedDraft>();
 /** The latest compilation, so that a second caller resumes it. */
 let latest: { readonly key: string; readonly work: Work } | null = null;
 
-function getKey(text: string, language: Language): string {
-  return `${language} ${text.trimEnd()}`;
+/** A script runs under the code of a scenario. By default, that is the current one. */
+type CodeOwner = Pick<Scenario, 'code'>;
+
+function getKey(text: string, language: Language, { code }: CodeOwner): string {
+  return JSON.stringify([language, text.trimEnd(), code]);
 }
 
-function* compileIntoCache(key: string, text: string, language: Language): Work {
-  const draft = describeDraft(yield* readDraft(text), getTexts(language));
+function* compileIntoCache(key: string, text: string, language: Language, { code }: CodeOwner): Work {
+  const draft = describeDraft(yield* readDraft(text, code), getTexts(language));
   const [oldest] = drafts.keys();
   if (drafts.size >= MAX_CACHED_DRAFTS && oldest !== undefined) drafts.delete(oldest);
   drafts.set(key, draft);
 }
 
-function getWork(text: string, language: Language): Work {
-  const key = getKey(text, language);
-  if (latest?.key !== key) latest = { key, work: compileIntoCache(key, text, language) };
+function getWork(text: string, language: Language, under: CodeOwner): Work {
+  const key = getKey(text, language, under);
+  if (latest?.key !== key) latest = { key, work: compileIntoCache(key, text, language, under) };
   return latest.work;
 }
 
@@ -39,15 +43,16 @@ export function tryGetDraft(
   text: string,
   maxMs: number,
   language: Language = appStore.getState().language,
+  under: CodeOwner = appStore.getState().scenario,
 ): DescribedDraft | null {
-  const key = getKey(text, language);
-  if (!drafts.has(key)) runSlice(getWork(text, language), maxMs);
+  const key = getKey(text, language, under);
+  if (!drafts.has(key)) runSlice(getWork(text, language, under), maxMs);
   return drafts.get(key) ?? null;
 }
 
 /** Blocks until the text is compiled. For a text that may be new and long, await `prepareDraft` first. */
-export function getDraft(text: string, language?: Language): DescribedDraft {
-  const draft = tryGetDraft(text, Infinity, language);
+export function getDraft(text: string, language?: Language, under?: CodeOwner): DescribedDraft {
+  const draft = tryGetDraft(text, Infinity, language, under);
   assert(draft !== null, 'a compilation without a time limit ends');
   return draft;
 }
@@ -56,9 +61,14 @@ export function getDraft(text: string, language?: Language): DescribedDraft {
 export const FIRST_SLICE_MS = 50;
 
 /** Compiles a text in time slices, unless the signal aborts that. */
-export async function prepareDraft(text: string, signal = new AbortController().signal): Promise<void> {
-  if (tryGetDraft(text, FIRST_SLICE_MS) !== null) return;
-  await withProgressBar(runWork(getWork(text, appStore.getState().language), { signal }));
+export async function prepareDraft(
+  text: string,
+  signal = new AbortController().signal,
+  under: CodeOwner = appStore.getState().scenario,
+): Promise<void> {
+  const { language } = appStore.getState();
+  if (tryGetDraft(text, FIRST_SLICE_MS, language, under) !== null) return;
+  await withProgressBar(runWork(getWork(text, language, under), { signal }));
   // Showing a long run is a long task of its own.
   await delay();
 }

@@ -185,6 +185,7 @@ export const experiments = {
     unknownSetting: 'There is no setting “{name}”.',
     meant: 'Did you mean “{meant}”?',
     badNumber: '“{name}” takes numbers from {least} to {most}.',
+    editedCode: 'Experiments cannot measure edited code. Go back to Raft’s code first.',
     noRaft: 'The servers in this lesson do not run Raft, so there are no elections to measure.',
     noMajority:
       '{running} of {servers} servers would be running, and {needed} are needed to elect a leader. Crash fewer servers.',

@@ -167,6 +167,7 @@ export const experiments = {
     unknownSetting: '没有名为“{name}”的设置。',
     meant: '您是指“{meant}”吗？',
     badNumber: '“{name}”的值是 {least} 到 {most} 的数字。',
+    editedCode: '实验无法测量修改后的代码。请先回到 Raft 的代码。',
     noRaft: '这节课的服务器不运行 Raft，所以没有选举可以测量。',
     noMajority: '{servers} 台服务器中只有 {running} 台在运行，而选出领导者需要 {needed} 台。请让更少的服务器崩溃。',
     noValues: '请为“{name}”至少写一个值。',
