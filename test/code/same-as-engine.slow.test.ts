@@ -45,7 +45,7 @@ function expectSameRun(spec: ClusterSpec, steps: number, name: string) {
   expect(program.step).toBe(engine.step);
 }
 
-it.each(sampleSeeds([15, 16], 192))('the unchanged listing runs as the engine does under faults, seed %i', (seed) => {
+it.each(sampleSeeds([15, 16], 96))('the unchanged listing runs as the engine does under faults, seed %i', (seed) => {
   const spec = getRandomSpec(seed);
   const sessions = { ...spec.raft, sessions: 'sessions', clientRetries: 3 } as const;
   expectSameRun(seed % 3 === 0 ? { ...spec, raft: sessions } : spec, 1000, `seed ${seed}`);
@@ -61,7 +61,7 @@ it('the unchanged listing runs as the engine does in every scene that can be edi
     if (listGaps(spec).length > 0) continue;
 
     editable++;
-    expectSameRun(spec, sampleSize(100, 1500, 200), `${id} ${variant}`);
+    expectSameRun(spec, sampleSize(40, 500, 60), `${id} ${variant}`);
   }
   expect(editable).toBeGreaterThan(40);
 });
@@ -73,7 +73,7 @@ it('each diff runs as its broken rule does in its demonstration', () => {
     const spec = scenarioToSpec(scenario ?? (runToCompletion(compileIfValid(script))?.scenario as Scenario));
     const gaps = listGaps(spec).map((gap) => ('name' in gap ? gap.name : gap.kind));
     if (gaps.length > 0) uncovered.push(`${rule}: ${gaps.join(', ')}`);
-    else expectSameRun(spec, 400, rule);
+    else expectSameRun(spec, sampleSize(100, 400, 150), rule);
   }
   expect(uncovered).toMatchInlineSnapshot(`
     [

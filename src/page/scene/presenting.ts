@@ -25,6 +25,14 @@ import { playStep } from './played-step.ts';
 import { getAdjacentScene, openSceneByRef } from './playlist.ts';
 import { type ActiveQuestion, getActiveQuestion, REVEALED_WITHOUT_GUESS, revealAnswerWithoutGuess } from './quiz.ts';
 
+/**
+ * Enters and leaves presentation mode, and moves through a scene with the two keys of a clicker.
+ *
+ * Take a scene whose stop 2 asks a question that is resolved at stop 3, its last. From stop 1, successive presses of the
+ * forward key play to the question, reveal its answer, show the text of stop 3, and open the playlist's next scene. A press
+ * during playback skips to where that would pause.
+ */
+
 /** Further key presses are ignored while the next scene is loading. */
 const nextScene = pageState(() => ({ isLoading: false }));
 
@@ -63,6 +71,7 @@ const fullScreen = pageState(() => ({ isPending: false }));
 export function toggleFullScreen(): void {
   fullScreen().isPending = !document.fullscreenElement;
   if (!document.fullscreenEnabled) return;
+
   const change = fullScreen().isPending ? document.documentElement.requestFullscreen() : document.exitFullscreen();
   const onGranted = (): void => {
     fullScreen().isPending = false;
@@ -112,6 +121,7 @@ export async function advanceScene(): Promise<void> {
   if (nextScene().isLoading) return;
   const state = appStore.getState();
   if (!state.playing && isAtSceneEnd(state)) return openNextScene();
+
   const question = getActiveQuestion(state);
   if (state.playing) skipToNextStop();
   else if (question?.stage === 'asked' || question?.stage === 'running')
@@ -119,6 +129,7 @@ export async function advanceScene(): Promise<void> {
   else if (question?.stage === 'resolved' && hasUnreadStopText(state, question)) dismissAnswer(question.stopIndex);
   else if (isNextStopImmediate(state)) playStep(() => state.jumpToStop(1));
   else state.play();
+
   if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();
 }
 
@@ -137,6 +148,7 @@ function hasUnreadStopText(state: AppState, question: ActiveQuestion): boolean {
 export function isAtSceneEnd(state: AppState): boolean {
   const question = getActiveQuestion(state);
   if (question !== null && (question.stage !== 'resolved' || hasUnreadStopText(state, question))) return false;
+
   const stops = getStopFinder(state).all();
   return stops.length === getRunStops(state).length && stops.every((stop) => compareCursors(stop, state.cursor) <= 0);
 }
@@ -145,6 +157,7 @@ export function isAtSceneEnd(state: AppState): boolean {
 async function openNextScene(): Promise<void> {
   const state = appStore.getState();
   if (findNextSceneGenerator(state.source) !== null) return openNextGeneratedScene();
+
   const next = getAdjacentScene(state, 1);
   if (next !== null) return openOnce(next);
 
@@ -156,8 +169,10 @@ async function openNextScene(): Promise<void> {
 function skipToNextStop(): void {
   const { playUntil, jumpToStop, pause } = appStore.getState();
   pause();
+
   const stop = playUntil === null ? null : getStopFinder(appStore.getState()).nearest(appStore.playhead.position(), 1);
   const to = stop !== null && playUntil !== null && compareCursors(stop, playUntil) < 0 ? stop : playUntil;
+
   // The author may have changed the run so that it never reaches the remaining stops.
   if (to === null) jumpToStop(1, () => void openNextScene());
   else seekToCursor(to);
@@ -169,16 +184,19 @@ function skipToNextStop(): void {
 export async function rewindToPreviousStop(): Promise<void> {
   if (nextScene().isLoading) return;
   const { dismissedStop, playing, pause } = appStore.getState();
+
   // If playback is still at the stop that it started from, pause there instead of going back further.
   if (playing && getStopFinder(appStore.getState()).at(appStore.playhead.position()) !== null) {
     pause();
     return;
   }
+
   const question = getActiveQuestion(appStore.getState());
   if (question?.stage === 'resolved' && dismissedStop === question.stopIndex) {
     showAnswerAgain();
     return;
   }
+
   const before = isAtFirstStop() ? getAdjacentScene(appStore.getState(), -1) : null;
   if (before !== null) {
     await openPreviousScene(before);
@@ -210,6 +228,7 @@ async function openPreviousScene(before: SceneRef): Promise<void> {
 function reopenQuestion(): void {
   const question = getActiveQuestion(appStore.getState());
   const { guesses } = appStore.getState();
+
   // Do not discard a guess that the user made, except in presentation mode, which has no "ask again" button.
   if (
     question === null ||
@@ -232,15 +251,18 @@ export function findStopAtOrBeforeCursor(): SceneStop | null {
 export function seekToStop(stopIndex: number): void {
   const stops = getStopFinder(appStore.getState());
   const known = stops.all().length;
+
   // A stop at a given time is final only once all steps at that time have been simulated.
   const isSettled = (stop: SceneStop): boolean => stop.atUs < currentTimeline(appStore.getState()).nextAtUs;
   const find = (): SceneStop | null =>
     stops.all().find((stop) => stop.stopIndex === stopIndex && isSettled(stop)) ?? null;
+
   const arrive = (found: SceneStop | null): void => {
     const stop = found ?? stops.all().at(-1);
     // One search covers a virtual minute and a scene can be longer, so retry as long as new stops are found.
     if (found === null && stops.all().length > known) seekToStop(stopIndex);
     else if (stop !== undefined) seekToCursor(stop);
   };
+
   searchRunAhead(find, arrive, STOP_SEARCH_LIMIT);
 }

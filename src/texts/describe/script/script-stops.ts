@@ -28,8 +28,8 @@ const toText = (text: string) => ({ en: text });
 export function listScriptStops(script: DescribedScript, texts: Texts): RunStop[] {
   const { narration, reachability, names } = script.compiled;
   const hasOnlyLogs = script.lines.length === 0 && reachability !== null;
-  const { broken = [], rules } = script.scenario;
-  const isRaft = broken.length === 0 && rules === undefined;
+  const { broken = [], rules, code } = script.scenario;
+  const isRaft = broken.length === 0 && rules === undefined && code === undefined;
 
   const stops: RunStop[] = [];
   let previous = { line: 0, lastStep: 0 };
