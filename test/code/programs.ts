@@ -63,3 +63,39 @@ export function listSmallEdits() {
   }
   return edits;
 }
+
+/** Programs that differ from the listing, and are correct too. */
+export const CORRECT_VARIATIONS = {
+  'commits by a loop from the end of the log': editCode({
+    'commit.index': [
+      'n = log.lastIndex',
+      'while n > commitIndex:',
+      '  holders = []',
+      '  if disk.lastIndex >= n:',
+      '    holders = [me]',
+      '  for peer in peers:',
+      '    if matchIndex[peer] >= n:',
+      '      holders.append(peer)',
+      '  if isMajority(holders):',
+      '    break',
+      '  n -= 1',
+    ].join('\n'),
+  }),
+  'has its own vote counter': editCode({
+    'volatile.votes': 'votes = []\nvoteCount = 0',
+    'election.votes': 'voteCount = 0',
+    'count.add': 'voteCount += 1',
+    'count.majority': 'if 2 * voteCount > len(peers) + 1:',
+  }),
+  'does not await replies': editCode({ 'send.awaited': null, 'ack.replicate': null }),
+  'applies at the next heartbeat': editCode({
+    'commit.apply': null,
+    'tick.heartbeats': 'applyCommitted()\nsendHeartbeats()',
+  }),
+  'saves its commitIndex': editCode({
+    'persistent.log': 'log = []\ncommitIndex = 0',
+    'volatile.commit': null,
+    'start.commit': 'commitIndex = disk.commitIndex',
+    'persist.write': 'disk.write(currentTerm, votedFor, log, commitIndex)',
+  }),
+};

@@ -1,3 +1,4 @@
+import type { ClusterSpec } from '../cluster/types.ts';
 import type { Counterexample, Invariant } from './invariant.ts';
 import { CLIENT_INVARIANTS } from './invariants/clients.ts';
 import { COMMIT_INVARIANTS } from './invariants/commits.ts';
@@ -63,6 +64,29 @@ export const INVARIANTS = Object.fromEntries(
     .sort((a, b) => codeNumber(a) - codeNumber(b))
     .map((invariant) => [invariant.name, invariant]),
 ) as { readonly [name in InvariantName]: PublishedInvariant };
+
+/**
+ * The guarantees of Figure 3 and those that clients rely on. The other invariants restate Raft's own rules, so a rule
+ * can break them and still be safe: committing an old entry that every server stores is an example.
+ */
+export const GUARANTEES: readonly InvariantName[] = [
+  'electionSafety',
+  'leaderAppendOnly',
+  'logMatching',
+  'leaderCompleteness',
+  'stateMachineSafety',
+  'committedStays',
+  'acknowledgedStays',
+  'linearizability',
+];
+
+const ALL_NAMES = Object.keys(INVARIANTS) as InvariantName[];
+const NAMES_UNDER_CODE = ALL_NAMES.filter((name) => GUARANTEES.includes(name) || name === 'exactlyOnce');
+
+/** Lists the invariants that a run can violate. Edited code may keep the guarantees by other rules than Raft's. */
+export function listCountedInvariants({ code }: Pick<ClusterSpec, 'code'>): readonly InvariantName[] {
+  return code === undefined ? ALL_NAMES : NAMES_UNDER_CODE;
+}
 
 /** An invariant violation: what was found, where and when. It is reported as data, never thrown. */
 export interface Violation extends Counterexample {

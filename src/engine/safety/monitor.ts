@@ -16,7 +16,7 @@ import { hasClockJumped, recordClockChange } from './facts/clocks.ts';
 import { type FactCounts, MonitorFacts } from './facts/facts.ts';
 import { RewindableList } from './facts/journal.ts';
 import type { Counterexample } from './invariant.ts';
-import { INVARIANTS_IN_CHECK_ORDER, type InvariantName, type Violation } from './invariants.ts';
+import { INVARIANTS_IN_CHECK_ORDER, type InvariantName, listCountedInvariants, type Violation } from './invariants.ts';
 
 /** A point in a monitor's history that it can rewind to or fork from. */
 export interface MonitorMark {
@@ -233,6 +233,9 @@ export class InvariantMonitor {
 
   private readonly report = (example: Counterexample, exampleKey: string): void => {
     const { checking: invariant, step, atUs } = this;
+    // The other checks still run, because they record facts.
+    if (!listCountedInvariants(this.facts.spec).includes(invariant)) return;
+
     const key = `${invariant}:${exampleKey}`;
     if (this.known.has(key)) return;
     this.known.add(key);

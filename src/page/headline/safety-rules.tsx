@@ -1,13 +1,11 @@
 import { useId, useState } from 'react';
-import { INVARIANTS, type InvariantName, type Violation } from '#engine/safety/invariants.ts';
+import { INVARIANTS, type InvariantName, listCountedInvariants, type Violation } from '#engine/safety/invariants.ts';
 import { Button } from '../controls/button.tsx';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
-
-const RULES = Object.keys(INVARIANTS) as InvariantName[];
 
 /** Returns the step at which each invariant was first violated, up to the cursor. */
 function findFirstViolationSteps(state: AppState): { readonly [R in InvariantName]?: number } {
@@ -31,6 +29,7 @@ export function InvariantStatus() {
   const { narration, invariants } = useTexts();
   const broken = useAppStateShallow(findFirstViolationSteps);
   const staleReads = useAppStateShallow(listStaleReads);
+  const rules = useAppState((state) => listCountedInvariants(currentTimeline(state).spec));
   const list = useId();
   const [isOpen, setOpen] = useState(false);
 
@@ -38,10 +37,10 @@ export function InvariantStatus() {
   const isHidden = useAppState((state) => !hasVerdict(state, count));
   const [stale] = staleReads;
   const getStatus = (): { readonly label: string; readonly className: string } => {
-    if (count > 0) return { label: narration.broken(count, RULES.length), className: 'safety broken' };
+    if (count > 0) return { label: narration.broken(count, rules.length), className: 'safety broken' };
     // The settings allow the read, so it breaks no rule. But a tick beside it would say that all is well.
     if (stale !== undefined) return { label: narration.staleReads(staleReads.length), className: 'safety broken' };
-    return { label: narration.holds(RULES.length), className: 'safety' };
+    return { label: narration.holds(rules.length), className: 'safety' };
   };
   const { label, className } = getStatus();
 
@@ -68,7 +67,7 @@ export function InvariantStatus() {
   if (isHidden) return null;
 
   // Client guarantees are the invariants that are checked when a client receives a response.
-  const guarantees = RULES.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
+  const guarantees = rules.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
   return (
     <>
       <Button className={className} aria-label={label} popoverTarget={list} data-short={narration.holdsShort}>
@@ -85,7 +84,7 @@ export function InvariantStatus() {
         <h2>{narration.guarantees}</h2>
         <ul>{guarantees.map(item)}</ul>
         <h2>{narration.safetyRules}</h2>
-        <ul>{RULES.filter((rule) => !guarantees.includes(rule)).map(item)}</ul>
+        <ul>{rules.filter((rule) => !guarantees.includes(rule)).map(item)}</ul>
       </div>
     </>
   );

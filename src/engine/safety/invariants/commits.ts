@@ -99,14 +99,15 @@ export const COMMIT_INVARIANTS = {
     /**
      * Only the leader that appended an entry acknowledges it, in the entry's own term, so leaders of later terms must
      * have it. A leader that scans its log for duplicates may answer for an older entry, and then its current term
-     * counts.
+     * counts. So may edited code.
      */
-    checkSent({ message, from }, sender, { sessions, acknowledged, leaders }, report) {
+    checkSent({ message, from }, sender, { spec, sessions, acknowledged, leaders }, report) {
       if (message.type !== 'ClientResponse' || message.status !== 'ok' || sender.state.kind !== 'server') return;
       // A read that did not go through the log acknowledges no entry.
       if (message.read !== undefined) return;
       const { index, term: entryTerm } = message;
-      const sinceTerm = sessions === 'scanLog' ? Math.max(sender.state.raft.currentTerm, entryTerm) : entryTerm;
+      const mayAnswerLater = sessions === 'scanLog' || spec.code !== undefined;
+      const sinceTerm = mayAnswerLater ? Math.max(sender.state.raft.currentTerm, entryTerm) : entryTerm;
       if (!acknowledged.add(index, entryTerm, sinceTerm)) return;
       checkLaterLeaders(leaders, from, { index, entryTerm, sinceTerm }, 'acknowledgedInTerm', report);
     },
