@@ -12,6 +12,8 @@ import { completeName } from '#features/debugger/code/editing/program-extensions
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
+import { Headline } from '#page/headline/headline.tsx';
+import { editScript } from '#page/script/editing.ts';
 import { NotRaftWarning } from '#page/shell/not-raft.tsx';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -21,7 +23,7 @@ import { describeCodeProblem } from '#texts/describe/edits.ts';
 import { getTexts, loadTexts } from '#texts/index.ts';
 import { editCode, RAFT_CODE } from '../../code/programs.ts';
 import { en } from '../../english.ts';
-import { app, openRun, openSceneAt, timeline } from '../../page/page.tsx';
+import { app, factTypesAtCursor, openRun, openSceneAt, seekStep, timeline } from '../../page/page.tsx';
 
 const { editing } = en.listing;
 const PLAIN: Scenario = { raftlight: 1, servers: 3 };
@@ -89,6 +91,35 @@ it('plays a script again under the code', async () => {
 
   await edit(screen.getByText(editing.backToRaft));
   expect(app().scenario).toEqual(compile(CONFLICT));
+});
+
+it('keeps the lines that a script has gained on the way back to Raft', async () => {
+  openRun(compile(['A wins']));
+  await runCode(editCode({ 'append.delete': null }));
+  editScript({ text: 'servers: A B C\nA wins\nB crashes', line: 3 });
+  expect(app().scenario.code).toBeDefined();
+
+  await runCode(RAFT_CODE);
+  expect(app().scenario).toEqual(compile(['A wins', 'B crashes']));
+});
+
+it('plays a script under code that crashes its candidate', async () => {
+  openRun(compile(CONFLICT));
+  const code = editCode({ 'election.persist': 'commitIndex = log.at(9).term' });
+  await runCode(code);
+  expect(app().scenario.code).toBe(code);
+  expect(factTypesAtCursor()).toContain('CodeFailed');
+});
+
+it('says that a flood has ended the run', async () => {
+  openRun(PLAIN);
+  await runCode(
+    editCode({ 'vote.timer': 'for n in range(90):\n  send(candidateId, RequestVote(currentTerm + n + 1, me, 0, 0))' }),
+  );
+  timeline().extendTo({ steps: 20_000 });
+  seekStep(timeline().steps);
+  render(<Headline />);
+  expect(find('.headline')).toHaveTextContent(en.narration.flooded);
 });
 
 it('makes the diff of a broken rule a part of the text', async () => {

@@ -95,7 +95,7 @@ export default function ProgramEditor() {
       <div className="text-buttons code-tools">
         {isInvalid ? <span className="code-status">{editing.lastValidRuns}</span> : <EditStatus />}
         {isInvalid && <Button onClick={discardDraft}>{editing.discard}</Button>}
-        <Button onClick={isInvalid ? showProblem : finishEditing} aria-disabled={isInvalid}>
+        <Button disabled={isInvalid} onClick={finishEditing}>
           {editing.done}
         </Button>
       </div>

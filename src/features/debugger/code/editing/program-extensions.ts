@@ -44,6 +44,7 @@ export function findRange(doc: Text, { line, column }: Position): Pick<Diagnosti
   return { from, to: from + (/^([\w.]+|.)/.exec(rest)?.[0].length ?? 0) };
 }
 
+/** Long lines scroll sideways, because wrapping would hide their indentation. */
 export function createProgramExtensions(raftText: string, texts: ListingTexts): Extension {
   return [
     lineNumbers(),
@@ -60,7 +61,6 @@ export function createProgramExtensions(raftText: string, texts: ListingTexts): 
       ...historyKeymap,
     ]),
     EditorState.languageData.of(() => [{ commentTokens: { line: '#' } }]),
-    EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': texts.listing.editing.editor, tabindex: '0' }),
     translatePhrases(texts),
   ];

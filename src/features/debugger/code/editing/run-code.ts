@@ -1,12 +1,14 @@
 import { omit } from '#base/omit.ts';
 import { ok } from '#base/result.ts';
+import { listChangedSettings } from '#page/commands/settings-form.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
+import { getBranchScenario } from '#page/store/branches/branching.ts';
 import { getRunRules } from '#page/store/current-run.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
 import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '#page/store/store.ts';
-import type { AppState, UndoSnapshot } from '#page/store/types.ts';
+import type { AppState, Branch, UndoSnapshot } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
@@ -37,8 +39,8 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
   const current = currentTimeline(state);
   const unedited = findUneditedBranch(state);
   const original = unedited?.timeline ?? current;
-  const hasOwnActions = !followsScript(state) && current.spec.actions.length !== original.spec.actions.length;
-  if (unedited !== null && !isTyped && !hasOwnActions && isSameText(text, getProgramText(original.spec)))
+  const isUndone = !isTyped && isSameText(text, getProgramText(original.spec));
+  if (isUndone && unedited !== null && differsOnlyInCode(state, unedited))
     return showRun((now) => withoutEdits(now, unedited), false);
 
   const isRaft = !isTyped && isSameText(text, getRaftText(current.spec));
@@ -50,7 +52,8 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
   if (effect === undefined || appStore.getState().editId !== state.editId) return;
 
   const { step, atUs } = effect.differs ? effect : state.cursor;
-  timeline.extendTo({ atUs: Math.max(atUs, current.endUs), maxSteps: MAX_SYNC_SEEK_STEPS });
+  const lastStep = Math.max(step, findScriptEnd(timeline.spec) ?? Infinity);
+  timeline.extendTo({ steps: lastStep, atUs: Math.max(atUs, current.endUs), maxSteps: MAX_SYNC_SEEK_STEPS });
   const cursor = step > MAX_SYNC_SEEK_STEPS ? { step, atUs } : clampCursorToRun(timeline, { step, atUs });
 
   const { listing, edits } = getListingTexts(state.language);
@@ -75,6 +78,15 @@ export function cancelPendingRun(): AbortSignal {
 function followsScript(state: AppState): boolean {
   const { parent } = findUneditedBranch(state) ?? currentBranch(state);
   return parent === null && findScriptEnd(currentTimeline(state).spec) !== null;
+}
+
+/** Whether returning to the unedited branch would lose none of the user's actions, settings and script lines. */
+function differsOnlyInCode(state: AppState, unedited: Branch): boolean {
+  const before = getBranchScenario(state, unedited);
+  if (listChangedSettings(before, state.scenario).length > 0) return false;
+
+  if (followsScript(state)) return before.script?.text === state.scenario.script?.text;
+  return currentTimeline(state).spec.actions.length === unedited.timeline.spec.actions.length;
 }
 
 async function createCodeVariant(state: AppState, code: string | undefined): Promise<ReturnType<typeof createVariant>> {

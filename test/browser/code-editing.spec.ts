@@ -1,0 +1,94 @@
+import type { Page } from '@playwright/test';
+import { editCode } from '../code/programs.ts';
+import { CURRENT } from '../compat/releases.ts';
+import { en } from '../english.ts';
+import { findAxeViolations } from './axe.ts';
+import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
+import { openScenePage } from './raftlight.ts';
+import { serveStaticFiles } from './serve.ts';
+
+const { editing } = en.listing;
+
+/** S1 appends y=2 while it is cut off, and the next leader commits y=3 at the same index. */
+const CONFLICT = 'servers: 3\nS1 wins\nS1 appends y=2\nS2 wins with S3\nS2 commits y=3\nS2 sends a heartbeat to S1';
+const FREE_PLAY = '#/run?do=set-x-1@400ms&at=300ms';
+
+async function chooseOnCard(page: Page, id: string, name: string): Promise<void> {
+  await page.locator(`[data-row="${id}"] > .code-text`).click();
+  await page.locator('.code-card').getByRole('button', { name, exact: true }).click();
+}
+
+test('without log.deleteFrom, two servers apply different commands, also from the link', async ({ page, context }) => {
+  await openScenePage(page, `#/run?script=${encodeURIComponent(CONFLICT)}`);
+  await page.locator('.cm-content').press('Escape');
+  await page.keyboard.press('s');
+  await chooseOnCard(page, 'append.delete', editing.remove);
+  await expect(page.locator('.code-path [data-row="-append.delete"]')).toBeInViewport();
+
+  const harm = /applie[sd].*y=2.*y=3|applie[sd].*y=3.*y=2/;
+  await page.keyboard.press('V');
+  await expect(page.locator('.code-pane')).toContainText(harm);
+  const position = await page.evaluate(() => window.raftlight?.position());
+  await waitUntilIdle(page);
+
+  const recipient = await context.newPage();
+  await recipient.goto(page.url());
+  await expect(recipient.locator('.topbar-not-raft')).toContainText(en.edits.code);
+  await expect(recipient.locator('.code-pane')).toContainText(harm);
+  expect(await recipient.evaluate(() => window.raftlight?.position())).toEqual(position);
+});
+
+test('typed code runs, and an invalid draft survives a reload', async ({ page }) => {
+  await openScenePage(page, FREE_PLAY);
+  await page.keyboard.press('s');
+  await chooseOnCard(page, 'vote.timer', editing.edit);
+  await expect(page.getByLabel(editing.editor)).toBeFocused();
+  await page.keyboard.type('# ');
+  await expect(page.locator('.topbar-not-raft')).toContainText(en.edits.code);
+
+  await page.keyboard.press('End');
+  await page.keyboard.type('\npersits()');
+  await expect(page.locator('.program-problem')).toContainText('persist');
+
+  await page.reload();
+  await expect(page.locator('.cm-lintRange-error')).toHaveText('persits');
+  await expect(page.locator('.topbar-not-raft')).toContainText(en.edits.code);
+  expect(await findAxeViolations(page)).toEqual([]);
+
+  await page.getByRole('button', { name: editing.discard }).click();
+  await expect(page.locator('[data-row="-vote.timer"]')).toBeInViewport();
+});
+
+test('a link without code does not load the interpreter', async ({ page }) => {
+  const scripts: Promise<string>[] = [];
+  page.on('response', (response) => {
+    if (response.url().endsWith('.js')) scripts.push(response.text().catch(() => ''));
+  });
+  // Chunk names change with the build, so this looks for one of the interpreter's errors.
+  const hasInterpreter = async () => (await Promise.all(scripts)).some((text) => text.includes('tooManyCalls'));
+
+  await openScenePage(page, FREE_PLAY);
+  await waitUntilIdle(page);
+  await page.waitForLoadState('networkidle');
+  expect(await hasInterpreter()).toBe(false);
+
+  await page.keyboard.press('s');
+  await expect.poll(hasInterpreter).toBe(true);
+});
+
+test('the element runs the code of its scenario', async ({ page }) => {
+  const code = editCode({ 'start.timer': 'currentTerm = 41' });
+  const host = await serveStaticFiles(CURRENT, {
+    'edited.json': JSON.stringify({ raftlight: 1, servers: 3, code }),
+    'index.html': `<!doctype html>
+      <script type="module" src="lib/element.js"></script>
+      <raft-light scenario="edited.json" controls style="height: 480px"></raft-light>`,
+  });
+  await page.goto(host.url);
+
+  const frame = page.frameLocator('raft-light iframe');
+  await expect(frame.locator('.topbar-not-raft')).toContainText(en.edits.code);
+  await expect(frame.getByRole('button', { name: /^S2, .*term 41/ }).first()).toBeVisible();
+  host.close();
+});
