@@ -1,17 +1,16 @@
 import type { Page } from '@playwright/test';
-import { editCode } from '../code/programs.ts';
-import { CURRENT } from '../compat/releases.ts';
 import { en } from '../english.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
+import { runPaletteCommand } from './palette.ts';
 import { openScenePage } from './raftlight.ts';
-import { serveStaticFiles } from './serve.ts';
 
 const { editing } = en.listing;
 
 /** S1 appends y=2 while it is cut off, and the next leader commits y=3 at the same index. */
-const CONFLICT = 'servers: 3\nS1 wins\nS1 appends y=2\nS2 wins with S3\nS2 commits y=3\nS2 sends a heartbeat to S1';
+const CONFLICT =
+  'servers: 3\nS1 wins\nS1 appends y=2\nS2 wins with S3\nS2 appends y=3\nS2 replicates y=3 to S3\nS2 sends a heartbeat to S1';
 const FREE_PLAY = '#/run?do=set-x-1@400ms&at=300ms';
 
 async function chooseOnCard(page: Page, id: string, name: string): Promise<void> {
@@ -27,7 +26,7 @@ test('without log.deleteFrom, two servers apply different commands, also from th
   await expect(page.locator('.code-path [data-row="-append.delete"]')).toBeInViewport();
 
   const harm = /applie[sd].*y=2.*y=3|applie[sd].*y=3.*y=2/;
-  await page.keyboard.press('V');
+  await runPaletteCommand(page, en.transport.jumpNext(en.transport.kinds.violation));
   await expect(page.locator('.code-pane')).toContainText(harm);
   const position = await page.evaluate(() => window.raftlight?.position());
   await waitUntilIdle(page);
@@ -75,20 +74,4 @@ test('a link without code does not load the interpreter', async ({ page }) => {
 
   await page.keyboard.press('s');
   await expect.poll(hasInterpreter).toBe(true);
-});
-
-test('the element runs the code of its scenario', async ({ page }) => {
-  const code = editCode({ 'start.timer': 'currentTerm = 41' });
-  const host = await serveStaticFiles(CURRENT, {
-    'edited.json': JSON.stringify({ raftlight: 1, servers: 3, code }),
-    'index.html': `<!doctype html>
-      <script type="module" src="lib/element.js"></script>
-      <raft-light scenario="edited.json" controls style="height: 480px"></raft-light>`,
-  });
-  await page.goto(host.url);
-
-  const frame = page.frameLocator('raft-light iframe');
-  await expect(frame.locator('.topbar-not-raft')).toContainText(en.edits.code);
-  await expect(frame.getByRole('button', { name: /^S2, .*term 41/ }).first()).toBeVisible();
-  host.close();
 });

@@ -1,5 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { serveStaticFiles } from '../browser/serve.ts';
+import { editCode } from '../code/programs.ts';
+import { en } from '../english.ts';
 import { sampleCases } from '../level.ts';
 import { CURRENT } from './releases.ts';
 
@@ -48,5 +50,21 @@ test('a script as the scenario shows its last line with the verdict', async ({ p
   });
   await page.goto(host.url);
   await expect(page.frameLocator('raft-light iframe').locator('.headline')).toContainText('S2 is not the leader.');
+  host.close();
+});
+
+test('the element runs the code of its scenario', async ({ page }) => {
+  const code = editCode({ 'start.timer': 'currentTerm = 41' });
+  const host = await serveStaticFiles(CURRENT, {
+    'edited.json': JSON.stringify({ raftlight: 1, servers: 3, code }),
+    'index.html': `<!doctype html>
+      <script type="module" src="lib/element.js"></script>
+      <raft-light scenario="edited.json" controls style="height: 480px"></raft-light>`,
+  });
+  await page.goto(host.url);
+
+  const frame = page.frameLocator('raft-light iframe');
+  await expect(frame.locator('.topbar-not-raft')).toContainText(en.edits.code);
+  await expect(frame.getByRole('button', { name: /^S2, .*term 41/ }).first()).toBeVisible();
   host.close();
 });

@@ -10,6 +10,7 @@ import { finishEditing, openCodeEditor, removeCodeLine } from '#features/debugge
 import { editStore } from '#features/debugger/code/editing/edit-store.ts';
 import { completeName } from '#features/debugger/code/editing/program-extensions.ts';
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
+import { labels as ruleLabels } from '#features/rules/texts/en/labels.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
 import { Headline } from '#page/headline/headline.tsx';
@@ -114,9 +115,12 @@ it('plays a script under code that crashes its candidate', async () => {
 it('says that a flood has ended the run', async () => {
   openRun(PLAIN);
   await runCode(
-    editCode({ 'vote.timer': 'for n in range(90):\n  send(candidateId, RequestVote(currentTerm + n + 1, me, 0, 0))' }),
+    editCode({
+      'vote.timer': 'for n in range(90):\n  send(candidateId, RequestVote(currentTerm, me, 0, 0))',
+      'vote.check': 'if false:',
+    }),
   );
-  timeline().extendTo({ steps: 20_000 });
+  timeline().extendTo({ steps: 1_000 });
   seekStep(timeline().steps);
   render(<Headline />);
   expect(find('.headline')).toHaveTextContent(en.narration.flooded);
@@ -166,6 +170,14 @@ it('names what the code lacks, and offers basic Raft', async () => {
   act(() => app().notice?.action?.run());
   await remove('append.delete');
   expect(app().scenario.code).toBeDefined();
+});
+
+it('offers to change a rule only on a custom rule’s own line', async () => {
+  show({ ...PLAIN, rules: { win: 'true' } });
+  const own = await openCard('count.majority');
+  expect(own.getByText(ruleLabels.change)).toBeInTheDocument();
+  expect(own.queryByText(editing.edit)).toBeNull();
+  expect((await openCard('vote.check')).queryByText(ruleLabels.change)).toBeNull();
 });
 
 it('offers no editing with a hidden rule or in a task', () => {

@@ -161,7 +161,11 @@ function RaftCode() {
           value={query}
           onChange={({ target }) => search(target.value)}
         />
-        {canEdit && <Button onClick={edit}>{labels.editing.edit}</Button>}
+        {canEdit && (
+          <Button className="code-mode" onClick={edit}>
+            {labels.editing.edit}
+          </Button>
+        )}
         {concealment === null && lineIds.length === 0 && <span className="insp-note">{labels.hint}</span>}
         {concealment === null && lineIds.length > 0 && (
           <>

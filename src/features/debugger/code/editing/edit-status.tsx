@@ -13,11 +13,11 @@ export function EditStatus() {
   const edit = useStore(editStore, ({ lastEdit }) => (lastEdit?.spec === spec ? lastEdit : null));
 
   return (
-    <output className="code-status">
+    <p aria-live="polite" className="code-status">
       {edit?.differs === false && editing.noDifference(edit.step)}
       {edit?.differs === true && (
         <Button onClick={() => appStore.getState().seekStep(edit.step)}>{editing.firstDifference(edit.step)}</Button>
       )}
-    </output>
+    </p>
   );
 }

@@ -87,15 +87,15 @@ export default function ProgramEditor() {
   return (
     <>
       <section ref={box} className="program-editor" tabIndex={-1} />
-      <output className="program-problem" data-severity={problem?.severity}>
+      <p aria-live="polite" className="program-problem" data-severity={problem?.severity}>
         {problem !== undefined && (
           <Button onClick={showProblem}>{editing.atLine(problem.line, problem.message)}</Button>
         )}
-      </output>
+      </p>
       <div className="text-buttons code-tools">
         {isInvalid ? <span className="code-status">{editing.lastValidRuns}</span> : <EditStatus />}
         {isInvalid && <Button onClick={discardDraft}>{editing.discard}</Button>}
-        <Button disabled={isInvalid} onClick={finishEditing}>
+        <Button className="code-mode" disabled={isInvalid} onClick={finishEditing}>
           {editing.done}
         </Button>
       </div>
