@@ -1,6 +1,6 @@
 import type { ProblemKind } from '#code/language/problems.ts';
 
-export const codeProblems: Readonly<Record<ProblemKind, string>> = {
+export const codeProblems: Readonly<Record<string, string>> = {
   empty: '代码中没有处理函数。请从 Raft 的代码开始修改。',
   tooManyLines: '代码超过了 {limit} 行。请删掉一些。',
   lineTooLong: '这一行超过了 {limit} 个字符。请拆成几条语句。',
@@ -58,4 +58,4 @@ export const codeProblems: Readonly<Record<ProblemKind, string>> = {
   tooManyItems: '列表或表超过了 {limit} 项。',
   tooManyMessages: '这个事件发送了超过 {limit} 条消息。',
   tooManyWrites: '这个事件写磁盘超过了 {limit} 次。',
-};
+} satisfies Record<ProblemKind, string>;
