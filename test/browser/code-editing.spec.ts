@@ -3,14 +3,13 @@ import { en } from '../english.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
-import { runPaletteCommand } from './palette.ts';
 import { openScenePage } from './raftlight.ts';
 
 const { editing } = en.listing;
 
-/** S1 appends y=2 while it is cut off, and the next leader commits y=3 at the same index. */
+/** S1 appends y=2 and crashes, and the next leader commits y=3 at the same index. */
 const CONFLICT =
-  'servers: 3\nS1 wins\nS1 appends y=2\nS2 wins with S3\nS2 appends y=3\nS2 replicates y=3 to S3\nS2 sends a heartbeat to S1';
+  'servers: 3\nS1 wins\nS1 appends y=2\nS1 crashes\nS2 wins\nS2 commits y=3\nS1 restarts\nS2 replicates y=3 to S1';
 const FREE_PLAY = '#/run?do=set-x-1@400ms&at=300ms';
 
 async function chooseOnCard(page: Page, id: string, name: string): Promise<void> {
@@ -25,8 +24,7 @@ test('without log.deleteFrom, two servers apply different commands, also from th
   await chooseOnCard(page, 'append.delete', editing.remove);
   await expect(page.locator('.code-path [data-row="-append.delete"]')).toBeInViewport();
 
-  const harm = /applie[sd].*y=2.*y=3|applie[sd].*y=3.*y=2/;
-  await runPaletteCommand(page, en.transport.jumpNext(en.transport.kinds.violation));
+  const harm = 'S1 and S2 apply different entries at index 1.';
   await expect(page.locator('.code-pane')).toContainText(harm);
   const position = await page.evaluate(() => window.raftlight?.position());
   await waitUntilIdle(page);

@@ -29,7 +29,7 @@ interface Props {
 export const CodeBlock = memo(function BlockRows({ block, visit, values, visitedIds, caller, within }: Props) {
   const { listing: labels, brokenRules } = useFeatureTexts(getListingTexts);
   const { listing, breakpointIds, openRow } = useCodeView();
-  const [position, showNextRound] = useRound(visit, values?.crashStack);
+  const [position, showNextRound] = useRound(visit, values);
   const round = visit?.passes[position];
   const roundCount = visit?.passes.length ?? 0;
 
@@ -162,7 +162,7 @@ export function getRowKey({ id, removedBy }: Line): string {
 }
 
 /** Returns the position of the round of a loop that is shown, and a function that goes to the next. */
-function useRound(visit: Visit | undefined, crashStack: readonly Visit[] = []): readonly [number, () => void] {
+function useRound(visit: Visit | undefined, values: ValueContext | undefined): readonly [number, () => void] {
   const { breakpointIds } = useCodeView();
   const [chosen, setChosen] = useState<{ visit: Visit | undefined; position: number } | null>(null);
   const picked = useMemo(
@@ -170,6 +170,7 @@ function useRound(visit: Visit | undefined, crashStack: readonly Visit[] = []): 
     [visit, breakpointIds],
   );
 
+  const crashStack = values?.crashStack ?? [];
   const crashed = visit?.passes.findIndex(({ visits }) => visits.some((inner) => crashStack.includes(inner))) ?? -1;
   const initial = crashed < 0 ? picked : crashed;
   const position = chosen !== null && chosen.visit === visit ? chosen.position : initial;

@@ -40,12 +40,17 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
   const unedited = findUneditedBranch(state);
   const original = unedited?.timeline ?? current;
   const isUndone = !isTyped && isSameText(text, getProgramText(original.spec));
-  if (isUndone && unedited !== null && differsOnlyInCode(state, unedited))
-    return showRun((now) => withoutEdits(now, unedited), false);
+  if (isUndone && unedited !== null && differsOnlyInCode(state, unedited)) {
+    showRun((now) => withoutEdits(now, unedited), false);
+    return;
+  }
 
   const isRaft = !isTyped && isSameText(text, getRaftText(current.spec));
   const variant = await createCodeVariant(state, isRaft ? undefined : text);
-  if (!variant.ok) return notify(variant.error.map(formatScenarioProblem));
+  if (!variant.ok) {
+    notify(variant.error.map(formatScenarioProblem));
+    return;
+  }
 
   const { timeline } = variant.value;
   const effect = await withProgressBar(runWork(findEditEffect(timeline.spec, original.spec, current), { signal }));
