@@ -2,6 +2,7 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterSpec, TraceEvent } from '#engine/cluster/types.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
+import { editCode, withCode } from './code/programs.ts';
 
 /** A run with the actions that only a user takes and the swarm never does. */
 const MANUAL_ACTIONS = scenarioToSpec({
@@ -50,6 +51,8 @@ const WIPED_DISK = scenarioToSpec({
   ],
 });
 
+const FAILING_CODE = withCode(scenarioToSpec({ raftlight: 1, servers: 3 }), editCode({ 'election.role': 'role = 1' }));
+
 /**
  * Swarm seeds whose runs contain every kind of event that is not manual, and in which every value that a rule compares
  * changes its outcome at least once. If the swarm's random runs change, look for new seeds: these ten came from the
@@ -69,6 +72,7 @@ export const COVERAGE_STEP_EVENTS: readonly (readonly TraceEvent[])[] = [
   ...collectStepEvents(MANUAL_ACTIONS, 200),
   ...collectStepEvents(WIPED_DISK, 200),
   ...collectStepEvents(SHORTENED_REQUESTS, 20),
+  ...collectStepEvents(FAILING_CODE, 1),
   ...SEEDS.flatMap((seed) => {
     const { spec, faultySteps } = runSwarm(seed);
     return collectStepEvents(spec, faultySteps);

@@ -1,7 +1,15 @@
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { ClusterSpec, ServerProgram } from '#engine/cluster/types.ts';
 import { CUSTOM_RULE_NAMES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
-import { applyPatch, type Block, type Line, listPatchedIds, nestLines, parseLines } from './language/lines.ts';
+import {
+  applyPatch,
+  type Block,
+  isDeviation,
+  type Line,
+  listPatchedIds,
+  nestLines,
+  parseLines,
+} from './language/lines.ts';
 import type { CodeProblem } from './language/problems.ts';
 import { type Assignment, listExpressions } from './language/syntax.ts';
 import { BUG_PATCHES, BUG_PLACES } from './source/bugs.ts';
@@ -138,6 +146,15 @@ export function assembleListing(lines: readonly Line[], unwrittenBugs: readonly 
   const expressions = kept.flatMap(({ statement }) => listExpressions(statement));
   const readsContact = expressions.some((each) => each.kind === 'call' && each.name === 'hasRecentContact');
   return { lines, blocks, handlers, functions, variables, persistentNames, readsContact, unwrittenBugs };
+}
+
+/** Lists the lines that differ from Raft's as plain text, such as `− RequestVote: persist()`. */
+export function formatChangedLines(listing: Listing): string[] {
+  return listing.lines
+    .filter(isDeviation)
+    .map(
+      ({ id, code, removedBy }) => `${removedBy === undefined ? '+' : '−'} ${getFunctionName(listing, id)}: ${code}`,
+    );
 }
 
 /** Returns the name of the handler or function that a line stands in. */

@@ -33,6 +33,7 @@ import { triggerFromJson } from '#scenario/json/action-json.ts';
 import { formatSceneRef, MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
 import { parseScenario, parseScenarioText } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import {
   getChoiceText,
@@ -73,6 +74,12 @@ export async function editPlaylistScene(list: Playlist, index: number): Promise<
 
   const unsaved = findUnsavedEdit(scene);
   const savedText = getSavedScriptText(scene);
+
+  // An unsaved scene may have edited code although the saved one has none.
+  const parsed = unsaved !== null && savedText === null ? parseScenarioText(unsaved) : null;
+  const unsavedScenario = parsed?.ok === true ? parsed.value.scenario : null;
+  if (unsavedScenario !== null) await loadProtocol(unsavedScenario);
+
   await openPlaylist(list, index);
   // The user may have opened something else meanwhile.
   if (getSourceSceneRef(appStore.getState().source)?.id !== scene.id) return;
@@ -92,7 +99,7 @@ export async function editPlaylistScene(list: Playlist, index: number): Promise<
     });
   };
 
-  if (savedText === null) editTimedScene(unsaved, offerDiscard);
+  if (savedText === null) editTimedScene(unsavedScenario, offerDiscard);
   else editSavedScript(savedText, unsaved, offerDiscard);
 }
 
@@ -107,15 +114,14 @@ function editSavedScript(savedText: string, unsaved: string | null, onRestored: 
 }
 
 /** From here on, the user's actions change the scene and are no what-ifs. */
-function editTimedScene(unsaved: string | null, onRestored: () => void): void {
+function editTimedScene(unsaved: Scenario | null, onRestored: () => void): void {
   const origin = toEditedOrigin(appStore.getState());
-  const parsed = unsaved === null ? null : parseScenarioText(unsaved);
-  if (parsed?.ok) appStore.getState().openScenario(parsed.value.scenario, origin);
+  if (unsaved !== null) appStore.getState().openScenario(unsaved, origin);
   else changeOrigin(origin);
 
   closeSceneEditor();
   openSceneEditor();
-  if (parsed?.ok) onRestored();
+  if (unsaved !== null) onRestored();
 }
 
 /** Begins a new scene with the user's current run. A prepared scene or a feature's run gives way to a new cluster. */

@@ -11,6 +11,7 @@ import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { listNotRaftReasons } from '#picture/not-raft.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES } from '#raft/switches.ts';
+import { getInterpreter } from '#scenario/code.ts';
 import { isClaimChoice, type Scenario } from '#scenario/types.ts';
 import { findPremises } from '#story/moment/premises.ts';
 import { findPartition } from '#story/network.ts';
@@ -94,6 +95,11 @@ function describeRules(
     ...describeSwitches(view, context),
     ...broken.map((rule) => topbar.notRaft + common.signs.colon + rule),
   ];
+
+  if (view.spec.code !== undefined) {
+    const { formatChangedLines, getListing } = getInterpreter();
+    items.push(...formatChangedLines(getListing(view.spec.raft, view.spec)));
+  }
 
   return items.length === 0
     ? { kind: 'paragraph', text: premises.basicRaft }

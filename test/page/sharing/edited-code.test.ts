@@ -1,0 +1,43 @@
+import { beforeEach, expect, it } from 'vitest';
+import { scriptRuntime } from '#page/script/open.ts';
+import { buildQuizItems } from '#page/sharing/quiz-items.ts';
+import { buildLinkHash, buildScenarioFile, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
+import { createCommandContext } from '#page/store/command.ts';
+import { getDraft } from '#page/store/script/script-drafts.ts';
+import { createSceneTextLocalizer } from '#page/store/texts.ts';
+import { loadInterpreter } from '#scenario/code.ts';
+import { editCode } from '../../code/programs.ts';
+import { app, openDefaultRun, openRun, world } from '../page.tsx';
+
+const code = editCode({ 'vote.persist': null });
+const openScript = (text: string) => openRun(getDraft(text, 'en', { code }).scenario);
+
+beforeEach(async () => {
+  await Promise.all([loadInterpreter(), scriptRuntime.load()]);
+});
+
+it('keeps the code in the link of a script that would otherwise shrink to its text', async () => {
+  openScript(['S1 wins', ...Array.from({ length: 80 }, (_, value) => `S1 commits x=${value}`)].join('\n'));
+  const link = await buildLinkHash();
+  expect(link.length).toBeGreaterThan(2000);
+
+  openDefaultRun();
+  await openUrlHash(link);
+  expect(app().scenario.code).toBe(code);
+});
+
+it('keeps the code in a saved file, and opens a bare script under Raft', async () => {
+  openScript('S1 wins');
+  const { name, text } = buildScenarioFile();
+
+  await openScenarioFile(new File(['S1 wins'], 'plain.raft'));
+  expect(app().scenario.code).toBeUndefined();
+  await openScenarioFile(new File([text], name));
+  expect(app().scenario.code).toBe(code);
+});
+
+it('gives the changed lines with an exported question', async () => {
+  openScript('S1 wins\ncan S2 win?');
+  const context = { ...createCommandContext(world(), app()), localize: createSceneTextLocalizer('en', undefined) };
+  expect(JSON.stringify(await buildQuizItems(app(), context))).toContain('− RequestVote: persist()');
+});
