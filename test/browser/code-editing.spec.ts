@@ -26,14 +26,14 @@ test('without log.deleteFrom, two servers apply different commands, also from th
 
   const harm = 'S1 and S2 apply different entries at index 1.';
   await expect(page.locator('.code-pane')).toContainText(harm);
-  const position = await page.evaluate(() => window.raftlight?.position());
+  const hash = await page.evaluate(() => window.raftlight?.stateHash());
   await waitUntilIdle(page);
 
   const recipient = await context.newPage();
   await recipient.goto(page.url());
   await expect(recipient.locator('.topbar-not-raft')).toContainText(en.edits.code);
   await expect(recipient.locator('.code-pane')).toContainText(harm);
-  expect(await recipient.evaluate(() => window.raftlight?.position())).toEqual(position);
+  expect(await recipient.evaluate(() => window.raftlight?.stateHash())).toBe(hash);
 });
 
 test('typed code runs, and an invalid draft survives a reload', async ({ page }) => {
