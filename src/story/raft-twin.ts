@@ -1,7 +1,20 @@
 import { haveSameState } from '#analysis/broken-rules/broken-rule-effects.ts';
+import { at } from '#base/assert.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import { type ClusterEngine, createEngine } from '#engine/cluster/cluster.ts';
-import type { ClusterRun, ClusterSpec, World } from '#engine/cluster/types.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import {
+  type ClusterRun,
+  type ClusterSpec,
+  ELECTION_TIMER,
+  HEARTBEAT_TIMER,
+  type World,
+} from '#engine/cluster/types.ts';
 import { runActionNow } from '#engine/simulation/actions.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import { type Ending, findDifference } from './differences.ts';
+import { type Difference, listNewlyHeldSends } from './story-step.ts';
 
 /**
  * Repeats the steps of a run under correct Raft, each from the run's own state. Many broken rules change only what a
@@ -13,24 +26,40 @@ export class RaftTwin {
   private readonly noActions: World['actionsDone'];
   private previous: World;
 
-  private constructor({ rules: _, ...spec }: ClusterSpec, start: World) {
-    this.engine = createEngine({ ...spec, broken: [], actions: [] });
+  private constructor(spec: ClusterSpec, start: World) {
+    this.engine = createRaftEngine(spec);
     this.noActions = this.engine.open(null, false).world().actionsDone;
     this.previous = start;
   }
 
   /** Returns null for a run that has no rules other than Raft's. */
   static of(spec: ClusterSpec, getStart: () => World): RaftTwin | null {
-    const isRaft = spec.broken.length === 0 && spec.rules === undefined;
+    const isRaft = spec.broken.length === 0 && spec.rules === undefined && spec.code === undefined;
     return isRaft || spec.recorded !== undefined ? null : new RaftTwin(spec, getStart());
   }
 
   /** Must be called after every step, in order. Returns whether Raft would have ended the step in another state. */
   differsAfter(run: ClusterRun): boolean {
+    const twin = this.repeatStep(run);
+    return twin !== null && !haveSameState({ ...this.previous, actionsDone: this.noActions }, twin.world());
+  }
+
+  /** Takes the place of `differsAfter` under edited code. A crash of the program is no difference, but a fault. */
+  findDifferenceAfter(run: ClusterRun): Difference | null {
+    const twin = this.repeatStep(run);
+    const was = getRaftState(run.record.before);
+    if (twin === null || was === null) return null;
+
+    const own = readEnding(run, was.id);
+    const raft = readEnding(twin, was.id);
+    return own && raft && findDifference(own, raft, was);
+  }
+
+  private repeatStep(run: ClusterRun): ClusterRun | null {
     const { noActions: actionsDone, previous } = this;
     const { action, atUs, after } = run.record;
     this.previous = run.world();
-    if (after?.state.kind !== 'server') return false;
+    if (after?.state.kind !== 'server') return null;
 
     // Taking a frozen timer or a held message lets its remaining time pass, which `atUs` already includes.
     const takesFrozenTimer = action?.do === 'takeTimer' && after.frozen[action.timer] === true;
@@ -39,6 +68,45 @@ export class RaftTwin {
     const twin = this.engine.open({ ...previous, actionsDone, nowUs }, false);
     if (action === null) twin.advance();
     else runActionNow(twin, action);
-    return !haveSameState({ ...this.previous, actionsDone }, twin.world());
+    return twin;
   }
+}
+
+function createRaftEngine({ rules: _, code: __, ...spec }: ClusterSpec): ClusterEngine {
+  return createEngine({ ...spec, broken: [], actions: [] });
+}
+
+interface ServerDifference {
+  readonly address: Address;
+  readonly difference: Difference;
+}
+
+/** Lists the servers that edited code starts differently than Raft would. */
+export const listDifferencesAtStart = weakMemoize((timeline: Timeline): ServerDifference[] => {
+  const run = timeline.getEngineOfStep(0).open(null, false);
+  const twin = createRaftEngine(timeline.spec).open(null, false);
+
+  return run.hosts.flatMap(({ address }) => {
+    const own = readEnding(run, address);
+    const raft = readEnding(twin, address);
+    const difference = own && raft && findDifference(own, raft, raft.member.raft);
+    return difference === null ? [] : { address, difference };
+  });
+});
+
+/** Returns null unless the host is a running server. */
+function readEnding(run: ClusterRun, address: Address): Ending | null {
+  const host = run.host(address);
+  if (!host.up || host.state.kind !== 'server') return null;
+
+  const { step, nowUs, timerDueUs, timerParkedUs, timerSetStep } = run.world();
+  const timers = [ELECTION_TIMER, HEARTBEAT_TIMER].map((timer) => {
+    const index = run.timerIndex(address, timer);
+    const parkedUs = at(timerParkedUs, index);
+    const leftUs = parkedUs < 0 ? at(timerDueUs, index) - nowUs : parkedUs;
+    return { leftUs, isStarted: leftUs < Infinity && timerSetStep[index] === step };
+  });
+
+  const sent = run.record.sent.filter(({ from, copy }) => from === address && copy === 0);
+  return { host, member: host.state, sent, held: listNewlyHeldSends(run.record), timers };
 }

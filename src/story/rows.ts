@@ -33,7 +33,7 @@ export interface StoryRow {
   readonly nextRowStep?: number | undefined;
 }
 
-/** No row spans a multiple of this, so the rows of a block depend on no other block. */
+/** No row spans a multiple of this, so a block can be grouped without the one before it. */
 export const BLOCK_STEPS = 1000;
 const MAX_CACHED_BLOCKS = 8;
 /** The row number that precedes every row. */
@@ -50,7 +50,7 @@ class RowGrouper {
   /** Every step by its number, with or without a row. */
   readonly steps = new Map<number, StoryStep>();
   private readonly timeline: Timeline;
-  private readonly reader: StepReader;
+  readonly reader: StepReader;
   private nextStep: number;
   /** For each step, its exchange and the latest row that happens before it or contains it. */
   private readonly placed = new Map<number, ExchangeOrigin & { readonly row: number }>();
@@ -68,7 +68,8 @@ class RowGrouper {
   constructor(timeline: Timeline, block: number) {
     this.timeline = timeline;
     this.nextStep = block * BLOCK_STEPS + 1;
-    this.reader = new StepReader(timeline, this.nextStep);
+    const told = block > 0 && timeline.spec.code !== undefined ? getEarlyDifferences(timeline) : [];
+    this.reader = new StepReader(timeline, this.nextStep, told);
   }
 
   extendTo(lastStep: number): void {
@@ -192,6 +193,14 @@ function isWrongAfterRight(step: StoryStep, { steps }: StoryRow): boolean {
 }
 
 const getBlockCache = weakMemoize((_: Timeline) => new Map<number, RowGrouper>());
+
+/**
+ * Later blocks do not repeat the differences that the first one has told. Asking all earlier blocks would make a window
+ * as costly as the whole run.
+ */
+const getEarlyDifferences = weakMemoize(
+  (timeline: Timeline): ReadonlySet<string> => groupBlock(timeline, 0, BLOCK_STEPS).reader.toldDifferences,
+);
 
 /** Groups a block up to `lastStep`. Recent blocks are cached and resume where they ended. */
 function groupBlock(timeline: Timeline, block: number, lastStep: number): RowGrouper {

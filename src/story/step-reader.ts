@@ -1,16 +1,18 @@
 import { lowerBound } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, ClusterRun, ClusterStep, Fact } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
 import type { MessageRef } from '#engine/simulation/types.ts';
 import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
-import { findScriptLine, isWithinScript } from '#timeline/source-map.ts';
+import { findScriptLine, isScaffoldingStep, isWithinScript } from '#timeline/source-map.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { getDifferenceTopic } from './differences.ts';
 import { RaftTwin } from './raft-twin.ts';
-import type { StoryStep, Transit } from './story-step.ts';
+import { type Difference, listNewlyHeldSends, type StoryStep, type Transit } from './story-step.ts';
 
 /** A message is late if it takes this many times as long as the slowest one on its link. */
 const LATE_FACTOR = 3;
@@ -29,8 +31,11 @@ export class StepReader {
   private readonly received = new Set<string>();
   private readonly queued = new Set<string>();
   private readonly linksByStep = new Map<number, StoryStep['links']>();
+  /** The topics in which edited code has differed from Raft so far. */
+  readonly toldDifferences: Set<string>;
 
-  constructor(timeline: Timeline, firstStep: number) {
+  constructor(timeline: Timeline, firstStep: number, toldDifferences: Iterable<string> = []) {
+    this.toldDifferences = new Set(toldDifferences);
     this.timeline = timeline;
     this.twin = RaftTwin.of(timeline.spec, () => timeline.worldAt(firstStep - 1));
   }
@@ -39,7 +44,7 @@ export class StepReader {
   read(run: ClusterRun): StoryStep {
     const { timeline } = this;
     const { step, atUs, address: host, before, after, action } = run.record;
-    const differs = this.twin?.differsAfter(run) === true || usesForcedDecision(timeline, run.record);
+    const { differs, difference } = this.compareWithRaft(run);
     const events = !isQuietStep(timeline, step) ? run.events : differs ? timeline.eventsOf(step) : [];
     const facts = events.map(({ fact }) => fact);
     const isOverruled = facts.some((fact) => 'decision' in fact && fact.decision.brokenBy !== undefined);
@@ -59,8 +64,28 @@ export class StepReader {
       sent: [...run.record.sent.filter(({ copy }) => copy === 0), ...listNewlyHeldSends(run.record)],
       facts,
       isDeviation: differs || isOverruled,
+      difference,
       violations: [...selectByStep(timeline.violations, step), ...selectByStep(timeline.staleReads, step)],
     };
+  }
+
+  /** Edited code may differ at every heartbeat, so a difference counts only the first time, and where it does harm. */
+  private compareWithRaft(run: ClusterRun): { differs: boolean; difference: Difference | null } {
+    const { timeline, twin, toldDifferences } = this;
+    if (timeline.spec.code === undefined)
+      return {
+        differs: twin?.differsAfter(run) === true || usesForcedDecision(timeline, run.record),
+        difference: null,
+      };
+
+    const difference = twin?.findDifferenceAfter(run) ?? null;
+    // What a script does between its lines has no row to tell it in.
+    if (difference === null || isScaffoldingStep(timeline.spec, run.step)) return { differs: false, difference };
+
+    const topic = getDifferenceTopic(difference, getRaftState(run.record.after)?.currentTerm ?? 0);
+    const differs = !toldDifferences.has(topic) || selectByStep(timeline.violations, run.step).length > 0;
+    toldDifferences.add(topic);
+    return { differs, difference };
   }
 
   private readTransit(run: ClusterRun, facts: readonly Fact[]): Transit | null {
@@ -145,12 +170,6 @@ function usesForcedDecision(timeline: Timeline, { step, before, after }: Cluster
     forced.some(({ isLasting }) => isLasting === true) &&
     listDecisionsAt(timeline, step).some(({ decision }) => isAgainstRaft(decision))
   );
-}
-
-function listNewlyHeldSends({ before, after }: ClusterStep): StoryStep['sent'] {
-  if (after === null || after.writes === before?.writes) return [];
-  const known = new Set(before?.writes.flatMap(({ sends }) => sends));
-  return after.writes.flatMap(({ sends }) => sends.filter((send) => !known.has(send)));
 }
 
 function selectByStep(violations: readonly Violation[], step: number): readonly Violation[] {

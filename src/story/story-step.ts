@@ -1,12 +1,20 @@
 import { clamp } from '#base/clamp.ts';
+import type { TaggedUnion } from '#base/variants.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
-import type { ClusterAction, ClusterEnvelope, ClusterHost, Fact, WireMessage } from '#engine/cluster/types.ts';
+import type {
+  ClusterAction,
+  ClusterEnvelope,
+  ClusterHost,
+  ClusterStep,
+  Fact,
+  WireMessage,
+} from '#engine/cluster/types.ts';
 import { firstChangedLogIndex } from '#engine/safety/change.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { Address, NetworkLink } from '#engine/simulation/types.ts';
 import type { Entry, Log } from '#raft/log.ts';
-import type { Server } from '#raft/server.ts';
+import type { Role, Server } from '#raft/server.ts';
 
 /**
  * One step of a run, with everything that a story says about it. Changes are read from the states before and after,
@@ -30,10 +38,39 @@ export interface StoryStep {
   readonly sent: readonly { readonly to: Address; readonly message: WireMessage }[];
   /** Empty for a step that the index shows to be quiet. */
   readonly facts: readonly Fact[];
-  /** True if a broken, custom or forced rule made the step go differently than under Raft. */
+  /** True if a broken, custom or forced rule made the step go differently than under Raft, or its `difference` is news. */
   readonly isDeviation: boolean;
+  readonly difference: Difference | null;
   /** The invariants that the step violated, and the stale reads that the settings allow. */
   readonly violations: readonly Violation[];
+}
+
+export type DifferingValue =
+  | number
+  | string
+  | boolean
+  | null
+  | { readonly server: Address | null }
+  | { readonly servers: readonly Address[] };
+
+/** How edited code ends a step differently than Raft would from the same state. Names are those of the listing. */
+export type Difference = TaggedUnion<'kind', Differences>;
+
+interface Differences {
+  variable: { name: string; peer?: Address | undefined; own: DifferingValue; raft: DifferingValue };
+  role: { own: Role; raft: Role };
+  wins: { votes: readonly Address[] };
+  answer: { to: Address; isVote: boolean; isYes: boolean };
+  keeps: { entries: EntrySpan; replacement: EntrySpan | null };
+  /** `term` is that of the first entry. */
+  adds: { entries: EntrySpan; term: number };
+  lacks: { entries: EntrySpan };
+  unsaved: { what: 'term' | 'vote' | 'log' };
+  machine: { key: string; own: DifferingValue; raft: DifferingValue };
+  message: { change: 'missing' | 'fewer' | 'extra' | 'further' | 'early' | 'held'; to: Address; message: WireMessage };
+  field: { to: Address; message: WireMessage; name: string; own: DifferingValue; raft: DifferingValue };
+  timer: { timer: number; change: 'started' | 'notStarted' | 'stopped' | 'notStopped' };
+  timeout: { timer: number; ownUs: number; raftUs: number };
 }
 
 /** What became of a message in a step. */
@@ -50,6 +87,12 @@ export interface Transit {
   readonly wasQueued?: boolean;
   /** True if it is late or a repeat because the user has delayed or duplicated it. */
   readonly isByUser?: boolean;
+}
+
+export function listNewlyHeldSends({ before, after }: ClusterStep): StoryStep['sent'] {
+  if (after === null || after.writes === before?.writes) return [];
+  const known = new Set(before?.writes.flatMap(({ sends }) => sends));
+  return after.writes.flatMap(({ sends }) => sends.filter((send) => !known.has(send)));
 }
 
 export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: Type }>;
@@ -96,10 +139,20 @@ export function changesTermOrRole(step: StoryStep): boolean {
   return states !== null && (states.was.currentTerm !== states.is.currentTerm || states.was.role !== states.is.role);
 }
 
+export function runsEditedCode({ after }: StoryStep): boolean {
+  return after?.state.kind === 'server' && after.state.program !== undefined;
+}
+
+/** Edited code may take over a message's term and stay candidate or leader, which is no election. */
+function keepsRoleOnMessage(step: StoryStep): boolean {
+  const states = getServerStates(step);
+  return runsEditedCode(step) && getReceived(step) !== null && states?.was.role === states?.is.role;
+}
+
 /** Returns whether the step starts an election, even one that a single server wins at once. */
 export function startsElection(step: StoryStep): boolean {
   const states = getServerStates(step);
-  if (states === null || findFact(step, 'EditedByHand') !== undefined) return false;
+  if (states === null || findFact(step, 'EditedByHand') !== undefined || keepsRoleOnMessage(step)) return false;
   const { was, is } = states;
   return is.currentTerm > was.currentTerm && (is.role === 'candidate' || is.role === 'leader');
 }
@@ -109,7 +162,7 @@ export function startsPreVote(step: StoryStep): boolean {
 }
 
 export function winsElection(step: StoryStep): boolean {
-  return getRaftState(step.after)?.role === 'leader' && changesTermOrRole(step);
+  return getRaftState(step.after)?.role === 'leader' && changesTermOrRole(step) && !keepsRoleOnMessage(step);
 }
 
 /** Returns whether a running leader gives up its role. */
@@ -137,10 +190,12 @@ export function getLeaderCommit(step: StoryStep): EntrySpan | null {
   if (states === null) return null;
   const { was, is } = states;
   const leads = is.role === 'leader' || (was.role === 'leader' && was.currentTerm === is.currentTerm);
-  if (!leads || is.commitIndex <= was.commitIndex) return null;
+  // Edited code can move its commitIndex past the end of its log.
+  const last = runsEditedCode(step) ? Math.min(is.commitIndex, is.log.lastIndex) : is.commitIndex;
+  if (!leads || last <= was.commitIndex) return null;
   // A snapshot in the same step may have discarded the entries.
   const log = is.log.baseIndex > was.commitIndex && was.log.lastIndex >= is.commitIndex ? was.log : is.log;
-  return { log, first: was.commitIndex + 1, last: is.commitIndex };
+  return { log, first: was.commitIndex + 1, last };
 }
 
 /** The entries that a log lost and gained at its end. Compaction is neither. */

@@ -83,6 +83,7 @@ function isRaftStateUnchanged(before: ClusterHost | null, after: ClusterHost | n
   const old = before.state.raft;
   const now = after.state.raft;
   if (old === now) return true;
+  if (before.up !== after.up) return false;
   if (old.currentTerm !== now.currentTerm || old.log !== now.log || old.commitIndex !== now.commitIndex) return false;
   if (old.role !== now.role || old.leaderId !== now.leaderId) return false;
   if (old.role !== 'leader' || now.role !== 'leader') return true;

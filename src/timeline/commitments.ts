@@ -69,7 +69,9 @@ export class CommitHistory {
   /** A step can compact what it commits, and then only the log from before it says which entries those were. */
   private recordCommitIndex(member: ClusterMember, step: number, earlier: Log | null = null): void {
     if (member.kind !== 'server') return;
-    const { commitIndex: index, log } = member.raft;
+    const { commitIndex, log } = member.raft;
+    // Edited code can move its commitIndex past the end of its log.
+    const index = member.program === undefined ? commitIndex : Math.min(commitIndex, log.lastIndex);
     const last = this.all[this.all.length - 1] ?? null;
     if (index <= (last?.index ?? 0)) return;
 
@@ -102,12 +104,12 @@ export class CommitHistory {
    * cannot be computed for a recorded run, which has no disk state.
    */
   getActualCommitPoint(
-    { broken, rules, recorded }: ClusterSpec,
+    { broken, rules, recorded, code }: ClusterSpec,
     { step, hosts }: Pick<World, 'step' | 'hosts'>,
   ): CommitPoint | null {
     const known = this.at(step);
-    if (recorded !== undefined || rules !== undefined || broken.some((name) => getBrokenRule(name).falls !== undefined))
-      return known;
+    if (recorded !== undefined || code !== undefined) return known;
+    if (rules !== undefined || broken.some((name) => getBrokenRule(name).falls !== undefined)) return known;
 
     const knownIndex = known?.index ?? 0;
     const copies = hosts.flatMap(({ address, disk }) =>

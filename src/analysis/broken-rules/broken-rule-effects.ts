@@ -21,8 +21,9 @@ export function findBrokenRulesAffectingStep(timeline: Timeline, step: number): 
 
 /** Returns the rules that the run follows, and whose breaking would change this step. */
 export function findRulesToBreakAt(timeline: Timeline, step: number): readonly BrokenRuleName[] {
-  const { broken, secret, recorded, smallProtocol } = timeline.spec;
-  if (step === 0 || secret === true || recorded !== undefined || smallProtocol !== undefined) return [];
+  const { broken, secret, recorded, smallProtocol, code } = timeline.spec;
+  if (step === 0 || secret === true || recorded !== undefined || smallProtocol !== undefined || code !== undefined)
+    return [];
   const differs = createRuleTrial(timeline, step);
   return BROKEN_RULE_NAMES.filter((name) => !broken.includes(name) && differs([...broken, name]));
 }

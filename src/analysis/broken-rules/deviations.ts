@@ -11,7 +11,11 @@ export interface RaftGuaranteeCaveats {
   readonly fallen: readonly InvariantName[];
   /** The broken rules that may be revealed, each with the invariants that it can violate. */
   readonly broken: readonly { readonly name: BrokenRuleName; readonly falls: readonly string[] }[];
+  readonly hasEditedCode?: boolean;
 }
+
+/** What holds for every event under edited code, for callers that have no timeline. */
+export const CODE_CAVEATS: RaftGuaranteeCaveats = { fallen: [], broken: [], hasEditedCode: true };
 
 /** Returns the caveats at an event, or null while the run follows Raft and all its assumptions. */
 export function getGuaranteeCaveatsAt(
@@ -20,6 +24,8 @@ export function getGuaranteeCaveatsAt(
 ): RaftGuaranteeCaveats | null {
   const { spec, violations, tamperingActions } = timeline;
   const fallen = violations.filter((violation) => violation.step <= step).map(({ invariant }) => invariant);
+  if (spec.code !== undefined) return { ...CODE_CAVEATS, fallen };
+
   const isByLease = fact.type === 'LeaseChecked' || (fact.type === 'ReadServed' && fact.mode === 'lease');
   const isRaft =
     spec.broken.length + fallen.length === 0 &&

@@ -32,9 +32,9 @@ export interface LogSurvey extends FutureLeaders {
   readonly followsRaft: boolean;
 }
 
-/** False if a custom or broken rule may commit without a majority, or lose what is committed. */
-export function isCommitSafe({ rules, broken }: ClusterSpec): boolean {
-  return rules === undefined && broken.every((name) => getBrokenRule(name).falls === undefined);
+/** False if edited code or a custom or broken rule may commit without a majority, or lose what is committed. */
+export function isCommitSafe({ rules, broken, code }: ClusterSpec): boolean {
+  return code === undefined && rules === undefined && broken.every((name) => getBrokenRule(name).falls === undefined);
 }
 
 /** Once a safety rule `isViolated` or a disk is lost, Raft's guarantees prove nothing. */
@@ -59,10 +59,15 @@ export function isInPrefix({ moment }: LogSurvey, prefix: LogPrefix, entry: Entr
 export function judgeEntry(survey: LogSurvey, entry: EntryId): EntryVerdict {
   const { moment, followsRaft } = survey;
   const log = findLogWith(survey, entry);
-  if (log === undefined) return mayArrive(survey, entry) ? 'unknown' : 'lost';
+  if (log === undefined) return mayArrive(survey, entry) || isLeftOnDisk(moment, entry) ? 'unknown' : 'lost';
 
   const isOnlyAssumed = findTermAt(moment, log, entry.index) === undefined && entry.term < log.baseTerm;
   return followsRaft && !isOnlyAssumed ? judgeByFutureLeaders(survey, entry, log) : 'unknown';
+}
+
+/** Edited code may erase an entry without saving its log, and then a restart brings it back. */
+function isLeftOnDisk({ spec, world }: LogMoment, { index, term }: EntryId): boolean {
+  return spec.code !== undefined && world.hosts.some(({ disk }) => disk?.log.termAt(index) === term);
 }
 
 /** `log` has the entry. */

@@ -52,8 +52,8 @@ export function findMajorities(timeline: Timeline, step: number, options: Majori
 
 function chooseTallies(timeline: Timeline, step: number, options: MajorityOptions): Majorities {
   const { spec } = timeline;
-  // The logs of a real cluster do not say whom each server has counted.
-  if (spec.smallProtocol !== undefined || spec.recorded !== undefined) return NO_MAJORITIES;
+  // The logs of a real cluster do not say whom each server has counted, and edited code counts as it likes.
+  if (spec.smallProtocol !== undefined || spec.recorded !== undefined || spec.code !== undefined) return NO_MAJORITIES;
 
   const { sinceStep, requested, hidden, candidate, omitsCopies = false, omitsPossible = false } = options;
   const moment = { timeline, step, sinceStep, view: new ClusterView(spec, timeline.worldAt(step)) };

@@ -89,6 +89,8 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
     if (!works(id)) return view.isRunning(id) ? 'hanging' : 'frozen';
     if (!isQuorum(configuration, [id, ...answers]) && redefinesQuorum(spec)) return 'outnumbered';
     if (!isQuorum(configuration, [id, ...answers])) return answers.length === 0 ? 'alone' : 'minority';
+    // Edited code may have heard of a newer term, and carry on.
+    if (spec.code !== undefined) return 'followed';
     const willing = answers.filter((other) => (view.server(other)?.currentTerm ?? 0) <= currentTerm);
     return isQuorum(configuration, [id, ...willing]) ? 'followed' : 'replaced';
   };
@@ -258,8 +260,9 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   );
 }
 
-/** Whether a rule of the run elects or commits with other servers than a majority of the voters. */
-function redefinesQuorum({ rules, broken }: ClusterSpec): boolean {
+/** Whether the run's rules or code may elect or commit with other servers than a majority of the voters. */
+function redefinesQuorum({ rules, broken, code }: ClusterSpec): boolean {
+  if (code !== undefined) return true;
   return (rules?.win ?? rules?.commit) !== undefined || broken.some((name) => getBrokenRule(name).counts !== undefined);
 }
 

@@ -179,3 +179,9 @@ export function tallyConfirmations(view: ClusterView, leader: Leader, responders
   const halves = countHalves(view, leader, [id, ...responders]);
   return { of: 'confirmations', server: id, term, halves, refused: [], isEnough: halves.every(meetsThreshold) };
 }
+
+/** Edited code may count its votes in a variable of its own, so an empty `votes` says nothing about them. */
+export function getShownPoll(server: Server, { code }: ClusterView['spec']): ReturnType<typeof getPoll> {
+  const poll = getPoll(server);
+  return code !== undefined && poll?.granted.length === 0 ? null : poll;
+}

@@ -124,6 +124,7 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   const asked = question.value;
   if (asked.kind === 'lose' || asked.kind === 'winners')
     return printPlainAnswer(answerProspect(moment, asked, name), world, args, io);
+  if (spec.code !== undefined) return printPlainAnswer([words.editedCode], world, args, io);
 
   const isAsked = ({ client, request }: AppliedRequest): boolean =>
     asked.kind === 'answer' && client === asked.client && request === asked.request;

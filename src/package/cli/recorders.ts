@@ -1,3 +1,4 @@
+import { CODE_CAVEATS } from '#analysis/broken-rules/deviations.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun, TraceEvent } from '#engine/cluster/types.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
@@ -88,7 +89,8 @@ class ShivizWriter {
       const host = hosts.find(({ address }) => address === server);
       const principal = pickPrincipalEvent(events);
       if (host === undefined || principal === null) continue;
-      const sentence = describeEvent(principal, formatAddress, texts, null, events).sentence.replace(/\s+/g, ' ');
+      const caveats = host.state.kind === 'server' && host.state.program !== undefined ? CODE_CAVEATS : null;
+      const sentence = describeEvent(principal, formatAddress, texts, caveats, events).sentence.replace(/\s+/g, ' ');
       const clock = JSON.stringify(this.clockAfter(formatAddress(server), events));
       this.sink.write(`${sentence} [${formatHostState(host)} atUs=${run.nowUs}]\n${formatAddress(server)} ${clock}\n`);
     }

@@ -387,6 +387,9 @@ export function describeStep(
   }
 
   if (timeline.spec.smallProtocol !== undefined) return texts.protocols.start;
+  const [aboutCode] = narrator.peek()?.describeCodeAtStart({ timeline, texts, name }) ?? [];
+  if (aboutCode !== undefined) return aboutCode;
+
   const areFollowers = timeline
     .worldAt(0)
     .hosts.every(({ state, up }) => state.kind !== 'server' || (up && state.raft.role === 'follower'));

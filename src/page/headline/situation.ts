@@ -27,6 +27,8 @@ export function describeSituation({ timeline, step }: TimelineStep, { texts, nam
   const { situation } = texts.narration;
   const world = timeline.worldAt(step);
   const status = getLeadershipStatus(timeline.spec, world);
+  if (timeline.spec.code !== undefined) return describeUnderCode(status, { texts, name });
+
   const running = listServerHosts(world)
     .filter(({ up }) => up)
     .map(({ state }) => state.raft);
@@ -55,6 +57,12 @@ export function describeSituation({ timeline, step }: TimelineStep, { texts, nam
   if (status.candidates.length > 0 || newest.answers.length === 0)
     return { sentence: leadership, isRemarkable: status.candidates.length > 0 };
   return { sentence: describeWork(leader, name(leader.id), situation), isRemarkable: false };
+}
+
+/** A role does not say what edited code sends or may commit, so this tells only who leads and whom it reaches. */
+function describeUnderCode(status: LeadershipStatus, context: TextContext): Situation {
+  const isRemarkable = status.leaders.length > 1 || status.leaders.some(({ state }) => state !== 'followed');
+  return { sentence: describeLeadership({ ...status, candidates: [] }, context), isRemarkable };
 }
 
 /** There is no leader, and nothing keeps one from winning. */

@@ -16,9 +16,10 @@ import { getDisplayedQuestion } from './quiz.ts';
 export const narrator = lazyModule(async () => {
   const [module] = await Promise.all([import('./narrator.ts'), loadTexts('en')]);
   lateBindings.getAutomaticPace = module.getAutomaticPace;
-  const { describeCurrentFact, describeRunEvent, describeViolationDetails } = module;
+  const { describeCodeAtStart, describeCurrentFact, describeRunEvent, describeViolationDetails } = module;
   const { countSceneTallyColumns, getRingLayer, getTableLayers } = module;
   return {
+    describeCodeAtStart,
     describeCurrentFact,
     describeRunEvent,
     describeViolationDetails,

@@ -3,7 +3,7 @@ import type { TraceEvent } from '#engine/cluster/types.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { findNarratedFact } from '#story/narrated-fact.ts';
 import { Pacer } from '#story/pace.ts';
-import { describeEventInRun } from '#texts/describe/events/events.ts';
+import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { describeHeadline, type HeadlineText } from '#texts/describe/story/headline.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
@@ -14,6 +14,7 @@ import type { RunCursor } from '../store/types.ts';
 
 /** The story, the tallies, the trail and the sentences about events. They are large, so narration.ts loads them after the first render. */
 
+export { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 export { describeViolationDetails } from '#texts/describe/violations.ts';
 export { countSceneTallyColumns, getRingLayer, getTableLayers } from './moment-view.ts';
 

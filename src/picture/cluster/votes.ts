@@ -1,4 +1,4 @@
-import { getPoll, tallyVotes } from '#analysis/tallies/tally.ts';
+import { getShownPoll, tallyVotes } from '#analysis/tallies/tally.ts';
 import { at } from '#base/assert.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { majorityOf } from '#raft/configuration.ts';
@@ -28,7 +28,7 @@ export function addVoteAnnotations(
   world: World,
   context: ClusterDrawContext,
 ): void {
-  const poll = getPoll(candidate);
+  const poll = getShownPoll(candidate, context.spec);
   if (poll === null || context.hidden.term.includes(candidate.id)) return;
 
   const { layout, name, texts } = context;

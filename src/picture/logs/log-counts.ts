@@ -70,7 +70,7 @@ export function countStoredEntries(
       tally,
       scope,
       isLocked,
-      isOlderTerm: !isLocked && term < newestTerm && isMajority(tally),
+      isOlderTerm: !isLocked && term < newestTerm && isMajority(tally) && timeline.spec.code === undefined,
     };
     if (!isLocked || isMajority(tally) || timeline.spec.raft.membership === 'off') return count;
 

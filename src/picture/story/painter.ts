@@ -9,7 +9,7 @@ import type { StoryRow } from '#story/rows.ts';
 import { listRowsOf, type Story, type StoryItem } from '#story/story.ts';
 import { changesTermOrRole, type StoryStep, winsElection } from '#story/story-step.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
-import { describeViolations } from '#texts/describe/story/notes.ts';
+import { describeInitialNotes } from '#texts/describe/story/notes.ts';
 import { describeStoryItem, type StoryItemText, toPlainText } from '#texts/describe/story/story.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import { captionAt } from '../figure-input.ts';
@@ -79,10 +79,10 @@ export function paintStory(story: Story, layout: StoryLayout, options: StoryPain
   return new StoryPainter(story, layout, options).paint();
 }
 
-/** Returns the given headings, and those for the invariants that the run violates from the start. */
-export function listHeadings({ timeline, initialViolations }: Story, options: StoryPaintOptions): StoryHeading[] {
-  const violations = describeViolations(initialViolations, { ...options, timeline });
-  return [...(options.headings ?? []), ...violations.map((text) => ({ text, isWarning: true }))];
+/** Returns the given headings, and those for what is wrong with the run from the start. */
+export function listHeadings(story: Story, options: StoryPaintOptions): StoryHeading[] {
+  const notes = describeInitialNotes(story, { ...options, timeline: story.timeline });
+  return [...(options.headings ?? []), ...notes.map((text) => ({ text, isWarning: true }))];
 }
 
 const NAMES_HEIGHT = 21;

@@ -29,6 +29,8 @@ export function readRequests(step: StoryStep): Statement[] {
     statements.push({ kind: 'receivesCommand', client: from, operations: [message.operation] });
   for (const response of listResponses(step)) {
     if (response.status === 'ok' || response.status === 'unknown') continue;
+    // Edited code may refuse a command although it knows the leader.
+    if (response.status === 'refused' && step.difference !== null) continue;
     const leader = response.status === 'redirect' ? response.leaderHint : null;
     statements.push({ kind: 'turnsAway', status: response.status, leader });
   }

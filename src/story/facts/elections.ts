@@ -10,6 +10,7 @@ import {
   findFact,
   getReceived,
   getServerStates,
+  runsEditedCode,
   type StoryStep,
   startsElection,
   startsPreVote,
@@ -50,7 +51,21 @@ function findRefuser(step: StoryStep): number | null {
 }
 
 export function readElection(step: StoryStep, timeline: Timeline): Statement[] {
-  return [...readCampaign(step), ...readVote(step, timeline.spec), ...readDeadlock(step, timeline), ...readWin(step)];
+  return [
+    ...readIrregularRole(step),
+    ...readCampaign(step),
+    ...readVote(step, timeline.spec),
+    ...readDeadlock(step, timeline),
+    ...readWin(step),
+  ];
+}
+
+function readIrregularRole(step: StoryStep): Statement[] {
+  const server = getRaftState(step.after);
+  if (server === null || server.role === 'follower' || !runsEditedCode(step) || !changesTermOrRole(step)) return [];
+
+  const isElection = startsElection(step) || startsPreVote(step) || winsElection(step);
+  return isElection ? [] : [{ kind: 'takesRole', role: server.role, term: server.currentTerm }];
 }
 
 function readCampaign(step: StoryStep): Statement[] {
@@ -94,8 +109,8 @@ function readVote(step: StoryStep, spec: ClusterSpec): Statement[] {
 }
 
 /** Under other rules, a server may vote twice or win without a majority. */
-function hasRaftElections({ rules, broken }: ClusterSpec): boolean {
-  return broken.length === 0 && (rules?.vote ?? rules?.win ?? rules?.stepDown) === undefined;
+function hasRaftElections({ rules, broken, code }: ClusterSpec): boolean {
+  return code === undefined && broken.length === 0 && (rules?.vote ?? rules?.win ?? rules?.stepDown) === undefined;
 }
 
 /** Reads that the step splits the vote, or leaves a candidate with all the votes that it can get. */

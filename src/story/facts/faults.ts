@@ -39,16 +39,23 @@ function readEffects(step: StoryStep, timeline: Timeline): Statement[] {
   return [...readDetails(step), readCommit(step, committed, timeline)];
 }
 
+function readCrash(step: StoryStep): Statement[] {
+  const event = findFact(step, 'CodeFailed');
+  if (event === undefined) return [{ kind: 'hostFault', type: 'Crashed' }];
+
+  const failure: Statement = { kind: 'codeFails', event };
+  return findFact(step, 'Restarted') === undefined ? [failure] : [{ kind: 'hostFault', type: 'Restarted' }, failure];
+}
+
 function readFault(step: StoryStep): Statement[] {
   const fault = findFault(step);
-  const crash: Statement = { kind: 'hostFault', type: 'Crashed' };
 
   switch (fault?.type) {
     case 'Crashed': {
       const { removed } = getLogChange(step);
-      if (removed === null) return [crash];
+      if (removed === null) return readCrash(step);
       // A broken rule can also lose what was written.
-      return [crash, { kind: step.isDeviation ? 'losesInCrash' : 'unwritten', entries: removed }];
+      return [...readCrash(step), { kind: step.isDeviation ? 'losesInCrash' : 'unwritten', entries: removed }];
     }
     case 'Restarted':
     case 'Paused':
@@ -57,7 +64,7 @@ function readFault(step: StoryStep): Statement[] {
       return [{ kind: 'hostFault', type: fault.type }];
     case 'DiskWiped': {
       const wipe: Statement = { kind: 'hostFault', type: fault.type };
-      return step.before?.up === true ? [crash, wipe] : [wipe];
+      return step.before?.up === true ? [...readCrash(step), wipe] : [wipe];
     }
     case 'Partitioned':
       if (findPartition(step)?.length === 1) return [{ kind: 'healed' }];

@@ -15,14 +15,14 @@ type Kind = Statement['kind'];
 
 const TURNING_POINTS: ReadonlySet<Kind> = new Set<Kind>([
   ...(['wins', 'stepsDown', 'commits', 'erases'] as const),
-  ...(['hostFault', 'partition', 'healed', 'links', 'linksChanged', 'edited'] as const),
+  ...(['hostFault', 'codeFails', 'partition', 'healed', 'links', 'linksChanged', 'edited'] as const),
 ]);
 const OUTCOMES: ReadonlySet<Kind> = new Set<Kind>([
   ...(['splitVote', 'alreadyWon', 'tooFewCopies', 'installs'] as const),
   ...(['keeps', 'alreadyStores', 'unaffected'] as const),
 ]);
 const ROUTINE: ReadonlySet<Kind> = new Set<Kind>([
-  ...(['campaigns', 'follows', 'stores', 'appends', 'receivesSnapshot', 'takesSnapshot'] as const),
+  ...(['campaigns', 'takesRole', 'follows', 'stores', 'appends', 'receivesSnapshot', 'takesSnapshot'] as const),
   ...(['sends', 'cannotSend', 'turnsAway', 'event', 'rejects', 'mismatches', 'countsReply'] as const),
 ]);
 

@@ -19,6 +19,7 @@ import {
   getReceived,
   getSenderChange,
   getServerStates,
+  runsEditedCode,
   type StoryStep,
   winsElection,
 } from '../story-step.ts';
@@ -95,7 +96,8 @@ function readWaitingClients({ hosts }: StoryStep, { log, first, last }: EntrySpa
 
 /** After a violation, servers may have committed different entries, of which only one is recorded. */
 function isKnownUncommitted(entries: EntrySpan, { step }: StoryStep, timeline: Timeline): boolean {
-  const isCertain = timeline.spec.recorded === undefined && (timeline.violations[0]?.step ?? Infinity) > step;
+  const { recorded, code } = timeline.spec;
+  const isCertain = recorded === undefined && code === undefined && (timeline.violations[0]?.step ?? Infinity) > step;
   return isCertain && findCommittedPart(timeline, step, entries) === null;
 }
 
@@ -150,13 +152,15 @@ function readWithheldCommit(step: StoryStep, { commitments, spec }: Timeline): S
   const { index, entryTerm: term, stored } = values;
   const entries = { log: leader.log, first: index, last: index };
   const common = { kind: 'withholdsCommit', entries, stored, term } as const;
-  if (term >= leader.currentTerm) return [{ ...common, cause: 'rule' }];
+  if (term >= leader.currentTerm || spec.code !== undefined) return [{ ...common, cause: 'rule' }];
 
   const isCommitted = isCoveredByCommitPoint(commitments.getActualCommitPoint(spec, step), index, term);
   return [{ ...common, cause: isCommitted ? 'cannotKnow' : 'oldTerm' }];
 }
 
 function readTooFewCopies(step: StoryStep): Statement[] {
+  if (runsEditedCode(step)) return [];
+
   const { was, is: leader } = getServerStates(step) ?? {};
   const follower = getReceived(step)?.from;
   if (was?.role !== 'leader' || leader?.role !== 'leader' || follower === undefined) return [];

@@ -10,7 +10,7 @@ import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type CustomDeviation, findCustomDeviation, type RuleSources } from '../custom-rules.ts';
 import { findCommittedPart, findObjection, isRefusal, type Objection } from '../reasons.ts';
-import { type EntrySpan, findFact, getLogChange, getReceived, type StoryStep } from '../story-step.ts';
+import { type Difference, type EntrySpan, findFact, getLogChange, getReceived, type StoryStep } from '../story-step.ts';
 import type { CopyCount } from './types.ts';
 
 interface Remarks {
@@ -23,6 +23,7 @@ interface Remarks {
   /** What a custom rule says, and what Raft's rule says for the same inputs. */
   customAnswer: { deviation: CustomDeviation };
   raftAnswer: { deviation: CustomDeviation };
+  differs: { difference: Difference };
   brokenRule: { rule: BrokenRuleName };
   /** `rule` is null if it is secret or unknown. */
   deviates: { rule: Decision['rule'] | null };
@@ -88,6 +89,8 @@ function readLoss(step: StoryStep, timeline: Timeline): Remark[] {
 /** What a custom rule compared comes first, and then what Raft would have done. */
 function readCauses(step: StoryStep, timeline: Timeline, rules: RuleSources | undefined): Remark[] {
   if (!step.isDeviation) return [];
+  if (step.difference !== null) return [{ kind: 'differs', difference: step.difference }];
+
   const decisions = readDecisions(step, timeline);
   const deviation = rules === undefined ? null : findCustomDeviation(timeline, step.step, rules);
   if (deviation === null) return decisions.length > 0 ? decisions : readRules(step, timeline);

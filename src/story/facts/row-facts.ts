@@ -5,7 +5,7 @@ import { getRequestOutcome } from '../exchanges.ts';
 import { canExchange, listUnexplainedLosses } from '../network.ts';
 import { isLogMismatch } from '../reasons.ts';
 import { getFirstStep, type StoryRow } from '../rows.ts';
-import { changesLog, findFact, getReceived, type StoryStep } from '../story-step.ts';
+import { changesLog, findFact, getReceived, runsEditedCode, type StoryStep } from '../story-step.ts';
 import { withCauses } from './causes.ts';
 import { getVoteRequest } from './elections.ts';
 import { readFaultRow } from './faults.ts';
@@ -111,7 +111,7 @@ function withoutRepeatedReassurance(fact: StoryFact, position: number, facts: re
 function isOutrankedVote({ kind, steps: [step] }: StoryFact): boolean {
   const request = getVoteRequest(step);
   const log = getRaftState(step.before)?.log;
-  if (kind !== 'votes' || request === null || log === undefined) return false;
+  if (kind !== 'votes' || request === null || log === undefined || runsEditedCode(step)) return false;
   return log.lastIndex >= request.lastLogIndex && log.lastTerm < request.lastLogTerm;
 }
 

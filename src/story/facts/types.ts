@@ -3,6 +3,7 @@ import type { Fact, FinishedOperation, WireMessage } from '#engine/cluster/types
 import type { Address } from '#engine/simulation/types.ts';
 import type { Operation } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
+import type { Role } from '#raft/server.ts';
 import type { Objection } from '../reasons.ts';
 import type { EntrySpan, FactOf, SenderChange, StoryStep } from '../story-step.ts';
 
@@ -25,6 +26,7 @@ export type StoryFact = Statement & Occurrence;
 
 interface FaultStatements {
   hostFault: { type: 'Crashed' | 'Restarted' | 'Paused' | 'Resumed' | 'Joined' | 'DiskWiped' };
+  codeFails: { event: FactOf<'CodeFailed'> };
   unwritten: { entries: EntrySpan };
   partition: { groups: readonly (readonly Address[])[] };
   healed: object;
@@ -53,6 +55,8 @@ interface ElectionStatements {
   /** `outranked` are voters whose logs are at least as long as the winner's, but end before its `lastTerm`. */
   wins: { term: number; lastTerm: number; outranked: readonly Address[] };
   stepsDown: { cause: 'newerTerm' | 'noQuorum' | 'removed' | 'other'; term: number; sender: Address | null };
+  /** Edited code makes a server candidate or leader of a term, without starting or winning an election. */
+  takesRole: { role: Role; term: number };
   /** `refuser` is the server whose refusal carried the new term. */
   follows: { leader: Address | null; term: number; wasCandidate: boolean; refuser: Address | null };
 }

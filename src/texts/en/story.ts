@@ -71,6 +71,7 @@ export const story = {
     givesUp: '{who} {count:abandons its election and follows|abandon their elections and follow} {leader}.',
     learnsFromRefusal:
       '{who} {count:learns|learn} of term {term} from {refuser}’s refusal, and {count:is a follower|are followers}.',
+    takesRole: '{who} {count:is|are each} now a {role} in term {term}.',
     adoptsTerm: '{who} {count:moves|move} to term {term} as {count:a follower|followers}.',
   },
 
@@ -239,6 +240,48 @@ export const story = {
     other: 'Under Raft, {who} would act differently here.',
     violationAgain: 'This violates “{title}”.',
     violation: '“{title}” is violated: {finding}',
+  },
+
+  /** What edited code does on one server, and what Raft would do from the same state. */
+  differences: {
+    variable: 'On {who}, {variable} is {own}. Under Raft, it would be {raft}.',
+    role: '{who} is a {own}. Under Raft, it would be a {raft}.',
+    wins: '{who} becomes leader with votes = {votes}. Raft would not.',
+    vote: {
+      yes: '{who} grants {to} its vote. Raft would refuse.',
+      no: '{who} refuses {to} its vote. Raft would grant it.',
+    },
+    request: {
+      yes: '{who} accepts {to}’s request. Raft would reject it.',
+      no: '{who} rejects {to}’s request. Raft would accept it.',
+    },
+    keeps: '{who} keeps {entries}. Raft would erase {size:it|them}.',
+    keepsInstead: '{who} keeps {entries}. Raft would replace {size:it|them} with {replacement}.',
+    keepsOwn: '{who} keeps its own {entries}. Raft would take the leader’s.',
+    adds: '{who} adds an entry of term {term} at index {index}. Raft would not add that entry.',
+    lacks: '{who}’s log lacks {entries}. Under Raft, it would have {size:it|them}.',
+    unsaved: {
+      term: '{who} does not save its term. Raft would.',
+      vote: '{who} does not save its vote. Raft would.',
+      log: '{who} does not save its log. Raft would.',
+    },
+    machine: 'In {who}’s state machine, {key} is {own}. Under Raft, it would be {raft}.',
+    messages: {
+      missing: '{who} does not send {to} {a message}. Raft would.',
+      fewer: '{who} does not send {to} another {message}. Raft would.',
+      extra: '{who} sends {to} {a message}. Raft would not.',
+      further: '{who} sends {to} an extra {message}. Raft would not.',
+      early: '{who} sends its {message} to {to} at once. Raft would wait for the disk.',
+      held: '{who}’s {message} to {to} waits for the disk. Raft would send it at once.',
+    },
+    field: 'In {who}’s {message} to {to}, {field} is {own}. Under Raft, it would be {raft}.',
+    timers: {
+      started: '{who} resets its {timer}. Raft would not.',
+      notStarted: '{who} does not reset its {timer}. Raft would.',
+      stopped: '{who} stops its {timer}. Raft would not.',
+      notStopped: '{who} does not stop its {timer}. Raft would.',
+    },
+    timeout: '{who}’s {timer} has {own} left. Under Raft, it would have {raft}.',
   },
 
   /** What a custom rule says against Raft. `{tests}` are its comparisons with their values. */

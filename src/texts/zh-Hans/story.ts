@@ -64,6 +64,7 @@ export const story = {
     follows: '{who} 在任期 {term} 跟随 {leader}。',
     givesUp: '{who} 放弃参选，跟随 {leader}。',
     learnsFromRefusal: '{who} 从 {refuser} 的拒绝中得知任期 {term}，成为跟随者。',
+    takesRole: '{who} 现在是任期 {term} 的{role}。',
     adoptsTerm: '{who} 以跟随者的身份进入任期 {term}。',
   },
 
@@ -224,6 +225,41 @@ export const story = {
     other: '按照 Raft，{who} 在这里的行为会不同。',
     violationAgain: '这违反了“{title}”。',
     violation: '违反了“{title}”：{finding}',
+  },
+
+  differences: {
+    variable: '{who} 的 {variable} 是 {own}。按照 Raft，应当是 {raft}。',
+    role: '{who} 是{own}。按照 Raft，应当是{raft}。',
+    wins: '{who} 在 votes = {votes} 时成为领导者。Raft 不会这样做。',
+    vote: { yes: '{who} 把票投给了 {to}。Raft 会拒绝。', no: '{who} 拒绝投票给 {to}。Raft 会同意。' },
+    request: { yes: '{who} 接受了 {to} 的请求。Raft 会拒绝。', no: '{who} 拒绝了 {to} 的请求。Raft 会接受。' },
+    keeps: '{who} 保留了 {entries}。Raft 会将其移除。',
+    keepsInstead: '{who} 保留了 {entries}。Raft 会将其替换为 {replacement}。',
+    keepsOwn: '{who} 保留了自己的 {entries}。Raft 会换成领导者的条目。',
+    adds: '{who} 在索引 {index} 处追加了一个任期 {term} 的条目。Raft 不会追加该条目。',
+    lacks: '{who} 的日志中没有 {entries}。按照 Raft，应当有。',
+    unsaved: {
+      term: '{who} 没有把任期写入磁盘。Raft 会写入。',
+      vote: '{who} 没有把投票写入磁盘。Raft 会写入。',
+      log: '{who} 没有把日志写入磁盘。Raft 会写入。',
+    },
+    machine: '在 {who} 的状态机中，{key} 是 {own}。按照 Raft，应当是 {raft}。',
+    messages: {
+      missing: '{who} 没有向 {to} 发送{message}。Raft 会发送。',
+      fewer: '{who} 没有向 {to} 再发送一条{message}。Raft 会发送。',
+      extra: '{who} 向 {to} 发送了{message}。Raft 不会发送。',
+      further: '{who} 向 {to} 多发送了一条{message}。Raft 不会发送。',
+      early: '{who} 立即向 {to} 发送了{message}。Raft 会先等待落盘。',
+      held: '{who} 发给 {to} 的{message}在等待落盘。Raft 会立即发送。',
+    },
+    field: '在 {who} 发给 {to} 的{message}中，{field} 是 {own}。按照 Raft，应当是 {raft}。',
+    timers: {
+      started: '{who} 重置了{timer}。Raft 不会重置。',
+      notStarted: '{who} 没有重置{timer}。Raft 会重置。',
+      stopped: '{who} 停止了{timer}。Raft 不会停止。',
+      notStopped: '{who} 没有停止{timer}。Raft 会停止。',
+    },
+    timeout: '{who} 的{timer}还剩 {own}。按照 Raft，应当还剩 {raft}。',
   },
 
   customRules: {

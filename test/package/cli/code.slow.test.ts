@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { messages } from '#features/why-not/texts/en/index.ts';
 import { openRun, parseScenario } from '#package/index.ts';
 import { editCode, RAFT_CODE } from '../../code/programs.ts';
 import { runCliInMemory } from './memory-io.ts';
@@ -70,4 +71,9 @@ it('checks the syntax in openRun, and not in parseScenario', async () => {
   const opened = await openRun({ ...invalid, code: editCode({ 'count.win': null }) });
   opened.play({ ms: 1000 });
   expect(opened.state().servers.map(({ role }) => role)).not.toContain('leader');
+});
+
+it('says that "why" does not explain edited code', async () => {
+  const { output } = await runCliInMemory('why a.json --at 1s', { 'a.json': { code: CRASHING } });
+  expect(output.replace(/\s+/g, ' ')).toContain(messages.whyNot.editedCode);
 });

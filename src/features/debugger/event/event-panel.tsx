@@ -11,7 +11,7 @@ import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
-import { describeEventInRun } from '#texts/describe/events/events.ts';
+import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { ConsistencyViolationNote } from '../inspector/client-panel.tsx';
 import { type DebuggerTextContext, getDebuggerTexts } from '../texts/index.ts';
 import { describeArrival, useCurrentEvent } from './current-event.ts';

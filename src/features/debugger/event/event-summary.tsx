@@ -3,7 +3,7 @@ import { getHiddenValues } from '#page/scene/focus.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
-import { describeEventInRun } from '#texts/describe/events/events.ts';
+import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { describeArrival, useCurrentEvent } from './current-event.ts';
 

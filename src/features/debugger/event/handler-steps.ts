@@ -87,7 +87,8 @@ export function listFaults(
   const own = steps.filter((other) => other.step === step && other.isDeviation && !isShown);
   const violations = timeline.violations.filter((violation) => violation.step === step);
   const context = { timeline, name, texts };
-  const notes = listNotes(own, timeline).filter(({ kind }) => kind !== 'violation');
+  // The event's sentence names a difference of edited code.
+  const notes = listNotes(own, timeline).filter(({ kind }) => kind !== 'violation' && kind !== 'differs');
   return [...describeNotes(notes, context), ...describeViolations(violations, context)];
 }
 

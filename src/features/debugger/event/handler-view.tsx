@@ -51,7 +51,9 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
     () => (hidesAnswer ? [] : listFaults(timeline, step, lines, texts, name)),
     [timeline, step, lines, texts, name, hidesAnswer],
   );
-  const arrival = hidesAnswer ? '' : describeUnusualArrival(timeline, step, texts, name);
+  // Under edited code the sentence must show, since it names the difference from Raft.
+  const arrival =
+    hidesAnswer || timeline.spec.code !== undefined ? '' : describeUnusualArrival(timeline, step, texts, name);
   const showsSentence = !hidesAnswer && (isSentenceWanted || (!hasCheck && arrival === ''));
 
   return (

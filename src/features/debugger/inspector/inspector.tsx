@@ -96,7 +96,8 @@ function EntryPanel({ index, term }: { readonly index: number; readonly term: nu
   const { spec, commitments: history } = useCurrentTimeline();
   const moment = { spec, world, committed: history.getActualCommitPoint(spec, world) };
   const commitment = judgeCommitment(moment, runToCompletion(surveyStartingLogs(spec)), { index, term });
-  const commitments = { yes: inspector.committed, no: inspector.uncommitted, unknown: inspector.mayBeCommitted };
+  const yes = spec.code === undefined ? inspector.committed : inspector.committedByCode;
+  const commitments = { yes, no: inspector.uncommitted, unknown: inspector.mayBeCommitted };
 
   const servers = listServerHosts(world);
   const holders = servers.filter((host) => termAt(host, index) === term);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
-import { getPoll, listKnownHolders, tallyCopies } from '#analysis/tallies/tally.ts';
+import { getShownPoll, listKnownHolders, tallyCopies } from '#analysis/tallies/tally.ts';
 import { formatMs, usToMs } from '#base/time.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listSortedKeyValues, machineFromSnapshotData } from '#engine/cluster/machine.ts';
@@ -149,10 +149,11 @@ function PeersSection({ host, server }: { readonly host: ClusterHost; readonly s
   const { inspector, common } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const editor = useServerStateEditor(host);
+  const { spec } = useCurrentTimeline();
   const others = server.role === 'leader' ? followersOf(server) : peersOf(server);
   if (others.length === 0) return null;
 
-  const poll = getPoll(server);
+  const poll = getShownPoll(server, spec);
   if (poll !== null) {
     const { granted, refused, of } = poll;
     const answer = (id: number): string => {

@@ -19,8 +19,13 @@ import { WinnersAnswer } from './winners-answer.tsx';
 
 /** Answers a question about the moment at the cursor. */
 export default function WhyNotPanel({ question }: { readonly question: PanelQuestion }) {
+  const { whyNot } = useFeatureTexts(getWhyNotTexts);
+  const { spec } = useDisplayedStep().timeline;
+
   if (question.kind === 'lose') return <FateAnswer entry={question} />;
   if (question.kind === 'winners') return <WinnersAnswer />;
+  if (spec.code !== undefined)
+    return <AnswerFrame title={whyNot.title} sentences={[whyNot.editedCode]} isBusy={false} />;
   return <Explanation question={question} />;
 }
 

@@ -1,6 +1,5 @@
-import { getGuaranteeCaveatsAt, type RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts';
+import type { RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts';
 import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
-import type { Timeline } from '#timeline/timeline.ts';
 import { getProtocolFormatters } from '../../protocols/formatters.ts';
 import { fillTemplateUnchecked } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
@@ -42,6 +41,20 @@ const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof Texts['eventS
   'logsMatchWithEntries',
 ]);
 
+/** These rely on what Raft does in other steps, such as resetting a timer or holding messages. */
+const SENTENCES_ASSUMING_LISTING: ReadonlySet<string> = new Set<keyof Texts['eventSentences']>([
+  ...(['timesOut', 'timesOutAgain', 'asksForPreVotes', 'asksForPreVotesAgain', 'winsPreVotes'] as const),
+  ...(['startsAsFollower', 'Restarted', 'diskHangs', 'WriteStarted', 'EntriesDurable', 'BatchSent'] as const),
+  ...(['notCommitted', 'logsDiffer', 'LeaderHeard', 'operationFailed'] as const),
+]);
+
+function isInDoubt(sentence: string, doubts: RaftGuaranteeCaveats | null): boolean {
+  if (doubts === null) return false;
+  return (
+    SENTENCES_ASSUMING_RAFT.has(sentence) || (doubts.hasEditedCode === true && SENTENCES_ASSUMING_LISTING.has(sentence))
+  );
+}
+
 /**
  * Describes what happened in an event and, if a rule decided it, why. `doubts` is set if the run is not correct Raft.
  * The sentence about an accepted AppendEntries also needs `stepEvents`, the trace events of the same step.
@@ -63,11 +76,6 @@ export function describeEvent(
       ? getProtocolFormatters().describeProtocolEvent(fact, context)
       : describeFact(fact, context, doubts);
   return { title, sentence, ruling: explainDecision(fact, context, doubts) };
-}
-
-/** Describes an event with all that its run says about it. */
-export function describeEventInRun(timeline: Timeline, event: TraceEvent, name: HostNamer, texts: Texts): EventText {
-  return describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event), timeline.eventsOf(event.step));
 }
 
 function describeFact(
@@ -94,7 +102,6 @@ function describeFact(
     ];
   }
 
-  const sentence =
-    doubts !== null && SENTENCES_ASSUMING_RAFT.has(choice.sentence) ? undefined : sentences[choice.sentence];
+  const sentence = isInDoubt(choice.sentence, doubts) ? undefined : sentences[choice.sentence];
   return [title, sentence === undefined ? `${title}${fullStop}` : fillTemplateUnchecked(sentence, values)];
 }

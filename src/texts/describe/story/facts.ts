@@ -33,6 +33,7 @@ type Describers = {
 const DESCRIBERS: Describers = {
   // Faults
   hostFault: ({ type }, { faults, subjects }) => fillTemplate(faults[type], subjects),
+  codeFails: (fact, context): string => describeFact({ ...fact, kind: 'event' }, context),
   unwritten: ({ entries }, context) =>
     fillTemplate(context.faults.unwritten, { ...context.subjects, entries: nameRemovedEntries(entries, context) }),
   partition: ({ groups }, context) =>
@@ -56,6 +57,8 @@ const DESCRIBERS: Describers = {
   // Elections
   toldToTakeOver: ({ leader }, { elections, subjects, name }) =>
     fillTemplate(elections.told, { candidate: subjects.who, leader: name(leader) }),
+  takesRole: ({ role, term }, { elections, subjects, texts }) =>
+    fillTemplate(elections.takesRole, { ...subjects, role: texts.common.roles[role], term }),
   campaigns: ({ term, isPreVote }, { elections, subjects }) =>
     fillTemplate(isPreVote ? elections.preVote : elections.starts, { candidate: subjects.who, term }),
   votes: ({ candidate, isPreVote, isRepeated }, { elections, subjects, name }) => {
@@ -250,6 +253,7 @@ const DESCRIBERS: Describers = {
 
 /** The titles of these events would leave out what the reader needs. */
 const EVENTS_IN_FULL: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
+  'CodeFailed',
   'OrderGiven',
   'ActionIgnored',
   'EditRefused',

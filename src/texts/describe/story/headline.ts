@@ -1,9 +1,11 @@
+import { CODE_CAVEATS } from '#analysis/broken-rules/deviations.ts';
 import { listNotes } from '#story/facts/notes.ts';
 import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { getCopyReceivers } from '#story/headlines.ts';
 import type { Objection } from '#story/reasons.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
+import { describeCodeProblem } from '../edits.ts';
 import { describeEvent } from '../events/events.ts';
 import { toTemplateValues } from '../template-values.ts';
 import {
@@ -28,7 +30,11 @@ export interface HeadlineText {
 
 export function describeHeadline(fact: StoryFact, context: StoryTextContext): HeadlineText {
   const { timeline } = context;
-  const text = shortenElectionFact(fact, context) ?? shortenLogFact(fact, context) ?? shortenOtherFact(fact, context);
+  const text =
+    shortenUnderCode(fact, context) ??
+    shortenElectionFact(fact, context) ??
+    shortenLogFact(fact, context) ??
+    shortenOtherFact(fact, context);
 
   // Raft's reason does not hold for a step that goes against Raft.
   const [note] = describeNotes(listNotes(fact.steps, timeline), context);
@@ -38,6 +44,14 @@ export function describeHeadline(fact: StoryFact, context: StoryTextContext): He
   if (text.reason !== undefined || arrival?.kind !== 'receives' || arrival === fact) return text;
   // The outcome of a message says "it", so the message comes first.
   return { main: describeFact(arrival, context), reason: text.main };
+}
+
+/** The usual headlines of these facts say what Raft has done before or does next, which edited code need not. */
+const FACTS_ASSUMING_RAFT: ReadonlySet<StoryFact['kind']> = new Set(['campaigns', 'wins', 'stores', 'commits']);
+
+function shortenUnderCode(fact: StoryFact, context: StoryTextContext): HeadlineText | null {
+  if (context.timeline.spec.code === undefined || !FACTS_ASSUMING_RAFT.has(fact.kind)) return null;
+  return { main: describeFact(fact.kind === 'commits' ? { ...fact, count: null } : fact, context) };
 }
 
 function shortenElectionFact(fact: StoryFact, context: StoryTextContext): HeadlineText | null {
@@ -162,8 +176,18 @@ function shortenOtherFact(fact: StoryFact, context: StoryTextContext): HeadlineT
     }
     case 'edited':
       return { main: fillTemplate(texts.story.headlines.edited, subjects), reason: describeFact(fact, context) };
+    case 'codeFails': {
+      const { title } = describeEvent({ server: fact.hosts[0] ?? null, fact: fact.event }, name, texts, null);
+      return { main: title + texts.fullStop, reason: describeCodeProblem(fact.event.failure, texts) };
+    }
     case 'event': {
-      const { title, sentence } = describeEvent({ server: fact.hosts[0] ?? null, fact: fact.event }, name, texts, null);
+      const caveats = context.timeline.spec.code === undefined ? null : CODE_CAVEATS;
+      const { title, sentence } = describeEvent(
+        { server: fact.hosts[0] ?? null, fact: fact.event },
+        name,
+        texts,
+        caveats,
+      );
       const main = title + texts.fullStop;
       return main === sentence ? { main } : { main, reason: sentence };
     }

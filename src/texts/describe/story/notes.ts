@@ -1,6 +1,7 @@
 import { groupBy } from '#base/arrays.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { StoryNote } from '#story/facts/notes.ts';
+import type { Story } from '#story/story.ts';
 import { relabelHost } from '../../host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../../template.ts';
 import { describeViolationDetails } from '../violations.ts';
@@ -13,6 +14,7 @@ import {
   type StoryTextContext,
   type Subjects,
 } from './context.ts';
+import { describeCodeAtStart, describeDifference } from './differences.ts';
 
 /** Words the notes of a row, and says once what holds for several servers. */
 export function describeNotes(notes: readonly StoryNote[], context: StoryTextContext): string[] {
@@ -21,6 +23,12 @@ export function describeNotes(notes: readonly StoryNote[], context: StoryTextCon
     const hosts = group.map(({ step }) => step.host);
     return describeNote(group[0], nameHosts(hosts, context), context) ?? [];
   });
+}
+
+/** Returns the notes on the run's initial state, if the story begins there. */
+export function describeInitialNotes({ firstStep, initialViolations }: Story, context: StoryTextContext): string[] {
+  const violations = describeViolations(initialViolations, context);
+  return firstStep > 1 ? violations : [...describeCodeAtStart(context), ...violations];
 }
 
 /** Describes the first violation of each invariant. */
@@ -71,6 +79,8 @@ function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextCon
     case 'customAnswer':
     case 'raftAnswer':
       return describeCustomRule(note, subjects, context);
+    case 'differs':
+      return describeDifference(note.difference, nameHosts([note.step.host], context).who, context);
     case 'brokenRule':
       return fillTemplate(deviations.brokenRule, { ...subjects, rule: texts.brokenRules[note.rule] });
     case 'deviates':

@@ -116,6 +116,8 @@ function describeFold({ reason, rows }: StoryFold, context: StoryTextContext): s
   const { folds } = context.texts.story;
   switch (reason) {
     case 'retries':
+      // Edited code may retry without going back.
+      if (context.timeline.spec.code !== undefined) return fillTemplate(folds.exchanges, { size: rows.length });
       return fillTemplate(folds.retries, nameHosts(listRetryingLeaders(rows), context));
     case 'elections':
       return describeElections(rows, context);

@@ -6,7 +6,7 @@ import { getMainStep } from '#story/facts/row-facts.ts';
 import type { Story } from '#story/story.ts';
 import { fillTemplate } from '../../template.ts';
 import type { StoryTextContext } from './context.ts';
-import { describeViolations } from './notes.ts';
+import { describeInitialNotes } from './notes.ts';
 import { describeStoryItem } from './story.ts';
 
 /** Returns a story as lines of plain text: each row after its time or script line, `+` before a fold and `!` before a note. */
@@ -21,7 +21,7 @@ export function formatTranscript(story: Story, context: StoryTextContext): strin
     const row = [margin, sentence] as const;
     return [row, ...notes.map((note) => ['!', note] as const)];
   });
-  const initial = describeViolations(story.initialViolations, context).map((text) => ['!', text] as const);
+  const initial = describeInitialNotes(story, context).map((text) => ['!', text] as const);
   const width = lines.reduce((widest, [margin]) => Math.max(widest, margin.length), 1);
   return [...initial, ...lines].map(([margin, text]) => `${margin.padStart(width)}  ${text}`);
 }

@@ -30,6 +30,17 @@ type Examples = {
 
 const EXAMPLES: Examples = {
   hostFault: [{ type: 'Crashed' }, { type: 'Restarted' }, { type: 'Paused' }, { type: 'Resumed' }, { type: 'Joined' }],
+  codeFails: [
+    {
+      event: {
+        type: 'CodeFailed',
+        line: 7,
+        source: 'persist()',
+        failure: { kind: 'tooManyWrites', values: { limit: 10 }, message: 'It writes too often.' },
+      },
+    },
+  ],
+  takesRole: [{ role: 'leader', term: 3 }],
   unwritten: [{ entries }],
   partition: [{ groups: [[1], [2, 3]] }],
   healed: [{}],

@@ -22,7 +22,7 @@ interface TrialOptions {
   readonly switches?: Partial<Flags>;
 }
 
-export function withRaftRules({ rules: _, ...spec }: ClusterSpec): ClusterSpec {
+export function withRaftRules({ rules: _, code: __, ...spec }: ClusterSpec): ClusterSpec {
   return { ...spec, broken: [] };
 }
 

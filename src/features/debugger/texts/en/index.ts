@@ -76,6 +76,7 @@ const inspector = {
   duplicates: 'duplicates',
 
   committed: 'Committed: no election can remove it.',
+  committedByCode: 'A server has committed it.',
   uncommitted: 'Not committed.',
   mayBeCommitted: 'It was safe at the start, which does not say whether a leader had committed it.',
   hasIt: 'Who has it',

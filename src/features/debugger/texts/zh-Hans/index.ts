@@ -76,6 +76,7 @@ const inspector: (typeof english)['inspector'] = {
   duplicates: '重复率',
 
   committed: '已提交：不会再消失。',
+  committedByCode: '已有服务器提交了该条目。',
   uncommitted: '未提交。',
   mayBeCommitted: '它在开始时就是安全的，但初始状态没有说明是否已有领导者提交过它。',
   hasIt: '谁有它',

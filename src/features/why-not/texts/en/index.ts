@@ -4,6 +4,8 @@ const whyNot = {
   title: 'Why not?',
   region: 'Why it has not happened',
   close: 'Close the answer',
+  editedCode:
+    'There is no answer for edited code, because “Why not?” reasons from Raft’s rules. The story shows where the code differs from Raft.',
   holds: 'holds:',
   missing: 'missing:',
   notYet: 'not yet:',

@@ -7,6 +7,7 @@ const whyNot: (typeof english)['whyNot'] = {
   title: '为什么没有？',
   region: '为什么没有发生',
   close: '关闭答案',
+  editedCode: '“为什么没有”依据 Raft 的规则推理，因此无法解释修改过的代码。“故事”会指出代码与 Raft 的不同之处。',
   holds: '成立：',
   missing: '缺少：',
   notYet: '尚未：',

@@ -24,6 +24,7 @@ const TURNING_POINTS = [
   'commits',
   'erases',
   'hostFault',
+  'codeFails',
   'partition',
   'healed',
   'links',

@@ -32,7 +32,9 @@ const listServers = ({ hosts }: Step): number[] =>
 
 /** Each check is asked about every step of its fact. A new kind of fact does not compile without one. */
 const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> } = {
-  hostFault: ({ type }, step) => hasEvent(step, { type }),
+  hostFault: ({ type }, step) =>
+    hasEvent(step, { type }) && !(type === 'Crashed' && hasEvent(step, { type: 'CodeFailed' })),
+  codeFails: ({ event }, step) => hasEvent(step, event) && step.after?.up === false,
   unwritten: ({ entries }, step) => loses(step, entries) && !holds(step.before?.disk ?? step.was, entries),
   partition: ({ groups }, step) =>
     groups.every((group) =>
@@ -64,6 +66,8 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     !agrees(step) &&
     sends(step, { voteGranted: false }) !== isIgnored &&
     isTrueObjection(objection, step),
+  takesRole: ({ role, term }, { was, is }) =>
+    matches(is, { role, currentTerm: term }) && !matches(was, { role, currentTerm: term }),
   tooFewVotes: ({ votes, needed }, step) =>
     countVotes(step) === votes && countMajority(step) === needed && votes < needed,
   splitVote: ({ term, needed }, step, { steps }) => {
@@ -114,7 +118,8 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     const isComparable =
       count !== null && is.configuration === was.configuration && is.role === 'leader' && spec.broken.length === 0;
     if (isComparable && countKnownCopies(is, entries.last) !== count.stored) return false;
-    return was.commitIndex < (inherited ?? entries).first && is.commitIndex === entries.last && holds(is, entries);
+    const last = spec.code === undefined ? is.commitIndex : Math.min(is.commitIndex, is.log.lastIndex);
+    return was.commitIndex < (inherited ?? entries).first && last === entries.last && holds(is, entries);
   },
   withholdsCommit: ({ entries: { last }, stored, term, cause }, { is, number }, history) =>
     is.commitIndex < last &&

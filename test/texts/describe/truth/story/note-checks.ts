@@ -1,9 +1,11 @@
 import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { World } from '#engine/cluster/types.ts';
 import type { StoryNote } from '#story/facts/notes.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { History } from '../history.ts';
 import { withRaftRules } from '../moment.ts';
 import { isServerStep, readStep, type Step, wins } from '../step.ts';
+import { isTrueDifference } from './difference-checks.ts';
 import { agrees, holds, isCommitted, isTrueObjection, loses } from './evidence.ts';
 
 /** What a step leaves behind: the server, its messages and its timers. */
@@ -38,6 +40,16 @@ export function isTrueNote(note: StoryNote, step: Step, timeline: Timeline, hist
       return step.is.commitIndex === note.index && raft.is.commitIndex === note.allowed;
     case 'losesCommitted':
       return loses(step, note.entries) && isCommitted(history, step.number, note.entries.last, step.was);
+    case 'differs': {
+      const isRunning =
+        ({ timerDueUs, timerParkedUs }: World) =>
+        (timer: number) => {
+          const index = run.timerIndex(step.is.id, timer);
+          return timerDueUs[index] !== Infinity || timerParkedUs[index] !== -1;
+        };
+      const own = { ...step, isRunning: isRunning(timeline.worldAt(step.number)) };
+      return isTrueDifference(note.difference, own, { ...raft, isRunning: isRunning(run.world()) });
+    }
     case 'brokenRule':
       return timeline.spec.broken.includes(note.rule) && summarize(step) !== summarize(raft);
     default:

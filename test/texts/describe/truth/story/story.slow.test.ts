@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { at } from '#base/assert.ts';
 import { listSequenceMessages } from '#features/export/formats/sequence.ts';
-import { listArrows } from '#picture/story/arrows.ts';
-import { listShownLogs } from '#picture/story/logs.ts';
 import { listNotes } from '#story/facts/notes.ts';
-import { getMainStep, listRowFacts } from '#story/facts/row-facts.ts';
 import { listStoryRows } from '#story/rows.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { drawScriptWithReasons, formatScript } from '../../../../analysis/agreement/scripts.ts';
@@ -17,16 +14,7 @@ import { generateRandomRun } from '../random-run.ts';
 import { findUndrawnCauses } from './cause-checks.ts';
 import { findStoryProblems, type ToldRow } from './check-story.ts';
 import { isTrueNote } from './note-checks.ts';
-
-function tell(timeline: Timeline): ToldRow[] {
-  return listStoryRows(timeline, 1, timeline.steps).map((row) => ({
-    facts: listRowFacts(row, timeline),
-    violationSteps: row.steps.filter(({ violations }) => violations.length > 0).map(({ step }) => step),
-    mainStep: getMainStep(row, timeline).step,
-    logs: listShownLogs(timeline, row.steps),
-    arrows: listArrows(row),
-  }));
-}
+import { tell } from './tell.ts';
 
 const replay = ({ spec, steps }: Timeline): History => new History(spec).advanceTo(steps);
 

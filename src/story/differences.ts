@@ -1,0 +1,276 @@
+import { getPoll } from '#analysis/tallies/tally.ts';
+import { at } from '#base/assert.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import {
+  type ClusterHost,
+  ELECTION_TIMER,
+  HEARTBEAT_TIMER,
+  type ServerMember,
+  type WireMessage,
+} from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { type Durable, peersOf, type Server } from '#raft/server.ts';
+import { compareLogs, type Difference, type DifferingValue, type StoryStep } from './story-step.ts';
+
+/** How a server ends a step. */
+export interface Ending {
+  readonly host: ClusterHost;
+  readonly member: ServerMember;
+  readonly sent: StoryStep['sent'];
+  /** The messages that wait for a write. */
+  readonly held: StoryStep['sent'];
+  /** For each timer, the time that it has left, or Infinity, and whether this step has started it. */
+  readonly timers: readonly { readonly leftUs: number; readonly isStarted: boolean }[];
+}
+
+type Comparison = (own: Ending, raft: Ending, was: Server) => Difference | null;
+
+/** One difference mostly brings others with it, so causes come before their effects, and bookkeeping comes last. */
+const COMPARISONS: readonly Comparison[] = [
+  compareVariables(({ currentTerm }) => [{ name: 'currentTerm', value: currentTerm }]),
+  compareRoles,
+  compareAnswers,
+  compareVariables(({ votedFor }) => [{ name: 'votedFor', value: { server: votedFor } }]),
+  compareEntries,
+  compareDisks,
+  compareVariables((server) => [...listPeerValues(server, 'matchIndex'), ...listPeerValues(server, 'nextIndex')]),
+  compareVariables(({ commitIndex }) => [{ name: 'commitIndex', value: commitIndex }]),
+  compareVariables(({ lastApplied }) => [{ name: 'lastApplied', value: lastApplied }]),
+  compareMachines,
+  compareMessages,
+  compareHolding,
+  compareTimers,
+  compareVariables(listBookkeeping),
+  compareWaitingClients,
+];
+
+/** Returns the main thing in which edited code ends a step differently than Raft does from the state `was`. */
+export function findDifference(own: Ending, raft: Ending, was: Server): Difference | null {
+  for (const compare of COMPARISONS) {
+    const difference = compare(own, raft, was);
+    if (difference !== null) return difference;
+  }
+  return null;
+}
+
+interface Variable {
+  readonly name: string;
+  readonly peer?: Address;
+  readonly value: DifferingValue;
+}
+
+function compareVariables(list: (server: Server) => readonly Variable[]): Comparison {
+  return (own, raft) => {
+    const expected = list(raft.member.raft);
+    for (const [position, { name, peer, value }] of list(own.member.raft).entries()) {
+      const other = expected[position]?.value ?? value;
+      if (!isDeepEqual(value, other)) return { kind: 'variable', name, peer, own: value, raft: other };
+    }
+    return null;
+  };
+}
+
+function listPeerValues(server: Server, name: 'matchIndex' | 'nextIndex' | 'awaited'): Variable[] {
+  if (server.role !== 'leader') return [];
+  const values = name === 'awaited' ? server.awaiting : server[name];
+  return peersOf(server).map((peer) => ({ name, peer, value: values[peer] ?? 0 }));
+}
+
+function listBookkeeping(server: Server): Variable[] {
+  const variables = listPeerValues(server, 'awaited');
+  variables.push({ name: 'currentLeader', value: { server: server.leaderId } });
+
+  const poll = getPoll(server);
+  if (poll !== null) variables.push({ name: 'votes', value: { servers: [...poll.granted].sort((a, b) => a - b) } });
+  return variables;
+}
+
+function compareRoles({ member }: Ending, raft: Ending, was: Server): Difference | null {
+  const is = member.raft;
+  const expected = raft.member.raft.role;
+  if (is.role === expected) return null;
+
+  // A program may count its votes elsewhere, so the sentence quotes what Raft goes by.
+  if (is.role === 'leader' && was.role !== 'leader') return { kind: 'wins', votes: is.votesGranted };
+  return { kind: 'role', own: is.role, raft: expected };
+}
+
+function findAnswer({ sent, held }: Ending): { to: Address; isVote: boolean; isYes: boolean } | null {
+  for (const { to, message } of [...sent, ...held]) {
+    if (message.type === 'RequestVoteResponse') return { to, isVote: true, isYes: message.voteGranted };
+    if (message.type === 'AppendEntriesResponse') return { to, isVote: false, isYes: message.success };
+  }
+  return null;
+}
+
+function compareAnswers(own: Ending, raft: Ending): Difference | null {
+  const answer = findAnswer(own);
+  const expected = findAnswer(raft);
+  if (answer === null || expected === null || answer.isYes === expected.isYes) return null;
+  return { kind: 'answer', ...answer };
+}
+
+function compareEntries(own: Ending, raft: Ending, was: Server): Difference | null {
+  const { removed: extra, added: missing } = compareLogs(own.member.raft.log, raft.member.raft.log);
+  if (extra === null) {
+    if (missing === null) return null;
+    return { kind: 'lacks', entries: missing };
+  }
+
+  const firstChanged = compareLogs(was.log, extra.log).added?.first ?? Infinity;
+  if (firstChanged <= extra.first) return { kind: 'adds', entries: extra, term: extra.log.termAt(extra.first) ?? 0 };
+
+  const kept = { ...extra, last: Math.min(extra.last, firstChanged - 1) };
+  return { kind: 'keeps', entries: kept, replacement: missing };
+}
+
+function compareDisks(own: Ending, raft: Ending): Difference | null {
+  const { currentTerm, votedFor, log } = own.member.raft;
+  const isOnlySavedByRaft = (isSaved: (disk: Durable) => boolean): boolean =>
+    !isSaved(getLatestDisk(own)) && isSaved(getLatestDisk(raft));
+  const hasLog = (disk: Durable): boolean => {
+    const { removed, added } = compareLogs(disk.log, log);
+    return removed === null && added === null;
+  };
+
+  if (isOnlySavedByRaft((disk) => disk.currentTerm === currentTerm)) return { kind: 'unsaved', what: 'term' };
+  if (isOnlySavedByRaft((disk) => disk.votedFor === votedFor)) return { kind: 'unsaved', what: 'vote' };
+  return isOnlySavedByRaft(hasLog) ? { kind: 'unsaved', what: 'log' } : null;
+}
+
+function getLatestDisk({ host, member }: Ending): Durable {
+  return host.writes.at(-1)?.disk ?? host.disk ?? member.raft;
+}
+
+function compareMachines(own: Ending, raft: Ending): Difference | null {
+  const { contents } = own.member.machine;
+  const expected = raft.member.machine.contents;
+  if (contents === expected) return null;
+
+  const key = [...contents.keys(), ...expected.keys()].find((each) => contents.get(each) !== expected.get(each));
+  return key === undefined
+    ? null
+    : { kind: 'machine', key, own: contents.get(key) ?? null, raft: expected.get(key) ?? null };
+}
+
+/** Returns the fields that a program sets, by their names in the listing. */
+function getFields(message: WireMessage): Readonly<Record<string, DifferingValue>> {
+  switch (message.type) {
+    case 'RequestVoteRequest':
+    case 'PreVoteRequest': {
+      const { term, candidateId, lastLogIndex, lastLogTerm } = message;
+      return { term, candidateId: { server: candidateId }, lastLogIndex, lastLogTerm };
+    }
+    case 'RequestVoteResponse':
+    case 'PreVoteResponse':
+      return { term: message.term, voteGranted: message.voteGranted };
+    case 'AppendEntriesRequest': {
+      const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+      return {
+        term,
+        leaderId: { server: leaderId },
+        prevLogIndex,
+        prevLogTerm,
+        'len(entries)': entries.count,
+        leaderCommit,
+      };
+    }
+    case 'AppendEntriesResponse': {
+      const { term, success, matchIndex, prevLogIndex } = message;
+      return { term, success, index: success ? matchIndex : prevLogIndex };
+    }
+    case 'ClientResponse':
+      return { status: message.status, leader: { server: message.status === 'redirect' ? message.leaderHint : null } };
+    default:
+      return {};
+  }
+}
+
+/** Pairs the messages by receiver and type, since the order among receivers means nothing. */
+function compareMessages(own: Ending, raft: Ending): Difference | null {
+  const expected = [...raft.sent, ...raft.held];
+
+  for (const { to, message } of [...own.sent, ...own.held]) {
+    const isAlike = (other: Ending['sent'][number]): boolean => other.to === to && other.message.type === message.type;
+    const counterpart = expected.find(isAlike);
+    if (counterpart === undefined) {
+      const isFurther = raft.sent.some(isAlike) || raft.held.some(isAlike);
+      return { kind: 'message', change: isFurther ? 'further' : 'extra', to, message };
+    }
+    expected.splice(expected.indexOf(counterpart), 1);
+
+    const expectedFields = getFields(counterpart.message);
+    for (const [name, value] of Object.entries(getFields(message))) {
+      const other = expectedFields[name] ?? null;
+      if (!isDeepEqual(value, other)) return { kind: 'field', to, message, name, own: value, raft: other };
+    }
+  }
+
+  if (expected[0] === undefined) return null;
+  const { to, message } = expected[0];
+  const sendsSome = [...own.sent, ...own.held].some((other) => other.to === to && other.message.type === message.type);
+  return { kind: 'message', change: sendsSome ? 'fewer' : 'missing', to, message };
+}
+
+function compareHolding(own: Ending, raft: Ending): Difference | null {
+  if (own.held.length === raft.held.length) return null;
+
+  const isEarly = own.held.length < raft.held.length;
+  const send = isEarly ? own.sent.at(-1) : own.held[0];
+  return send === undefined
+    ? null
+    : { kind: 'message', change: isEarly ? 'early' : 'held', to: send.to, message: send.message };
+}
+
+function compareTimers(own: Ending, raft: Ending): Difference | null {
+  for (const timer of [ELECTION_TIMER, HEARTBEAT_TIMER]) {
+    const { leftUs, isStarted } = at(own.timers, timer);
+    const expected = at(raft.timers, timer);
+    if (leftUs === expected.leftUs) continue;
+
+    if (isStarted && expected.isStarted) return { kind: 'timeout', timer, ownUs: leftUs, raftUs: expected.leftUs };
+    if (isStarted) return { kind: 'timer', timer, change: 'started' };
+    if (expected.isStarted) return { kind: 'timer', timer, change: 'notStarted' };
+    return { kind: 'timer', timer, change: leftUs === Infinity ? 'stopped' : 'notStopped' };
+  }
+  return null;
+}
+
+function compareWaitingClients(own: Ending, raft: Ending): Difference | null {
+  const count = own.member.requests.length;
+  const expected = raft.member.requests.length;
+  return count === expected ? null : { kind: 'variable', name: 'len(clients)', own: count, raft: expected };
+}
+
+/**
+ * Differences with the same topic are told once. One that decides an election or the fate of an entry is news again in
+ * each term.
+ */
+export function getDifferenceTopic(difference: Difference, term: number): string {
+  const { kind } = difference;
+  switch (kind) {
+    case 'variable':
+      return difference.name;
+    case 'role':
+      return `${difference.own} ${difference.raft}`;
+    case 'answer':
+      return `${kind} ${difference.isVote} ${difference.isYes ? term : 'no'}`;
+    case 'wins':
+    case 'keeps':
+    case 'lacks':
+      return `${kind} ${term}`;
+    case 'unsaved':
+      return `${kind} ${difference.what}`;
+    case 'message':
+      return `${difference.change} ${difference.message.type}`;
+    case 'field':
+      return `${difference.name} ${difference.message.type}`;
+    case 'timer':
+      return `${difference.change} ${difference.timer}`;
+    case 'timeout':
+      return `${kind} ${difference.timer}`;
+    case 'adds':
+    case 'machine':
+      return kind;
+  }
+}

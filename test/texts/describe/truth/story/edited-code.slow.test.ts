@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { findStoryStep } from '#story/rows.ts';
+import { editCode, listSmallEdits, withCode } from '../../../../code/programs.ts';
+import { sampleCases, sampleSeeds } from '../../../../level.ts';
+import { getRandomSpec } from '../../../../listing/random-inputs.ts';
+import { runTimeline } from '../../../../run-timeline.ts';
+import { findProblemsUnderCode, ODD_EDITS } from './edited-code.ts';
+
+const oddEdits = Object.entries(ODD_EDITS).map(([name, changes]) => ({ name, text: editCode(changes) }));
+
+test.each([...sampleCases(listSmallEdits(), 32, 'release'), ...sampleCases(oddEdits, 3, 'release')])(
+  'a run with faults is told truly and drawn, with $name',
+  ({ name, text }) => {
+    // Every sixteenth seed has none of the listed switches.
+    const spec = withCode(getRandomSpec(16 * (1 + (name.length % 7))), text);
+    expect(findProblemsUnderCode(runTimeline(spec, { steps: 700 }))).toEqual([]);
+  },
+);
+
+test.each(sampleSeeds([15], 16))('the unchanged listing never differs from Raft, seed %i', (seed) => {
+  const timeline = runTimeline(withCode(getRandomSpec(seed)), { steps: 700 });
+  for (let step = timeline.steps; step > 0; step--) expect(findStoryStep(timeline, step)?.difference).toBeNull();
+});
