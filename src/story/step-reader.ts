@@ -111,7 +111,17 @@ export class StepReader {
     const isRepeat = this.received.has(id);
     this.received.add(id);
     const isByUser = (isLate || isRepeat) && this.wasHandledByUser(envelope, run.record.step);
-    return { envelope, fate: 'received', isLate, isRepeat, wasQueued: this.queued.has(id), isByUser };
+    const isFromNonLeader = this.isFromNonLeader(envelope);
+    return { envelope, fate: 'received', isLate, isRepeat, wasQueued: this.queued.has(id), isByUser, isFromNonLeader };
+  }
+
+  private isFromNonLeader({ from, message, sentStep }: ClusterEnvelope): boolean {
+    const { spec, laneChanges } = this.timeline;
+    if (spec.code === undefined || message.type !== 'AppendEntriesRequest') return false;
+    return !laneChanges.some(
+      ({ address, role, term, step }) =>
+        address === from && role === 'leader' && term === message.term && step <= sentStep,
+    );
   }
 
   /** Reads an action that changes a message in flight. Only a script's line makes holding one worth telling. */

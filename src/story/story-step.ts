@@ -87,6 +87,8 @@ export interface Transit {
   readonly wasQueued?: boolean;
   /** True if it is late or a repeat because the user has delayed or duplicated it. */
   readonly isByUser?: boolean;
+  /** True if edited code has sent an AppendEntries for a term that its server had not led. */
+  readonly isFromNonLeader?: boolean;
 }
 
 export function listNewlyHeldSends({ before, after }: ClusterStep): StoryStep['sent'] {
@@ -124,6 +126,7 @@ export function getSenderChange(step: StoryStep): SenderChange | null {
   if (sender === null) return null;
   if (host?.up === false) return 'crashed';
   if (host?.paused === true) return 'frozen';
+  if (step.transit?.isFromNonLeader === true) return null;
 
   const { message } = envelope;
   const isFromLeader = message.type === 'AppendEntriesRequest' || message.type === 'InstallSnapshotRequest';

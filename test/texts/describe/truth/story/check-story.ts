@@ -87,7 +87,7 @@ function findRowProblems({ facts, mainStep, logs, arrows }: ToldRow, history: Hi
   }
 
   for (const arrow of arrows)
-    if (!isTrueArrow(arrow, getStep(arrow.step))) problems.push(`arrow ${arrow.step} is wrong`);
+    if (!isTrueArrow(arrow, getStep(arrow.step), history)) problems.push(`arrow ${arrow.step} is wrong`);
   return problems;
 }
 
@@ -99,7 +99,7 @@ function involves({ after, facts }: Step, host: number): boolean {
   );
 }
 
-function isTrueArrow({ from, to, outcome, lateSince }: Arrow, step: Step): boolean {
+function isTrueArrow({ from, to, outcome, lateSince }: Arrow, step: Step, history: History): boolean {
   if (outcome === 'lost')
     return step.facts.some(
       (fact) => fact.type === 'MessageLost' && fact.envelope.from === from && fact.envelope.to === to,
@@ -109,6 +109,6 @@ function isTrueArrow({ from, to, outcome, lateSince }: Arrow, step: Step): boole
   if (received?.from !== from || received.to !== to || (lateSince ?? received.sentStep) !== received.sentStep)
     return false;
   const { type } = received.message;
-  if (type === 'AppendEntriesRequest' && lateSince === null && !isTrueOfSender(null, step)) return false;
+  if (type === 'AppendEntriesRequest' && lateSince === null && !isTrueOfSender(null, step, history)) return false;
   return !/(Vote|Entries)Request/.test(type) || agrees(step) === (outcome === 'accepted');
 }

@@ -32,7 +32,8 @@ export const ODD_EDITS: Record<string, Record<string, string | null>> = {
   'a crash at a restart': { 'start.commit': 'commitIndex = 0 - currentTerm' },
   'a leader that erases its log': { 'tick.heartbeats': 'sendHeartbeats()\nlog.deleteFrom(1)' },
   'a term that goes back': { 'append.timer': 'currentTerm = 0' },
-  'a flood': { 'ack.isAwaited': 'sendHeartbeats()\nisAwaited = false' },
+  'heartbeats from a candidate': { 'lead.role': null },
+  'a flood': { 'ack.nothingNew': 'for i in range(20):\n  sendHeartbeats()' },
 };
 
 const MAX_FINDINGS = 10;

@@ -73,13 +73,16 @@ export function isCommitted({ steps }: History, step: number, index: number, { c
   return 2 * new Set(holders.map(({ id }) => id)).size > voters;
 }
 
-export function isTrueOfSender(change: SenderChange | null, step: Step): boolean {
+export function isTrueOfSender(change: SenderChange | null, step: Step, { spec, steps }: History): boolean {
   const host = step.hosts.find(({ address }) => address === step.received?.from);
   if (host?.up === false) return change === 'crashed';
   if (host?.paused === true) return change === 'frozen';
   const sender = findServer(step, host?.address ?? 0);
   const stillLeads = sender?.role === 'leader' && matches(step.received?.message, { term: sender.currentTerm });
-  return change === (stillLeads ? null : 'deposed');
+  const leadsItsTerm = ({ is }: Step) =>
+    is?.id === host?.address && is?.role === 'leader' && matches(step.received?.message, { term: is.currentTerm });
+  const hadLed = spec.code === undefined || stillLeads || steps.slice(0, step.received?.sentStep).some(leadsItsTerm);
+  return change === (stillLeads || !hadLed ? null : 'deposed');
 }
 
 export function isTrueObjection(objection: Objection | null, { was, received }: ServerStep): boolean {

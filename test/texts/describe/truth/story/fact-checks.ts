@@ -105,8 +105,8 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     (refuser === null || receives(step, refuser, { voteGranted: false, term })),
 
   appends: ({ entries }, step) => gains(step, { ...entries, last: Math.min(entries.last, step.is.log.lastIndex) }),
-  stores: ({ leader, entries, senderChange }, step) =>
-    receives(step, leader) && gains(step, entries) && isTrueOfSender(senderChange, step),
+  stores: ({ leader, entries, senderChange }, step, history) =>
+    receives(step, leader) && gains(step, entries) && isTrueOfSender(senderChange, step, history),
   erases: ({ entries, replacement, wasUncommitted }, step, history) =>
     loses(step, entries) &&
     (replacement === null || (receives(step, replacement.leader) && holds(step.is, replacement.entries))) &&
@@ -145,7 +145,8 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
   discards: ({ index }, { was, is }) => was.log.baseIndex < index && is.log.baseIndex === index,
   restoresConfiguration: ({ configuration }, step) => hasEvent(step, { type: 'ConfigurationRestored', configuration }),
 
-  receives: ({ from, message, manner }, step, { steps }) => {
+  receives: ({ from, message, manner }, step, history) => {
+    const { steps } = history;
     if (step.received === null || !receives(step, from, { type: message.type })) return false;
     const { to, ordinal, sentStep } = step.received;
     const meanwhile = steps.slice(sentStep, step.number - 1);
@@ -155,7 +156,7 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
       return steps.slice(0, sentStep).some((other) => concerns(other, 'MessageLost', { from, to }));
     if (manner === 'afterWin') return meanwhile.some((other) => isServerStep(other) && wins(other));
     if (manner === 'queued') return meanwhile.some(({ before }) => before?.address === to && before.paused);
-    return manner === 'punctual' || manner === 'late' || manner === 'earlier' || isTrueOfSender(manner, step);
+    return manner === 'punctual' || manner === 'late' || manner === 'earlier' || isTrueOfSender(manner, step, history);
   },
   lost: ({ from, isReceiverDown }, step) =>
     concerns(step, 'MessageLost', { from }) && hasEvent(step, { reason: 'down' }) === isReceiverDown,
