@@ -43,7 +43,7 @@ export interface Definition extends Identifier {
 }
 
 /** The first line of a `declare` block, or one of the lines in it. */
-export interface Declaration {
+interface Declaration {
   readonly kind: 'declaration';
   readonly section: Section;
   readonly variable?: Assignment;

@@ -31,7 +31,7 @@ export function tokenize(row: string, line: number): Token[] {
   }));
 }
 
-export const KEYWORDS: readonly string[] =
+const KEYWORDS: readonly string[] =
   'declare on def if elif else for while in is and or not return break continue pass'.split(' ');
 
 export const LITERALS: ReadonlyMap<string, boolean | null> = new Map([
