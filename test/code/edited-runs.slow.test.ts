@@ -62,7 +62,7 @@ it('gives a mangled program a run, or an error with its line', () => {
     minLength: 1,
     maxLength: 3,
   });
-  const samples = fc.sample(mutations, { seed: firstSeed(), numRuns: sampleSize(100, 3000), unbiased: true });
+  const samples = fc.sample(mutations, { seed: firstSeed(), numRuns: sampleSize(100, 3000) });
   let runs = 0;
 
   for (const [index, sample] of samples.entries()) {

@@ -21,8 +21,7 @@ function disturb({ servers, actions }: ClusterSpec, seed: number): Partial<Clust
     fc.record({ field: fc.constant('matchIndex'), of: server, value: fc.nat(5) }),
     fc.record({ field: fc.constant('log'), index: small, value: fc.option(entry, { freq: 2 }) }),
   );
-  const draw = <Item>(items: fc.Arbitrary<Item>, numRuns: number) =>
-    fc.sample(items, { seed, numRuns, unbiased: true });
+  const draw = <Item>(items: fc.Arbitrary<Item>, numRuns: number) => fc.sample(items, { seed, numRuns });
 
   const disturbances = draw(fc.tuple(server, edit), 40).flatMap(([address, edit], index) => {
     const wipe: ClusterAction[] = [
