@@ -227,6 +227,19 @@ it('opens a recursion level by level', async () => {
   expect(listFolded()).toHaveLength(3);
 });
 
+it('folds a call that runs hundreds of lines without recursion', async () => {
+  show(PLAIN);
+  const tree = [0, 1, 2, 3, 4, 5, 6].map((level) => `def f${level}():\n${`  f${level + 1}()\n`.repeat(2)}`).join('');
+  await act(() => runCode(`${editCode({ 'vote.timer': 'f0()' })}${tree}def f7():\n`));
+  expect(screen.getByText(en.listing.showCall('f0'))).toBeInTheDocument();
+});
+
+it('names the line that crashes the servers at the start', async () => {
+  show(PLAIN);
+  await act(() => runCode(editCode({ 'start.role': 'role = 1' })));
+  expect(find('.code-event')).toHaveTextContent(/line \d+, “role = 1”/);
+});
+
 it('completes provided names and the user’s own', () => {
   const doc = 'lostVotes = 0  # lonely\nlo';
   const labels = completeName(new CompletionContext(EditorState.create({ doc }), doc.length, false))?.options.map(

@@ -5,7 +5,7 @@ import { getFunctionName, type Listing } from '#code/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
-import { isDecisive, pickRound } from '../model/code-path.ts';
+import { countShownLines, isDecisive, pickRound } from '../model/code-path.ts';
 import { useCodeView } from './code-context.ts';
 import { CodeLine } from './code-line.tsx';
 import { restoreCodeChange } from './editing/edit-actions.ts';
@@ -106,6 +106,8 @@ function getMark(visit: Visit | undefined, values: ValueContext | undefined): 'r
 
 /** Deeper calls are not indented further, since that would leave no room for their code. */
 const MAX_CALL_INDENT = 10;
+/** Longer calls start folded. None of Raft's own comes close. */
+const MAX_UNFOLDED_LINES = 100;
 
 interface CallProps extends Pick<Props, 'values' | 'within'> {
   readonly call: Visit;
@@ -114,7 +116,7 @@ interface CallProps extends Pick<Props, 'values' | 'within'> {
   readonly depth: number;
 }
 
-/** A function below the line that called it. A recursion can have thousands of calls, so it opens level by level. */
+/** A function below the line that called it. A recursion or a very long call opens level by level. */
 function Call({ call, row, depth, values, within }: CallProps) {
   const { listing: labels } = useFeatureTexts(getListingTexts);
   const { listing } = useCodeView();
@@ -122,7 +124,8 @@ function Call({ call, row, depth, values, within }: CallProps) {
 
   const name = getFunctionName(listing, call.block.id);
   const isRecursive = row.split('/').some((id) => getFunctionName(listing, id) === name);
-  const isOpen = !isRecursive || opened === call || values?.crashStack.includes(call) === true;
+  const startsFolded = isRecursive || countShownLines(call) > MAX_UNFOLDED_LINES;
+  const isOpen = !startsFolded || opened === call || values?.crashStack.includes(call) === true;
   const caller = { row, depth: Math.min(call.details.length > 0 ? depth + 1 : depth, MAX_CALL_INDENT) };
 
   return (

@@ -12,6 +12,7 @@ import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
+import { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { useCurrentEvent } from '../event/current-event.ts';
 import { EventDetails, EventHeader, EventPanel, EventSentence } from '../event/event-panel.tsx';
@@ -63,10 +64,23 @@ function EditedCode() {
   const isPlaying = useAppState((state) => state.playing);
   return (
     <div className="inspector code-pane code-listing">
-      <div className="code-event code-edited-event">{!isPlaying && <EventSentence />}</div>
+      <div className="code-event code-edited-event">
+        {!isPlaying && <EventSentence />}
+        <StartFault />
+      </div>
       <ProgramEditor />
     </div>
   );
+}
+
+/** The start of a run has no path, but edited code can already crash or differ from Raft there. */
+function StartFault() {
+  const { timeline, step } = useCurrentEvent();
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
+
+  const [sentence] = step === 0 ? describeCodeAtStart({ timeline, texts, name }) : [];
+  return sentence === undefined ? null : <p className="insp-why code-fault">{sentence}</p>;
 }
 
 /** Returns the listing to show, and the current event's paths through it or the reason why there are none. */
@@ -126,6 +140,7 @@ function RaftCode() {
       <div className="code-event">
         {isPlaying ? <p className="insp-note">{labels.playing}</p> : <EventHeader />}
         {paths.length > 0 && <EventSentence />}
+        {concealment === null && <StartFault />}
         {firstFault !== undefined && <p className="insp-why code-fault">{firstFault}</p>}
         {noPathReason !== null && <p className="insp-note">{labels.noPath[noPathReason]}</p>}
         {concealment !== null && <p className="insp-note">{labels.concealed[concealment]}</p>}

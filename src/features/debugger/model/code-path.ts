@@ -22,6 +22,12 @@ export function pickRound(rounds: readonly Pass[], breakpointIds: ReadonlySet<st
   return weights.indexOf(weights.reduce((highest, weight) => Math.max(highest, weight), 0));
 }
 
+/** Counts the lines that ran in a visit. Of a loop, only the longest round counts, since one is shown at a time. */
+export function countShownLines({ calls, passes }: Visit): number {
+  const sum = (visits: readonly Visit[]): number => visits.reduce((total, visit) => total + countShownLines(visit), 0);
+  return 1 + sum(calls) + passes.reduce((longest, { visits }) => Math.max(longest, sum(visits)), 0);
+}
+
 /** Whether a line settled the event: it is an outcome, or the condition that led straight to one. */
 export function isDecisive({ block, passes }: Visit): boolean {
   if (block.statement.kind !== 'if') return block.isOutcome;
