@@ -17,6 +17,8 @@ import { findUnexplainedChanges, type RecordedStep, visitRecordedSteps } from '.
 
 const AFTERWARDS_MS = 2_000;
 const SEEDS = Array.from({ length: sampleSize(1, 10) }, (_, place) => place + 1);
+/** A step of edited code may follow none of Raft's rules. The lines that it ran explain it: see `test/code`. */
+const GOLDEN_RAFT_RUNS = GOLDEN_LINK_SOURCES.filter(({ scenario }) => scenario.code === undefined);
 
 interface Found {
   readonly spec: ClusterSpec;
@@ -57,7 +59,7 @@ describe('every change is explained, and every decision follows from its values'
     expect(decisions > 0).toBe(id !== 'figure-3-6' && found.spec.smallProtocol === undefined);
   });
 
-  it.each(GOLDEN_LINK_SOURCES)('in the golden run: $name', ({ scenario, step }) => {
+  it.each(GOLDEN_RAFT_RUNS)('in the golden run: $name', ({ scenario, step }) => {
     const { complaints: problems, steps } = check({ spec: scenarioToSpec(scenario), limit: { steps: step } });
     expect(problems).toEqual([]);
     expect(steps).toBe(step);
