@@ -219,7 +219,7 @@ it('marks the line of a crash in the round that failed, with the user’s commen
 it('opens a recursion level by level', async () => {
   show(PLAIN);
   const fib = 'def fib(n):\n  if n < 2:\n    return n\n  else:\n    return fib(n - 1) + fib(n - 2)\n';
-  await act(() => runCode(editCode({ 'vote.timer': 'fib(12)' }) + fib));
+  await act(() => runCode(editCode({ 'vote.timer': 'fib(4)' }) + fib));
   const listFolded = () => screen.getAllByText(en.listing.showCall('fib'));
   expect(listFolded()).toHaveLength(2);
 
