@@ -73,7 +73,7 @@ export function listExpressions(statement: Statement): Expression[] {
   const found = [source.value];
   if (statement.kind === 'assignment' && statement.key !== null) found.unshift(statement.key);
 
-  // The loop also visits the operands that it appends.
+  // Breadth-first traversal, with `found` as the queue.
   for (const expression of found) found.push(...listOperands(expression));
   return found;
 }

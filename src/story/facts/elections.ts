@@ -65,7 +65,9 @@ function readIrregularRole(step: StoryStep): Statement[] {
   if (server === null || server.role === 'follower' || !runsEditedCode(step) || !changesTermOrRole(step)) return [];
 
   const isElection = startsElection(step) || startsPreVote(step) || winsElection(step);
-  return isElection ? [] : [{ kind: 'takesRole', role: server.role, term: server.currentTerm }];
+  if (isElection) return [];
+
+  return [{ kind: 'takesRole', role: server.role, term: server.currentTerm }];
 }
 
 function readCampaign(step: StoryStep): Statement[] {

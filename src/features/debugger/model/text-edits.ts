@@ -39,7 +39,7 @@ function placeLines(rules: Rules): PlacedLine[] {
   });
 }
 
-/** Returns the row of the text at which a line stands, or stood. */
+/** Returns a line's row in the source text. For a removed line, returns the row where it was removed. */
 export function findRow(rules: Rules, id: string): number {
   return placeLines(rules).findLast((line) => line.id === id)?.firstRow ?? 1;
 }

@@ -17,7 +17,7 @@ interface DescribedRepair {
 }
 
 interface Remedy extends DescribedRepair {
-  /** Whether the entry in question was seen to be committed after it. */
+  /** Whether the entry that the user asked about was committed in this remedy's trial run. */
   readonly commitsEntry: boolean;
   /** A clause that says what became of that entry instead. */
   readonly warning: string | null;
